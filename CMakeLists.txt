@@ -49,8 +49,10 @@ settled_library(ledger LINK settled_messages settled_security settled_telemetry)
 settled_library(storage LINK settled_ledger settled_postgres PkgConfig::PQXX settled_migrations)
 settled_library(connectors LINK settled_config settled_formats settled_messages settled_security
                 settled_telemetry CURL::libcurl simdjson::simdjson nlohmann_json::nlohmann_json)
-target_link_libraries(settled_connectors PRIVATE PkgConfig::SSH PkgConfig::NATS)
-settled_library(actors LINK settled_messages settled_connectors settled_telemetry)
+target_link_libraries(settled_connectors PRIVATE PkgConfig::SSH)
+settled_library(delivery LINK settled_connectors)
+target_link_libraries(settled_delivery PRIVATE PkgConfig::NATS)
+settled_library(actors LINK settled_messages settled_delivery settled_telemetry)
 settled_library(port LINK settled_domain fmt::fmt Boost::headers OpenSSL::SSL)
 settled_library(api LINK settled_messages settled_security settled_telemetry)
 settled_library(http LINK settled_api settled_port settled_formats settled_messages settled_security settled_telemetry
@@ -60,7 +62,7 @@ settled_library(rpc LINK settled_api settled_port)
 target_link_libraries(settled_rpc PRIVATE settled_proto)
 settled_library(cluster LINK settled_port settled_messages settled_security settled_telemetry CAF::io)
 settled_library(runtime LINK settled_cluster settled_actors settled_storage settled_http settled_rpc settled_config)
-settled_library(sandbox DIR apps/tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl fmt::fmt
+settled_library(sandbox DIR tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl fmt::fmt
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 
 # The linker takes one copy of an inline function for all callers, so the shipped server has no code with -Og. And the
@@ -73,7 +75,9 @@ else()
   endforeach()
 endif()
 
+include(cmake/programs.cmake)
 add_subdirectory(apps)
+add_subdirectory(tools)
 include(cmake/install.cmake)
 enable_testing()
 add_subdirectory(tests)

@@ -1,10 +1,10 @@
-// NATS BRIDGE: follows the log, and publishes each event (connectors/nats/publisher.hpp).
+// NATS BRIDGE: follows the log, and publishes each event (delivery/nats/publisher.hpp).
 //
 // Spawned by   runtime/, detached, because it blocks on NATS and the database. No payment waits for it.
 // Remembers    nothing that the store does not have.
 // On failure   the next one goes on from the stored place. NATS drops what it has already.
 #pragma once
-#include "connectors/nats/publisher.hpp"
+#include "delivery/nats/publisher.hpp"
 
 #include <caf/actor_system.hpp>
 

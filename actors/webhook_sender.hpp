@@ -1,10 +1,10 @@
-// WEBHOOK SENDER: follows the log, and calls the receivers (connectors/webhooks/dispatcher.hpp).
+// WEBHOOK SENDER: follows the log, and calls the receivers (delivery/webhooks/dispatcher.hpp).
 //
 // Spawned by   runtime/, detached, because it blocks on the database. No payment waits for it.
 // Remembers    nothing that the store does not have, but for the calls that are under way.
 // On failure   the next one goes on from the stored cursors, and makes those calls again.
 #pragma once
-#include "connectors/webhooks/dispatcher.hpp"
+#include "delivery/webhooks/dispatcher.hpp"
 
 namespace settled {
 

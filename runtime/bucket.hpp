@@ -1,7 +1,7 @@
 // A bucket of the configuration, as its connector takes it.
 #pragma once
 #include "config/config.hpp"
-#include "connectors/s3/s3_store.hpp"
+#include "delivery/s3/s3_store.hpp"
 
 namespace settled {
 

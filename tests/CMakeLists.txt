@@ -46,7 +46,7 @@ settled_tests(security LINK settled_security)
 settled_tests(telemetry LINK settled_telemetry)
 settled_tests(config ONE_THREAD LINK settled_config settled_connectors)
 settled_tests(postgres LINK settled_postgres PkgConfig::PQXX)
-settled_tests(connectors LINK settled_connectors settled_sandbox settled_json_schema PROGRAMS settled-sandbox)
+settled_tests(connectors LINK settled_delivery settled_sandbox settled_json_schema PROGRAMS settled-sandbox)
 settled_tests(sandbox LINK settled_sandbox PkgConfig::HTTPLIB PROGRAMS settled-sandbox)
 settled_tests(port LINK settled_http)
 settled_tests(cluster ONE_THREAD LINK settled_cluster)
@@ -108,7 +108,7 @@ target_sources(e2e_tests PRIVATE e2e/process_fixture.cpp e2e/documented_answers.
 math(EXPR sweep_time_limit "3 * ${time_limit}")
 set_tests_properties(e2e_failpoint_sweep PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
 
-set(bench ${CMAKE_SOURCE_DIR}/apps/tools/bench)
+set(bench ${CMAKE_SOURCE_DIR}/tools/bench)
 settled_tests(bench LINK settled_domain nlohmann_json::nlohmann_json)
 target_sources(bench_tests PRIVATE ${bench}/stats.cpp ${bench}/result.cpp ${bench}/orders.cpp)
 

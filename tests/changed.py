@@ -10,8 +10,8 @@ from collections.abc import Iterable
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-PRODUCT = ("actors api apps cluster config connectors domain formats http ledger messages port postgres rpc runtime "
-           "security storage telemetry text").split()
+PRODUCT = ("actors api apps cluster config connectors delivery domain formats http ledger messages port postgres rpc runtime "
+           "security storage telemetry text tools").split()
 USE = re.compile(r'^#include "(.+)"|^# shellcheck source=(\S+)', re.MULTILINE)
 SUITE = re.compile(r"tests/(\w+)/(\w+)_test\.(?:cpp|sh)")
 BUILD = re.compile(r"(.*/)?CMake\w+\.\w+|cmake/.*|dev|tests/main\.cpp")
@@ -38,7 +38,7 @@ BY_PLACE = {
     r"connectors/mojaloop_sdk/.*": "mojaloop_peer",
     r"connectors/mojaloop_hub/.*": "hub_shapes",
     r"tests/sim/.*|actors/.*": "sim",
-    r"apps/tools/drill/.*": "drill_.*",
+    r"tools/drill/.*": "drill_.*",
     r"apps/settlectl/.*": "e2e_demo",
 }
 

@@ -1,4 +1,4 @@
-"""Prints a port that no other test has been given. free_port in apps/tools/harness counts in the same file."""
+"""Prints a port that no other test has been given. free_port in tools/harness counts in the same file."""
 import os
 import socket
 

@@ -1,5 +1,5 @@
-#include "apps/tools/bench/orders.hpp"
-#include "apps/tools/bench/result.hpp"
+#include "tools/bench/orders.hpp"
+#include "tools/bench/result.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

@@ -1,9 +1,9 @@
 #include "connectors/mojaloop_hub/mojaloop_hub.hpp"
 
-#include "apps/tools/sandbox/server.hpp"
 #include "connectors/mojaloop_hub/hub_answers.hpp"
 #include "tests/connectors/raw_server.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tools/sandbox/server.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -2,10 +2,10 @@
 // MOJALOOP_JOURNAL_URL are set (tests/peers/mojaloop/mojaloop_peer). Both must pass the same tests.
 #include "connectors/mojaloop_sdk/mojaloop_sdk.hpp"
 
-#include "apps/tools/sandbox/server.hpp"
 #include "security/hmac.hpp"
 #include "tests/sandbox/temp_dir.hpp"
 #include "tests/values.hpp"
+#include "tools/sandbox/server.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

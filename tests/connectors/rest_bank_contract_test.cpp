@@ -1,10 +1,10 @@
 // What we hand to a bank must be what the connector and the sandbox do.
-#include "apps/tools/sandbox/server.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
 #include "security/hmac.hpp"
 #include "tests/json_schema.hpp"
 #include "tests/sandbox/temp_dir.hpp"
 #include "text/time.hpp"
+#include "tools/sandbox/server.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

@@ -1,10 +1,10 @@
 #include "connectors/rest_bank/rest_bank.hpp"
 
-#include "apps/tools/sandbox/server.hpp"
 #include "tests/connectors/raw_server.hpp"
 #include "tests/sandbox/sandbox_process.hpp"
 #include "tests/sandbox/temp_dir.hpp"
 #include "tests/values.hpp"
+#include "tools/sandbox/server.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,10 +1,10 @@
 // Our side of the wire to a wallet operator: a connector of any type, and payments to send over it.
 #pragma once
-#include "apps/tools/sandbox/server.hpp"
 #include "connectors/registry.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "tests/sandbox/temp_dir.hpp"
 #include "tests/values.hpp"
+#include "tools/sandbox/server.hpp"
 
 #include <boost/test/unit_test.hpp>
 

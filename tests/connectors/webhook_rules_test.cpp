@@ -1,5 +1,5 @@
 // What needs no server: addresses, the plan of retries, and the type of each end. Nothing here makes a call.
-#include "connectors/webhooks/receiver.hpp"
+#include "delivery/webhooks/receiver.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -4,7 +4,7 @@
 // A mismatch fails the test. With SETTLED_OPENAPI_MISMATCHES=FILE it is appended to that file instead, so
 // that one run of all tests shows all mismatches.
 #pragma once
-#include "apps/tools/harness/web.hpp"
+#include "tools/harness/web.hpp"
 
 #include <string>
 

@@ -1,10 +1,10 @@
 // One address leads to two servers, one after the other.
-#include "apps/tools/harness/database_pair.hpp"
 #include "storage/migrate.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "tests/e2e/load.hpp"
 #include "tests/e2e/settlectl.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tools/harness/database_pair.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,8 +1,8 @@
 // The real settled with all that comes with it (its PostgreSQL, its sandbox), as a child of the test:
 // driven over its port, killed at will, started again on the same folder, and judged from outside.
 #pragma once
-#include "apps/tools/harness/running_settled.hpp"
 #include "storage/check/verify.hpp"
+#include "tools/harness/running_settled.hpp"
 
 #include <atomic>
 #include <chrono>

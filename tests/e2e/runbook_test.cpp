@@ -3,8 +3,8 @@
 //
 // Of a block "```sh", each line is a command. "```sh no-test" is left out, and a block with another name is
 // run by tests/install/backup_test.sh. "```csv first.csv" is written to that file.
-#include "apps/tools/sandbox/server.hpp"
 #include "tests/e2e/load.hpp"
+#include "tools/sandbox/server.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

@@ -1,8 +1,8 @@
 // A house with one nostro whose bank sends statements, for the tests of importing and comparing them.
 #pragma once
-#include "apps/tools/sandbox/statements/day_statement.hpp"
 #include "tests/e2e/load.hpp"
 #include "tests/e2e/settlectl.hpp"
+#include "tools/sandbox/statements/day_statement.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

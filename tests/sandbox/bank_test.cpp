@@ -1,4 +1,4 @@
-#include "apps/tools/sandbox/bank.hpp"
+#include "tools/sandbox/bank.hpp"
 
 #include "tests/sandbox/temp_dir.hpp"
 

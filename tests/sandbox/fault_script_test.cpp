@@ -1,4 +1,4 @@
-#include "apps/tools/sandbox/fault_script.hpp"
+#include "tools/sandbox/fault_script.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,9 +1,9 @@
 // The sandbox's operators of wallets, as their clients see them on the wire. tests/connectors/ has the
 // payments.
-#include "apps/tools/sandbox/customer.hpp"
-#include "apps/tools/sandbox/server.hpp"
 #include "tests/sandbox/temp_dir.hpp"
 #include "text/encoding/base64.hpp"
+#include "tools/sandbox/customer.hpp"
+#include "tools/sandbox/server.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <httplib.h>

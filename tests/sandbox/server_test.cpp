@@ -1,4 +1,4 @@
-#include "apps/tools/sandbox/server.hpp"
+#include "tools/sandbox/server.hpp"
 
 #include "security/hmac.hpp"
 #include "tests/sandbox/sandbox_process.hpp"

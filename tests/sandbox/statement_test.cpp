@@ -1,9 +1,9 @@
 // The sandbox's statements, as our own readers read them.
-#include "apps/tools/sandbox/statements/statement_book.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "formats/statements/sheet_form.hpp"
 #include "tests/formats/statement_files.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tools/sandbox/statements/statement_book.hpp"
 
 using namespace settled;
 using namespace settled::sandbox;

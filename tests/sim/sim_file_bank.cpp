@@ -1,7 +1,7 @@
 #include "tests/sim/sim_file_bank.hpp"
 
-#include "apps/tools/sandbox/files/bank_answers.hpp"
 #include "formats/payments/iso_format.hpp"
+#include "tools/sandbox/files/bank_answers.hpp"
 
 namespace settled::tests {
 namespace {

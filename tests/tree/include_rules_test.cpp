@@ -21,7 +21,8 @@ namespace {
 
 using Folders = std::set<std::string>;
 
-/// A folder may include itself and these. Folders that are not named here (apps, tests) may include all.
+/// A folder may include itself and these. Folders that are not named here (apps, tools, tests) may include
+/// all.
 const std::map<std::string, Folders>& rules() {
   static const std::map<std::string, Folders> table{
       {"text", {}},
@@ -35,7 +36,8 @@ const std::map<std::string, Folders>& rules() {
       {"ledger", {"domain", "messages", "security", "text", "telemetry"}},
       {"storage", {"ledger", "domain", "messages", "security", "text", "telemetry"}},
       {"connectors", {"config", "domain", "formats", "messages", "security", "text", "telemetry"}},
-      {"actors", {"domain", "formats", "messages", "connectors", "text", "telemetry"}},
+      {"delivery", {"connectors", "config", "domain", "messages", "security", "text", "telemetry"}},
+      {"actors", {"domain", "formats", "messages", "connectors", "delivery", "text", "telemetry"}},
       {"port", {"domain", "text"}},
       {"api", {"domain", "messages", "security", "text", "telemetry"}},
       {"http", {"api", "port", "domain", "formats", "messages", "security", "text", "telemetry"}},
@@ -43,14 +45,14 @@ const std::map<std::string, Folders>& rules() {
       {"cluster", {"port", "domain", "messages", "security", "text", "telemetry"}},
       {"runtime",
        {"text", "domain", "formats", "messages", "telemetry", "security", "config", "postgres", "ledger",
-        "storage", "connectors", "actors", "port", "api", "http", "rpc", "cluster"}},
+        "storage", "connectors", "delivery", "actors", "port", "api", "http", "rpc", "cluster"}},
   };
   return table;
 }
 
 /// All folders with sources of ours.
 const Folders all_folders = [] {
-  Folders all{"apps", "tests"};
+  Folders all{"apps", "tools", "tests"};
   for (const auto& [folder, may_include] : rules()) all.insert(folder);
   return all;
 }();
@@ -131,7 +133,7 @@ BOOST_AUTO_TEST_CASE(the_use_cases_know_no_protocol) {
 }
 
 BOOST_AUTO_TEST_CASE(nothing_includes_runtime_but_programs_and_tests) {
-  check("Only apps/ and tests may.", [](const Include& i) {
+  check("Only apps/, tools/ and tests may.", [](const Include& i) {
     return our_folder(i.included) == "runtime" && !may_do_all(i) && i.folder != "runtime";
   });
 }
@@ -147,7 +149,7 @@ BOOST_AUTO_TEST_CASE(only_config_and_runtime_see_the_settings_of_the_whole_progr
 BOOST_AUTO_TEST_CASE(nothing_includes_tests_or_apps) {
   check("They are at the end of the chain.", [](const Include& i) {
     auto to = our_folder(i.included);
-    return (to == "tests" || to == "apps") && !may_do_all(i);
+    return (to == "tests" || to == "apps" || to == "tools") && !may_do_all(i);
   });
 }
 

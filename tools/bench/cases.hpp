@@ -1,0 +1,41 @@
+// All cases. bench/README.md says what each one measures, and why.
+#pragma once
+#include "tools/bench/lab.hpp"
+
+namespace settled::bench {
+
+std::vector<Result> http_single(Lab& lab);
+std::vector<Result> http_batch(Lab& lab);
+std::vector<Result> over_grpc(Lab& lab);
+std::vector<Result> with_tls(Lab& lab);
+std::vector<Result> hot_account(Lab& lab);
+std::vector<Result> sync_2ms(Lab& lab);
+std::vector<Result> two_phase(Lab& lab);
+std::vector<Result> latency(Lab& lab);
+std::vector<Result> sick_bank(Lab& lab);
+std::vector<Result> managed_connectors(Lab& lab);
+std::vector<Result> overload(Lab& lab);
+std::vector<Result> rollback(Lab& lab);
+std::vector<Result> recovery(Lab& lab);
+std::vector<Result> memory(Lab& lab);
+std::vector<Result> growth(Lab& lab);
+std::vector<Result> long_history(Lab& lab);
+std::vector<Result> edge(Lab& lab);
+std::vector<Result> core(Lab& lab);
+std::vector<Result> bulk(Lab& lab);
+std::vector<Result> files(Lab& lab);
+std::vector<Result> reconcile(Lab& lab);
+std::vector<Result> statement_readers(Lab& lab);
+std::vector<Result> statement_sheets(Lab& lab);
+std::vector<Result> transfers(Lab& lab);
+std::vector<Result> neighbours(Lab& lab);
+std::vector<Result> payments(Lab& lab);
+std::vector<Result> payouts(Lab& lab);
+std::vector<Result> webhooks(Lab& lab);
+std::vector<Result> consoles(Lab& lab);
+std::vector<Result> console_pages(Lab& lab);
+std::vector<Result> many_wallets(Lab& lab);
+std::vector<Result> soak(Lab& lab);
+std::vector<Result> takeover(Lab& lab);
+
+}  // namespace settled::bench
