@@ -7,12 +7,12 @@ before_the_checks=bb6b9a77446f382d7098d03c344b38aed7504e27
 tidy_newest=30
 
 # What is new or changed since a commit, committed or not, the newest first. A file that was only moved is neither, and
-# nor is one that only follows a move with its includes.
+# nor is one that only follows a move with its includes or imports.
 changed_files() {
   git cat-file -e "$1^{commit}" 2>/dev/null || die 69 "This clone lacks the commit $1. Run: git fetch --unshallow"
   git ls-files --others --exclude-standard
   awk 'FILENAME == ARGV[1] { changed[$0]; next } $0 in changed { print; delete changed[$0] }' <(
-    git diff -M -l 0 --numstat -I '^#include "' --ignore-blank-lines --diff-filter=d "$1" |
+    git diff -M -l 0 --numstat -I '^#include "' -I ' from "\.' --ignore-blank-lines --diff-filter=d "$1" |
       awk -F '\t' '$1 != "0" || $2 != "0" { print $3 }' | sed -E 's/\{[^{}]* => ([^{}]*)\}/\1/; s/^.* => //; s#//#/#'
   ) <(git diff --name-only HEAD && git log --name-only --format= "$1..HEAD" && git ls-files)
 }

@@ -4,10 +4,10 @@
 #include "domain/settlements/kinds.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/mutant.hpp"
+#include "text/catalogue/banks/rails.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
-#include "text/catalogue/rails.hpp"
 #include "text/time.hpp"
 
 #include <thread>

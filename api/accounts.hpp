@@ -1,6 +1,6 @@
 // Accounts, as a client may see them.
 #pragma once
-#include "api/desk.hpp"
+#include "api/front/desk.hpp"
 
 namespace settled {
 

@@ -1,7 +1,7 @@
 // Payments from and to wallets at operators: start, find, wait for, cancel and refund one. Each answer is as
 // the client may read it.
 #pragma once
-#include "api/desk.hpp"
+#include "api/front/desk.hpp"
 #include "domain/settlements/payment_legs.hpp"
 
 namespace settled {

@@ -1,6 +1,6 @@
 // Payouts to accounts at banks: order, find, wait for and cancel one, and replay a dead letter.
 #pragma once
-#include "api/desk.hpp"
+#include "api/front/desk.hpp"
 #include "messages/payouts.hpp"
 
 namespace settled {

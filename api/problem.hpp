@@ -1,7 +1,7 @@
 // Why a request was refused, and what became of its money. Each front prints it in its own way.
 #pragma once
+#include "api/front/requester.hpp"
 #include "api/refusal_table.hpp"
-#include "api/requester.hpp"
 #include "domain/refusal.hpp"
 
 #include <string>

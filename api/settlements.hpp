@@ -1,6 +1,6 @@
 // Orders between banks: send, find, wait for, cancel and repeat one.
 #pragma once
-#include "api/desk.hpp"
+#include "api/front/desk.hpp"
 #include "api/idempotency.hpp"
 
 namespace settled {

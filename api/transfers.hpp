@@ -1,6 +1,6 @@
 // Transfers between wallets: send, find and cancel one.
 #pragma once
-#include "api/desk.hpp"
+#include "api/front/desk.hpp"
 
 namespace settled {
 

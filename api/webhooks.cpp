@@ -1,6 +1,6 @@
 #include "api/webhooks.hpp"
 
-#include "api/admission.hpp"
+#include "api/access/admission.hpp"
 #include "text/json/json_text.hpp"
 
 #include <caf/send.hpp>

@@ -1,6 +1,6 @@
 // Who may have webhooks, and which events a participant gets.
 #pragma once
-#include "api/desk.hpp"
+#include "api/front/desk.hpp"
 
 namespace settled {
 

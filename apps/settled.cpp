@@ -3,7 +3,7 @@
 #include "config/load.hpp"
 #include "config/places.hpp"
 #include "connectors/registry.hpp"
-#include "runtime/service_manager.hpp"
+#include "runtime/process/service_manager.hpp"
 #include "runtime/system.hpp"
 #include "storage/migrations.hpp"
 #include "telemetry/demo_clock.hpp"

@@ -2,9 +2,9 @@
 // each setting its name, its range and its other names. Code outside runtime/ has settings of its own and
 // does not see the whole.
 #pragma once
-#include "config/connector_config.hpp"
-#include "config/environment.hpp"
+#include "config/connectors/connector_config.hpp"
 #include "config/nats.hpp"
+#include "config/sources/environment.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/rules/limits.hpp"

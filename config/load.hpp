@@ -2,7 +2,7 @@
 // earlier one. All problems are reported together.
 #pragma once
 #include "config/config.hpp"
-#include "config/connector_schema.hpp"
+#include "config/connectors/connector_schema.hpp"
 #include "config/init_wish.hpp"
 
 #include <iosfwd>

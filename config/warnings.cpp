@@ -2,10 +2,10 @@
 
 #include "config/address.hpp"
 #include "config/cluster.hpp"
-#include "config/collector.hpp"
 #include "config/database_tls.hpp"
 #include "config/front_door.hpp"
 #include "config/schema.hpp"
+#include "config/sources/collector.hpp"
 
 namespace settled {
 

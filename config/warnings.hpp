@@ -5,7 +5,7 @@
 // concerns a new setting, belongs to `problems` in check.cpp.
 #pragma once
 #include "config/config.hpp"
-#include "config/connector_schema.hpp"
+#include "config/connectors/connector_schema.hpp"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // The address of a bank's API, as operators write it into a setting `url`. For all connectors that speak
 // HTTP.
 #pragma once
-#include "config/environment.hpp"
+#include "config/sources/environment.hpp"
 
 #include <string>
 

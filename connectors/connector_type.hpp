@@ -1,7 +1,7 @@
 // A type of connector: its name, its settings, what its banks promise, and how one is made. Each folder of
 // connectors/ defines one, and connectors/registry.cpp lists them.
 #pragma once
-#include "config/connector_schema.hpp"
+#include "config/connectors/connector_schema.hpp"
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
 #include "domain/rails/routing.hpp"

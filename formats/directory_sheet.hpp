@@ -2,7 +2,7 @@
 // row.
 #pragma once
 #include "domain/beneficiaries/bank_directory.hpp"
-#include "formats/heading.hpp"
+#include "formats/sheets/heading.hpp"
 
 namespace settled {
 

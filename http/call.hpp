@@ -1,7 +1,7 @@
 // A request that passed the gate, and how the functions of a route read it: ids in paths, parameters,
 // cursors, bodies. What is wrong goes to the call's errors; the client gets all of them in one answer.
 #pragma once
-#include "api/viewer.hpp"
+#include "api/access/viewer.hpp"
 #include "domain/access/access.hpp"
 #include "domain/written/number_plan.hpp"
 #include "http/json/json_in.hpp"

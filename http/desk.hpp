@@ -1,6 +1,6 @@
 // The usual tasks of a route that asks one actor. A route with rules of its own calls a use case of api/.
 #pragma once
-#include "api/desk.hpp"
+#include "api/front/desk.hpp"
 #include "http/answers.hpp"
 #include "text/catalogue/requests.hpp"
 

@@ -1,6 +1,6 @@
 #include "http/query.hpp"
 
-#include "api/requester.hpp"
+#include "api/front/requester.hpp"
 #include "http/json/json_in.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"

@@ -1,6 +1,6 @@
 // The part of a URL behind the '?', and the headers that carry a small grammar of their own.
 #pragma once
-#include "api/event_feed.hpp"
+#include "api/front/event_feed.hpp"
 #include "domain/refusal.hpp"
 #include "port/exchange.hpp"
 

@@ -1,6 +1,6 @@
 #include "http/report_page.hpp"
 
-#include "formats/csv.hpp"
+#include "formats/sheets/csv.hpp"
 #include "text/encoding/markup.hpp"
 
 #include <sstream>

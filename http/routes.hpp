@@ -2,7 +2,7 @@
 // routes, the functions that read their requests and make their answers, and the JSON Schema of their bodies.
 // Requests are routed by these rows, and the OpenAPI document is made of them.
 #pragma once
-#include "api/admission.hpp"
+#include "api/access/admission.hpp"
 #include "api/problem.hpp"
 #include "domain/access/scope.hpp"
 #include "domain/refusal.hpp"
@@ -21,10 +21,10 @@ namespace settled {
 
 struct Call;       // http/call.hpp
 struct NewOrders;  // http/ticket.hpp
-class Desk;        // api/desk.hpp
+class Desk;        // api/front/desk.hpp
 class Ticket;      // http/ticket.hpp
-class Rates;       // api/rates.hpp
-struct GateRules;  // http/gate.hpp
+class Rates;       // api/access/rates.hpp
+struct GateRules;  // http/front/gate.hpp
 using TicketPtr = std::shared_ptr<Ticket>;
 
 /// What the front actor does for a request that was read: it asks an actor and answers the client.
@@ -83,13 +83,14 @@ struct Route {
   // What the route does: one of these, or `answer_at_once` and `read`. They run on a thread of the port.
   /// Makes the task, or notes in `call.errors` what is wrong with the request. The body may be moved.
   Task (*read)(Call& call) = nullptr;
-  /// The same for orders. The front actor gathers them and hands them to the intake (api/front_actor.cpp).
+  /// The same for orders. The front actor gathers them and hands them to the intake
+  /// (api/front/front_actor.cpp).
   void (*read_orders)(Call& call, NewOrders& orders) = nullptr;
   /// Answers without an actor. If it returns nothing, `read` is next.
   std::optional<Response> (*answer_at_once)(const Request& request, const FrontStatus& status) = nullptr;
 
   // What the gate and the front treat in a special way.
-  bool keeps_receipt = false;     // a repeated request is answered from memory (http/replays.hpp)
+  bool keeps_receipt = false;     // a repeated request is answered from memory (http/front/replays.hpp)
   bool large_body = false;        // up to HttpLimits::batch_body_bytes
   bool file_body = false;         // a file of any type, alone or in a form; up to HttpLimits::file_body_bytes
   bool statement_body = false;    // with file_body: up to HttpLimits::statement_body_bytes

@@ -1,6 +1,6 @@
 // Streams as server-sent events (text/event-stream).
 #pragma once
-#include "api/streams.hpp"
+#include "api/front/streams.hpp"
 #include "http/ticket.hpp"
 
 namespace settled {

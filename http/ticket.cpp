@@ -1,6 +1,6 @@
 #include "http/ticket.hpp"
 
-#include "api/gathering.hpp"
+#include "api/front/gathering.hpp"
 #include "domain/access/access.hpp"
 #include "http/answers.hpp"
 #include "http/resources/money/orders.hpp"

@@ -1,9 +1,9 @@
 // One request on its way through the front actor: what is to be done for it, and how it is answered.
 #pragma once
-#include "api/door.hpp"
-#include "api/requester.hpp"
+#include "api/front/door.hpp"
+#include "api/front/requester.hpp"
+#include "http/front/replays.hpp"
 #include "http/problem.hpp"
-#include "http/replays.hpp"
 #include "http/routes.hpp"
 #include "messages/settling.hpp"
 #include "port/exchange.hpp"

@@ -42,7 +42,7 @@ struct ActorsFound {
 /// To an actor that supervises others: make one of them fail. See KillActor.
 struct KillOneChild {};
 
-/// runtime/actor_tree: the root of the supervision.
+/// runtime/supervision/actor_tree: the root of the supervision.
 using SupervisorActor = caf::typed_actor<caf::replies_to<ReadActors>::with<ActorsFound>,
                                          caf::replies_to<RestartActor>::with<ActorsFound>,
                                          caf::replies_to<KillActor>::with<ActorsFound>>;

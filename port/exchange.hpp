@@ -15,7 +15,7 @@
 namespace settled {
 
 struct Client;        // domain/access/access.hpp
-struct CheckedToken;  // api/tokens.hpp
+struct CheckedToken;  // api/access/tokens.hpp
 
 /// Compares two texts. Ignores the case of ASCII letters.
 bool same_ignoring_case(std::string_view a, std::string_view b);

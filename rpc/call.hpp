@@ -1,8 +1,8 @@
 // One call on its way through the front actor, and the methods that it can ask for.
 #pragma once
-#include "api/admission.hpp"
-#include "api/desk.hpp"
-#include "api/door.hpp"
+#include "api/access/admission.hpp"
+#include "api/front/desk.hpp"
+#include "api/front/door.hpp"
 #include "port/exchange.hpp"
 #include "rpc/wire.hpp"
 

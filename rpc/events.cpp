@@ -1,6 +1,6 @@
 // The stream of events. The feed gives a client no more than it takes, so one that does not read costs little
 // memory.
-#include "api/streams.hpp"
+#include "api/front/streams.hpp"
 #include "rpc/call.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/accounts.hpp"

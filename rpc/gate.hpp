@@ -1,6 +1,6 @@
 // Lets a call in by its metadata, reads it, and hands it to the front actor.
 #pragma once
-#include "api/door.hpp"
+#include "api/front/door.hpp"
 #include "port/exchange.hpp"
 
 namespace settled::rpc {

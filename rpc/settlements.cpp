@@ -1,7 +1,7 @@
 // Orders between banks. Their fields are those of domain/settlements/order_fields.hpp, found by name.
 #include "api/settlements.hpp"
 
-#include "api/gathering.hpp"
+#include "api/front/gathering.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "domain/settlements/payment_outcome.hpp"
 #include "rpc/call.hpp"

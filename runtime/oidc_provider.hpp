@@ -1,7 +1,7 @@
 // Calls to the identity provider. A thread of its own reads what the provider publishes, so no request and no
 // start waits for it.
 #pragma once
-#include "api/identity_provider.hpp"
+#include "api/access/identity_provider.hpp"
 #include "config/config.hpp"
 
 namespace settled {

@@ -1,6 +1,6 @@
 #include "config/load.hpp"
 #include "runtime/cluster/node.hpp"
-#include "runtime/endpoint.hpp"
+#include "runtime/process/endpoint.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/migrate.hpp"
 #include "storage/pg/pg_connect.hpp"

@@ -16,7 +16,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "formats/file_kind.hpp"
-#include "formats/payroll.hpp"
+#include "formats/orders/payroll.hpp"
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
 

@@ -1,6 +1,6 @@
 #include "actors/hub/hub_settlement.hpp"
 
-#include "text/catalogue/hub.hpp"
+#include "text/catalogue/banks/hub.hpp"
 
 #include <algorithm>
 #include <utility>

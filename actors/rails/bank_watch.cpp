@@ -1,8 +1,8 @@
 #include "actors/rails/bank_watch.hpp"
 
 #include "actors/rails/rail_condition.hpp"
+#include "text/catalogue/banks/rails.hpp"
 #include "text/catalogue/decisions.hpp"
-#include "text/catalogue/rails.hpp"
 
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 #include "actors/rails/courier_actor.hpp"
 
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 #include "text/json/json_text.hpp"
 
 #include <caf/all.hpp>

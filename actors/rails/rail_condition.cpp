@@ -1,7 +1,7 @@
 #include "actors/rails/rail_condition.hpp"
 
+#include "text/catalogue/banks/rails.hpp"
 #include "text/catalogue/decisions.hpp"
-#include "text/catalogue/rails.hpp"
 
 namespace settled {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "actors/statements/statement_import.hpp"
 #include "telemetry/failpoint.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
 

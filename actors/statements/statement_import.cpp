@@ -3,10 +3,10 @@
 #include "domain/bank.hpp"
 #include "domain/statements/account_number.hpp"
 #include "formats/statements/statement_file.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/history.hpp"
-#include "text/catalogue/reconciliation.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>

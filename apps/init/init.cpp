@@ -8,7 +8,7 @@
 #include "connectors/registry.hpp"
 #include "domain/access/access.hpp"
 #include "postgres/postgres_cluster.hpp"
-#include "runtime/port_holder.hpp"
+#include "runtime/process/port_holder.hpp"
 #include "runtime/system.hpp"
 #include "security/hmac.hpp"
 #include "security/tls.hpp"

@@ -1,6 +1,6 @@
 // What the groups of commands share on the command line.
 #pragma once
-#include "apps/settlectl/context.hpp"
+#include "apps/settlectl/client/context.hpp"
 
 #include <functional>
 #include <memory>

@@ -1,6 +1,6 @@
 // The commands of settlectl. Each returns its exit code. An error throws Stop with a sentence.
 #pragma once
-#include "apps/settlectl/context.hpp"
+#include "apps/settlectl/client/context.hpp"
 #include "apps/settlectl/input_file.hpp"
 
 #include <cstddef>

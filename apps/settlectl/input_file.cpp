@@ -1,6 +1,6 @@
 #include "apps/settlectl/input_file.hpp"
 
-#include "apps/settlectl/context.hpp"
+#include "apps/settlectl/client/context.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"

@@ -2,7 +2,7 @@
 #pragma once
 #include "domain/bulk/file_bytes.hpp"
 #include "domain/bulk/file_choices.hpp"
-#include "formats/titles.hpp"
+#include "formats/sheets/titles.hpp"
 #include "port/limits.hpp"
 
 #include <string>

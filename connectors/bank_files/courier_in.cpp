@@ -10,7 +10,7 @@
 #include "security/digest.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/log.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/encoding/utf8.hpp"

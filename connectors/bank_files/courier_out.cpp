@@ -3,7 +3,7 @@
 #include "domain/settlements/tries.hpp"
 #include "security/digest.hpp"
 #include "telemetry/failpoint.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/encoding/hex.hpp"
 

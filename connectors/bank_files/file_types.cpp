@@ -3,7 +3,7 @@
 #include "connectors/http_client.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "security/signing/verifier.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 
 namespace settled {
 namespace {

@@ -2,7 +2,7 @@
 #include "connectors/rest_bank/bank_answer.hpp"
 #include "connectors/rest_bank/rest_bank_line.hpp"
 #include "security/hmac.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <future>

@@ -1,7 +1,7 @@
 // Some texts are in the database or under a signature, and so the API has them in English only.
 // This gives the usual ones in French. A line of any other form stays as it is.
 import { known, lang } from "./text";
-import { recordedTexts } from "./texts_recorded";
+import { recordedTexts } from "./texts/recorded";
 
 const forms = Object.entries(recordedTexts).map(([en, fr]) => ({
   pattern: new RegExp(`^${en.replace(/[.()]/g, "\\$&").replace(/\{(\w+)\}/g, "(?<$1>.+?)")}$`),

@@ -2,7 +2,7 @@
 import { signal } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { call, get, post, type Refusal, type Session, type Shown, session, signedIn, signedOut, whoAmI } from "./api";
-import { Field } from "./parts";
+import { Field } from "./kit/parts";
 import { go } from "./route";
 import { lookAgain } from "./store";
 import { t } from "./text";

@@ -2,7 +2,7 @@
 // {name} is a value. {count|payment|payments} is the word that fits the number.
 import { signal } from "@preact/signals";
 import { grouped } from "./format";
-import { all } from "./texts";
+import { all } from "./texts/all";
 
 export type Lang = "en" | "fr";
 const stored = localStorage.getItem("lang");

@@ -3,8 +3,8 @@
 #include "domain/access/participant_reader.hpp"
 #include "domain/bank.hpp"
 #include "domain/records/record_fields.hpp"
+#include "text/catalogue/banks/hub.hpp"
 #include "text/catalogue/decisions.hpp"
-#include "text/catalogue/hub.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 

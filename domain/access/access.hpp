@@ -55,7 +55,7 @@ struct Client {
   Role role = Role::admin;
   Scopes scopes;
   bool person = false;  // a system cannot be one of the two people who decide
-  /// The same client with the key of its request. api/key_ring.hpp fills it in.
+  /// The same client with the key of its request. api/access/key_ring.hpp fills it in.
   Caller acting = {};
   /// One person has made this key, so it has lost the scopes that change something.
   bool key_only_reads = false;

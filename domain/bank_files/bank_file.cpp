@@ -1,7 +1,7 @@
 #include "domain/bank_files/bank_file.hpp"
 
 #include "domain/payouts/bank_reasons.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/words.hpp"
 

@@ -3,7 +3,7 @@
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/statements/bank_amount.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/records/record_fields.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 #include "text/closest_name.hpp"
 #include "text/words.hpp"
 

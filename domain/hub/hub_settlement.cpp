@@ -1,6 +1,6 @@
 #include "domain/hub/hub_settlement.hpp"
 
-#include "text/catalogue/hub.hpp"
+#include "text/catalogue/banks/hub.hpp"
 #include "text/words.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "domain/payouts/bank_reasons.hpp"
 
-#include "text/catalogue/bank_reasons.hpp"
+#include "text/catalogue/banks/bank_reasons.hpp"
 #include "text/catalogue/payouts.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "domain/reconciliation/reconciliation.hpp"
 
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/words.hpp"
 
 namespace settled {

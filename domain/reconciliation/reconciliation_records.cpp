@@ -2,7 +2,7 @@
 
 #include "domain/records/record_fields.hpp"
 #include "domain/statements/bank_amount.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"

@@ -4,7 +4,7 @@
 #include "domain/payouts/beneficiary.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/windows.hpp"

@@ -1,7 +1,7 @@
 #include "domain/statements/account_number.hpp"
 
 #include "domain/reconciliation/open_items.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {

@@ -1,7 +1,7 @@
 #include "domain/statements/bank_statement.hpp"
 
 #include "domain/money.hpp"
-#include "text/catalogue/statements.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/words.hpp"
 
 #include <array>

@@ -1,7 +1,7 @@
 // A file of fixed or separated fields, as a record describes it. It has basic Latin characters only.
 #include "formats/payments/basic_latin.hpp"
 #include "formats/payments/payment_format.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "formats/payments/basic_latin.hpp"
 #include "formats/payments/iso_xml.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {

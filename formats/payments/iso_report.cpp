@@ -2,7 +2,7 @@
 
 #include "formats/xml_stream.hpp"
 #include "pugixml.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/words.hpp"
 

@@ -4,7 +4,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "formats/payments/basic_latin.hpp"
 #include "formats/payments/payment_format.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 
 #include <algorithm>
 

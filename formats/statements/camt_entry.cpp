@@ -2,7 +2,7 @@
 
 #include "formats/file_kind.hpp"
 #include "formats/statements/field_values.hpp"
-#include "text/catalogue/statements.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 

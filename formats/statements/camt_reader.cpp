@@ -4,7 +4,7 @@
 #include "formats/statements/camt_entry.hpp"
 #include "formats/statements/field_values.hpp"
 #include "formats/xml_stream.hpp"
-#include "text/catalogue/statements.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/words.hpp"
 
 #include <pugixml.hpp>

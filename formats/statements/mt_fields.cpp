@@ -1,7 +1,7 @@
 #include "formats/statements/mt_fields.hpp"
 
 #include "formats/file_kind.hpp"
-#include "text/catalogue/statements.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/encoding/encodings.hpp"
 #include "text/words.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "domain/money.hpp"
 #include "formats/file_kind.hpp"
-#include "text/catalogue/statements.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/encoding/utf8.hpp"
 
 namespace settled {

@@ -5,10 +5,10 @@
 #include "formats/statements/json_reader.hpp"
 #include "formats/statements/mt_fields.hpp"
 #include "formats/statements/mt_reader.hpp"
-#include "formats/statements/sheet_reader.hpp"
+#include "formats/statements/sheets/sheet_reader.hpp"
 #include "formats/zip_file.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/statements.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>

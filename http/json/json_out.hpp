@@ -1,7 +1,7 @@
 // Answers: settlements, receipts, accounts, entries and events as JSON. Amounts are decimal text.
 #pragma once
-#include "api/event_feed.hpp"
-#include "api/viewer.hpp"
+#include "api/access/viewer.hpp"
+#include "api/front/event_feed.hpp"
 #include "domain/sums.hpp"
 #include "http/problem.hpp"
 #include "messages/actors.hpp"

@@ -2,7 +2,7 @@
 
 #include "domain/settlements/order_fields.hpp"
 #include "domain/settlements/payment_outcome.hpp"
-#include "formats/workbook.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/openapi/examples.hpp"
 #include "http/openapi/openapi_schemas.hpp"

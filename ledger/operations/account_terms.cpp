@@ -6,10 +6,10 @@
 #include "domain/statements/account_number.hpp"
 #include "ledger/operations/account_desk.hpp"
 #include "text/catalogue/accounts.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"
-#include "text/catalogue/reconciliation.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 #include "domain/rails/connector_record.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/windows.hpp"
 
 #include <algorithm>

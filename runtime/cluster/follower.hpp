@@ -2,7 +2,7 @@
 // watches the replica.
 #pragma once
 #include "cluster/wire.hpp"
-#include "runtime/process.hpp"
+#include "runtime/process/process.hpp"
 #include "storage/cluster/pg_follower.hpp"
 
 #include <thread>

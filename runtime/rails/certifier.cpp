@@ -6,8 +6,8 @@
 #include "domain/written/written_amount.hpp"
 #include "domain/written/written_phone.hpp"
 #include "storage/connectors/connector_registry.hpp"
-#include "text/catalogue/bank_files.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/decisions.hpp"
 
 #include <caf/send.hpp>

@@ -2,7 +2,7 @@
 #pragma once
 #include "actors/intake/intake.hpp"
 #include "actors/rails/circuit_breaker.hpp"
-#include "config/connector_config.hpp"
+#include "config/connectors/connector_config.hpp"
 #include "connectors/connector.hpp"
 #include "connectors/http_client.hpp"
 

@@ -1,10 +1,10 @@
 #include "runtime/rails/rail_maker.hpp"
 
-#include "config/connector_json.hpp"
+#include "config/connectors/connector_json.hpp"
 #include "connectors/bank_files/file_connector.hpp"
 #include "connectors/registry.hpp"
 #include "security/tls.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 #include "text/json/json_tree.hpp"
 
 #include <fstream>

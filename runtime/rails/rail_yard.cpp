@@ -2,7 +2,7 @@
 
 #include "actors/rails/connector.hpp"
 #include "telemetry/log.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 
 #include <caf/event_based_actor.hpp>
 #include <caf/scoped_actor.hpp>

@@ -1,11 +1,11 @@
 // What people ask of the rail yard.
-#include "config/connector_json.hpp"
+#include "config/connectors/connector_json.hpp"
 #include "config/setting.hpp"
 #include "connectors/registry.hpp"
 #include "domain/records/record_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "runtime/rails/rail_yard.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/encoding/utf8.hpp"

@@ -2,7 +2,7 @@
 
 #include "storage/connectors/pg_exchanges.hpp"
 #include "storage/pg/database_actor.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/typed_event_based_actor.hpp>

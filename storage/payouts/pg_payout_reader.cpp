@@ -15,7 +15,7 @@
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 
 #include <fmt/format.h>
 #include <pqxx/pqxx>

@@ -10,7 +10,7 @@ namespace settled {
 std::string has_outcome(PaymentOutcome outcome);
 /// A condition that the index of obligations can answer. `value` is SQL.
 std::string has_obligation(const std::string& value);
-/// The rules of `sees` and `owns` (api/viewer.hpp) for settlements of all kinds. Both values are SQL.
+/// The rules of `sees` and `owns` (api/access/viewer.hpp) for settlements of all kinds. Both values are SQL.
 std::string seen_by_participant(const std::string& bank, const std::string& owner);
 /// A condition on a column with a time.
 std::string in_period(const std::string& column, const TimeRange& period);

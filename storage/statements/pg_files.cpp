@@ -1,6 +1,6 @@
 #include "storage/statements/pg_files.hpp"
 
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/json/json_value.hpp"
 
 #include <fmt/format.h>

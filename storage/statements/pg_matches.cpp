@@ -2,7 +2,7 @@
 
 #include "domain/archived.hpp"
 #include "storage/statements/pg_parts.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 
 #include <fmt/format.h>
 

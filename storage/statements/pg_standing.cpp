@@ -1,7 +1,7 @@
 // A file becomes evidence, is withdrawn, or is taken back by two people.
 #include "domain/archived.hpp"
 #include "storage/statements/pg_files.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 
 #include <fmt/format.h>
 

@@ -6,7 +6,7 @@
 #include "storage/statements/pg_files.hpp"
 #include "storage/statements/pg_matches.hpp"
 #include "storage/statements/pg_words.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 #include "storage/statements/pg_undecided.hpp"
 
 #include "storage/statements/pg_items.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/tries.hpp"
 
 #include <fmt/format.h>

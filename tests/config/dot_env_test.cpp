@@ -1,5 +1,5 @@
 // A file .env is read as a shell and the dotenv libraries read it.
-#include "config/dot_env.hpp"
+#include "config/sources/dot_env.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,9 +1,9 @@
 #include "config/load.hpp"
 
 #include "config/address.hpp"
-#include "config/collector.hpp"
 #include "config/front_door.hpp"
 #include "config/schema.hpp"
+#include "config/sources/collector.hpp"
 #include "connectors/registry.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
 #include "security/tls.hpp"
@@ -708,7 +708,9 @@ BOOST_AUTO_TEST_CASE(every_flag_of_a_key_is_on_the_command_line_and_every_remedy
       BOOST_TEST((taken((*at)[1].str(), "x") || (file.filename() == "flags.cpp" && of_init((*at)[1].str()))),
                  file << " names " << (*at)[1].str());
   };
-  for (const char* folder : {"runtime", "storage", "config"})
+  for (const char* folder :
+       {"runtime", "runtime/guard", "runtime/parts", "runtime/process", "runtime/supervision", "storage",
+        "config", "config/connectors", "config/sources"})
     for (const auto& entry : fs::directory_iterator(root / folder)) {
       std::ifstream in(entry.path());
       if (entry.path().extension() == ".cpp")

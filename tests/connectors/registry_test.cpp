@@ -1,6 +1,6 @@
 #include "connectors/registry.hpp"
 
-#include "config/connector_json.hpp"
+#include "config/connectors/connector_json.hpp"
 #include "config/schema.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
 #include "security/secrets/secret_keeper.hpp"

@@ -1,5 +1,5 @@
 // Files and bodies as people and other systems send them, over the real program.
-#include "formats/workbook.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "tests/e2e/load.hpp"
 #include "tests/e2e/settlectl.hpp"
 

@@ -1,4 +1,4 @@
-#include "formats/csv.hpp"
+#include "formats/sheets/csv.hpp"
 
 #include "text/encoding/utf8.hpp"
 

@@ -1,5 +1,5 @@
 // The workbooks in tests/formats/saved were saved by LibreOffice 7.4.
-#include "formats/workbook.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "tests/formats/saved_files.hpp"
 #include "tests/formats/statement_files.hpp"
 

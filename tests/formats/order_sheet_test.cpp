@@ -1,4 +1,4 @@
-#include "formats/order_sheet.hpp"
+#include "formats/orders/order_sheet.hpp"
 
 #include "tests/shared_files.hpp"
 

@@ -1,6 +1,6 @@
-#include "formats/pain001.hpp"
+#include "formats/orders/pain001.hpp"
 
-#include "formats/decimal_sum.hpp"
+#include "formats/sheets/decimal_sum.hpp"
 #include "tests/formats/saved_files.hpp"
 #include "tests/shared_files.hpp"
 

@@ -1,5 +1,5 @@
 // A payroll never guesses who is paid.
-#include "formats/csv.hpp"
+#include "formats/sheets/csv.hpp"
 #include "tests/formats/saved_files.hpp"
 
 #include <boost/test/unit_test.hpp>

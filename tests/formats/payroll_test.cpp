@@ -1,5 +1,5 @@
 // Files of payments as spreadsheets and banks write them, and files that are something else.
-#include "formats/payroll.hpp"
+#include "formats/orders/payroll.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -1,6 +1,6 @@
 // Random payrolls in every form that people save are read back as they were meant, and damaged cells are
 // never read as something else. A failure prints its seed.
-#include "formats/workbook.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "tests/formats/saved_files.hpp"
 
 #include <boost/test/unit_test.hpp>

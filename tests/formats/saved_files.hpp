@@ -1,6 +1,6 @@
 // Makes files as other programs save them, and reads a payroll as the check does.
 #pragma once
-#include "formats/payroll.hpp"
+#include "formats/orders/payroll.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <string>

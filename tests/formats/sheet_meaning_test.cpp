@@ -1,7 +1,7 @@
 // A sheet is read as it was meant, or its reader asks.
-#include "formats/statements/sheet_form.hpp"
-#include "formats/workbook.hpp"
-#include "formats/workbook_values.hpp"
+#include "formats/sheets/workbook.hpp"
+#include "formats/sheets/workbook_values.hpp"
+#include "formats/statements/sheets/sheet_form.hpp"
 #include "formats/zip_file.hpp"
 #include "tests/formats/statement_files.hpp"
 #include "text/json/json_value.hpp"

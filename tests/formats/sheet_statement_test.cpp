@@ -1,4 +1,4 @@
-#include "formats/workbook.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "tests/formats/statement_files.hpp"
 
 BOOST_AUTO_TEST_SUITE(sheet_statement_test)

@@ -1,5 +1,5 @@
 // Workbooks as spreadsheets and libraries write them, and workbooks that cannot be used.
-#include "formats/workbook.hpp"
+#include "formats/sheets/workbook.hpp"
 
 #include "formats/zip_file.hpp"
 #include "tests/formats/saved_files.hpp"

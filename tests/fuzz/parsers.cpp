@@ -1,7 +1,7 @@
 // What `./dev fuzz` runs: the first byte of an input chooses a parser, and the rest is its text. A parser may
 // refuse any text. It must not crash, throw, hang or fill the memory. A new parser gets a row here, and
 // examples in tests/fuzz/seeds.py.
-#include "config/dot_env.hpp"
+#include "config/sources/dot_env.hpp"
 #include "connectors/mojaloop_hub/hub_answers.hpp"
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
 #include "connectors/operators/operator_answer.hpp"
@@ -9,10 +9,10 @@
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/rules/screening.hpp"
 #include "domain/written/written_phone.hpp"
-#include "formats/order_sheet.hpp"
-#include "formats/pain001.hpp"
+#include "formats/orders/order_sheet.hpp"
+#include "formats/orders/pain001.hpp"
+#include "formats/orders/payroll.hpp"
 #include "formats/payments/iso_report.hpp"
-#include "formats/payroll.hpp"
 #include "formats/statements/statement_file.hpp"
 #include "formats/statements/statement_json.hpp"
 #include "formats/zip_file.hpp"

@@ -1,5 +1,5 @@
 // What the feed reads from the database, and for whom.
-#include "api/event_feed.hpp"
+#include "api/front/event_feed.hpp"
 
 #include "http/server_sent_events.hpp"
 

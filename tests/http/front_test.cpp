@@ -1,5 +1,5 @@
 // The REST contract, seen by a client of the whole front over small working actors.
-#include "http/front.hpp"
+#include "http/front/front.hpp"
 
 #include "api/idempotency.hpp"
 #include "http/openapi/openapi.hpp"

@@ -1,7 +1,7 @@
 // The whole front over simple but working actors, and a client for it.
 #pragma once
 #include "api/idempotency.hpp"
-#include "http/front.hpp"
+#include "http/front/front.hpp"
 #include "tests/http/fake_books.hpp"
 #include "tests/http/raw_client.hpp"
 

@@ -1,4 +1,4 @@
-#include "api/key_ring.hpp"
+#include "api/access/key_ring.hpp"
 
 #include "security/access_key.hpp"
 #include "security/digest.hpp"

@@ -1,5 +1,5 @@
 // The pages for a browser: what they load, and what they say without their files.
-#include "http/pages.hpp"
+#include "http/front/pages.hpp"
 
 #include "tests/http/house_impl.hpp"
 

@@ -1,4 +1,4 @@
-#include "api/rate_counter.hpp"
+#include "api/access/rate_counter.hpp"
 
 #include <boost/test/unit_test.hpp>
 

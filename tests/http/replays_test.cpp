@@ -1,4 +1,4 @@
-#include "http/replays.hpp"
+#include "http/front/replays.hpp"
 
 #include <boost/test/unit_test.hpp>
 

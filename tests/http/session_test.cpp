@@ -1,6 +1,6 @@
 // A browser signs in with a key once, and its cookie stands for the key from then on.
-#include "api/rates.hpp"
-#include "http/gate.hpp"
+#include "api/access/rates.hpp"
+#include "http/front/gate.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 

@@ -1,4 +1,4 @@
-#include "api/viewer.hpp"
+#include "api/access/viewer.hpp"
 
 #include "tests/values.hpp"
 

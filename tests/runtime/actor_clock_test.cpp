@@ -1,4 +1,4 @@
-#include "runtime/actor_clock.hpp"
+#include "runtime/supervision/actor_clock.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <caf/actor_system.hpp>

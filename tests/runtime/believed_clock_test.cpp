@@ -1,4 +1,4 @@
-#include "runtime/believed_clock.hpp"
+#include "runtime/guard/believed_clock.hpp"
 
 #include <boost/test/unit_test.hpp>
 

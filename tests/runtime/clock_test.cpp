@@ -2,7 +2,7 @@
 // machine is suspended are moved, the others are not.
 #include "runtime/clock.hpp"
 
-#include "runtime/last_proof.hpp"
+#include "runtime/guard/last_proof.hpp"
 
 #include <boost/test/unit_test.hpp>
 

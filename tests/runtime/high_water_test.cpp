@@ -1,5 +1,5 @@
 // How far the books went, and what a start makes of books that are older than that.
-#include "runtime/books_guard.hpp"
+#include "runtime/guard/books_guard.hpp"
 #include "storage/installation.hpp"
 #include "tests/database_fixture.hpp"
 

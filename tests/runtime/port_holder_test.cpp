@@ -1,4 +1,4 @@
-#include "runtime/port_holder.hpp"
+#include "runtime/process/port_holder.hpp"
 
 #include "tests/connectors/raw_server.hpp"
 

@@ -1,4 +1,4 @@
-#include "runtime/supervisor.hpp"
+#include "runtime/supervision/supervisor.hpp"
 
 #include "tests/sim/virtual_actors.hpp"
 

@@ -1,8 +1,8 @@
-#include "tools/sandbox/hub.hpp"
+#include "tools/sandbox/hub/hub.hpp"
 
 #include "tests/sandbox/temp_dir.hpp"
 #include "tests/shared_files.hpp"
-#include "tools/sandbox/hub_routes.hpp"
+#include "tools/sandbox/hub/hub_routes.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>

@@ -1,6 +1,6 @@
 // The sandbox's statements, as our own readers read them.
 #include "domain/reconciliation/reconciliation_records.hpp"
-#include "formats/statements/sheet_form.hpp"
+#include "formats/statements/sheets/sheet_form.hpp"
 #include "tests/formats/statement_files.hpp"
 #include "tests/sandbox/temp_dir.hpp"
 #include "tools/sandbox/statements/statement_book.hpp"

@@ -1,7 +1,7 @@
 #include "tests/sim/sim_process.hpp"
 
 #include "actors/bulk/bulk_desk.hpp"
-#include "runtime/supervisor.hpp"
+#include "runtime/supervision/supervisor.hpp"
 #include "tests/sim/lossy_rail.hpp"
 
 #include <caf/actor_cast.hpp>

@@ -1,4 +1,4 @@
-#include "text/catalogue/hub.hpp"
+#include "text/catalogue/banks/hub.hpp"
 
 #include "storage/hub/pg_hub.hpp"
 #include "tests/database_fixture.hpp"

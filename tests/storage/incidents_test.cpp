@@ -2,7 +2,7 @@
 #include "storage/pg/pg_connect.hpp"
 #include "storage/rows/pg_incidents.hpp"
 #include "tests/storage/house_impl.hpp"
-#include "text/catalogue/rails.hpp"
+#include "text/catalogue/banks/rails.hpp"
 
 namespace settled {
 BOOST_AUTO_TEST_SUITE(incidents_test)

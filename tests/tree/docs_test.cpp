@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_CASE(every_file_that_a_page_names_is_there) {
   BOOST_TEST(named > 50U);  // a pattern that finds nothing would find nothing wrong
 }
 
-// "`Front::handle` in `http/front.cpp`": the last name stands in that file.
+// "`Front::handle` in `http/front/front.cpp`": the last name stands in that file.
 BOOST_AUTO_TEST_CASE(every_function_that_a_page_names_is_in_its_file) {
   const std::regex place(R"(`([A-Za-z_:]+)`(?:, `[A-Za-z_:]+`)* in `([a-z0-9_/]+\.[ch]pp)`)");
   std::size_t named = 0;

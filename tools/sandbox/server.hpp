@@ -6,7 +6,7 @@
 #include "tools/sandbox/fault_script.hpp"
 #include "tools/sandbox/files/file_bank.hpp"
 #include "tools/sandbox/http_server.hpp"
-#include "tools/sandbox/hub_routes.hpp"
+#include "tools/sandbox/hub/hub_routes.hpp"
 #include "tools/sandbox/statements/statement_book.hpp"
 
 #include <chrono>

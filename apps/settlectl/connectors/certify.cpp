@@ -1,7 +1,7 @@
 // settlectl connector certify.
 #include "apps/settlectl/connectors/connector_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>

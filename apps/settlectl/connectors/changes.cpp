@@ -1,9 +1,9 @@
 // settlectl connector types, add, set, remove, profile. Each change waits for a second person.
 #include "apps/settlectl/connectors/connector_commands.hpp"
-#include "apps/settlectl/signatures.hpp"
+#include "apps/settlectl/operating/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "config/setting.hpp"
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>

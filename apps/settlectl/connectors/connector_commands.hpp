@@ -1,6 +1,6 @@
 // What the files of `settlectl connector` share.
 #pragma once
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "text/encoding/hex.hpp"
 

@@ -1,5 +1,5 @@
 // settlectl connector: how connectors are set up, and what they have said to their banks.
-#include "text/catalogue/connectors.hpp"
+#include "text/catalogue/banks/connectors.hpp"
 
 #include "apps/settlectl/connectors/connector_commands.hpp"
 #include "apps/settlectl/terminal.hpp"

@@ -1,6 +1,6 @@
 // settlectl backup, restore: pg_dump and pg_restore, with checks before and after them.
 // settlectl quarantine: marks a database that has gone back in time in another way.
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"

@@ -1,6 +1,6 @@
 // What settlectl doctor finds, and who looks for it.
 #pragma once
-#include "apps/settlectl/context.hpp"
+#include "apps/settlectl/client/context.hpp"
 #include "config/load.hpp"
 
 #include <array>

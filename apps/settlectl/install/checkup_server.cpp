@@ -1,6 +1,6 @@
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/install/checkup.hpp"
-#include "apps/settlectl/signatures.hpp"
+#include "apps/settlectl/operating/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/bank.hpp"
 #include "text/catalogue/concerns.hpp"

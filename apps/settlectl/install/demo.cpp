@@ -5,7 +5,7 @@
 #include "apps/settlectl/install/practice.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "config/places.hpp"
-#include "formats/csv.hpp"
+#include "formats/sheets/csv.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/time.hpp"

@@ -1,6 +1,6 @@
 #include "apps/settlectl/install/demo_days.hpp"
 
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/install/practice.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/office.hpp"

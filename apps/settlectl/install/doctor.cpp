@@ -1,5 +1,5 @@
 // settlectl doctor, ready: can this installation pay, and if not, what is to be done.
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/install/checkup.hpp"
 #include "apps/settlectl/install/local_installation.hpp"

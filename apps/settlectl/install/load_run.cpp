@@ -1,6 +1,6 @@
 #include "apps/settlectl/install/load_run.hpp"
 
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/install.hpp"
 

@@ -1,6 +1,6 @@
 // Sends the payments of a load test, and finds out afterwards what became of them.
 #pragma once
-#include "apps/settlectl/context.hpp"
+#include "apps/settlectl/client/context.hpp"
 
 #include <chrono>
 #include <cstddef>

@@ -1,6 +1,6 @@
 // The installation on this machine, as its configuration and its data folder describe it.
 #pragma once
-#include "apps/settlectl/context.hpp"
+#include "apps/settlectl/client/context.hpp"
 #include "config/load.hpp"
 
 #include <optional>

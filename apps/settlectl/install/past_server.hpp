@@ -1,7 +1,7 @@
 // A development server on a new data folder, whose clock starts in the past. Its books are written as any
 // others, so all checks hold for them.
 #pragma once
-#include "apps/settlectl/context.hpp"
+#include "apps/settlectl/client/context.hpp"
 #include "text/time.hpp"
 
 #include <filesystem>

@@ -1,7 +1,7 @@
 // Accounts with invented money, for the demo and for a load test. Each function may be called again: it opens
 // and funds once.
 #pragma once
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 
 #include <string>
 

@@ -1,6 +1,6 @@
 // settlectl doctor --bundle. Any sentence may have a name, a number or an address in it. So the file has only
 // members that are listed here, and whose values the program itself has chosen.
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/install/checkup.hpp"
 #include "config/schema.hpp"
 #include "telemetry/version.hpp"

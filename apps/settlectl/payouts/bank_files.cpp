@@ -2,8 +2,8 @@
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/payouts/slices.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/banks/proof.hpp"
 #include "text/catalogue/ctl.hpp"
-#include "text/catalogue/proof.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>

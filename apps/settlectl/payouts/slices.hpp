@@ -1,6 +1,6 @@
 // The slices of a payout, the dead letters, or the payments of a file.
 #pragma once
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 
 namespace settled::ctl {
 

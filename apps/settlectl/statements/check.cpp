@@ -6,7 +6,7 @@
 #include "domain/money.hpp"
 #include "formats/statements/statement_file.hpp"
 #include "formats/statements/statement_json.hpp"
-#include "text/catalogue/statements.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/json/json_text.hpp"
 #include "text/sentence.hpp"
 

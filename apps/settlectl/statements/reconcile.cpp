@@ -1,7 +1,7 @@
 // settlectl reconcile, proof, match: the comparison of our accounts with their statements.
 #include "apps/settlectl/statements/statement_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue/proof.hpp"
+#include "text/catalogue/banks/proof.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>

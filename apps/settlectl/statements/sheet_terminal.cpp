@@ -1,11 +1,11 @@
 #include "apps/settlectl/statements/sheet_terminal.hpp"
 
-#include "apps/settlectl/context.hpp"
+#include "apps/settlectl/client/context.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "formats/statements/sheet_form.hpp"
+#include "formats/statements/sheets/sheet_form.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/sheets.hpp"
-#include "text/catalogue/statements.hpp"
 #include "text/closest_name.hpp"
 #include "text/sentence.hpp"
 

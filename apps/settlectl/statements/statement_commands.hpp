@@ -1,6 +1,6 @@
 // What the commands of this folder share.
 #pragma once
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 
 namespace settled::ctl {

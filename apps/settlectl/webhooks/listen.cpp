@@ -1,6 +1,6 @@
 // settlectl listen: fetches the client's events, and posts them to a program on this machine as a webhook
 // would.
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "security/webhook_signature.hpp"

@@ -1,5 +1,5 @@
 // settlectl nats: the bridge to NATS.
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/access.hpp"

@@ -1,7 +1,7 @@
 // settlectl webhook: addresses that events are sent to, and their deliveries.
 #include "text/catalogue/webhooks.hpp"
 
-#include "apps/settlectl/api_json.hpp"
+#include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"

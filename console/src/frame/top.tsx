@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { answers, isDown, session } from "../api";
 import { at, clockTime, lasting, zone } from "../format";
 import { Icon } from "../kit/page";
-import { Mark, toneOfBank } from "../parts";
+import { Mark, toneOfBank } from "../kit/parts";
 import { Link, to } from "../route";
 import { signOut } from "../sign_in";
 import { banks, live, may, now, troubled } from "../store";

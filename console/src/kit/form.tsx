@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { Refusal } from "../api";
-import { Dialog, intoView } from "../parts";
+import { Dialog, intoView } from "./parts";
 import { t } from "../text";
 import { applying, Control, linesOf, type Spec, type Values } from "./fields";
 import { Grid } from "./grid";

@@ -2,7 +2,7 @@
 import { type IconNode, Inbox } from "lucide";
 import { type ComponentChildren, h } from "preact";
 import { useState } from "preact/hooks";
-import { Mark, type Tone } from "../parts";
+import { Mark, type Tone } from "./parts";
 import { filter, place } from "../route";
 import { Control, type Spec } from "./fields";
 

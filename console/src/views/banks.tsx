@@ -1,9 +1,9 @@
 // Who does not answer, since when? What have we paused? When do we ask again?
 import { useState } from "preact/hooks";
 import { answers, type Break, type Connector, type Incident, isDispute, isDown, type Page, post } from "../api";
-import { MoneyInDoubt, Night, Times } from "../charts";
+import { MoneyInDoubt, Night, Times } from "../kit/charts";
 import { at, count, countdown, listed, milliseconds } from "../format";
-import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, Trouble, When } from "../parts";
+import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, Trouble, When } from "../kit/parts";
 import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
 import { banks, banksOffered, lookAgain, may, now, recentSamples, useAsked } from "../store";

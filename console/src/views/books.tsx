@@ -1,10 +1,10 @@
 // Do the books balance? May we send? Is there enough in each account until the cut-off?
 import type { Account, Jobs, Page, Settlement, Shown } from "../api";
-import { Balance, isLow } from "../charts";
+import { Balance, isLow } from "../kit/charts";
 import { countdown, grouped, lasting, listed, sums } from "../format";
 import { accountName } from "../kit/fields";
 import { Grid } from "../kit/grid";
-import { Answer, Loaded, Mark, Section, Since } from "../parts";
+import { Answer, Loaded, Mark, Section, Since } from "../kit/parts";
 import { recorded } from "../recorded";
 import { Link, place, to } from "../route";
 import { banks, now, useAsked } from "../store";

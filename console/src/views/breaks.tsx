@@ -4,10 +4,10 @@ import { type Account, type Action, answers, type Break, type Jobs, type Page, p
 import { at, grouped, isZero, lasting, money, shortId } from "../format";
 import { AccountChoice } from "../kit/fields";
 import { FormPanel } from "../kit/form";
-import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../parts";
+import { Answer, Dialog, Facts, Field, Money, PaymentLink, Section, Since, Trouble, When } from "../kit/parts";
 import { filter, go, Link, place, to } from "../route";
 import { may, troubled, useAsked, useList } from "../store";
-import { Table } from "../table";
+import { Table } from "../kit/table";
 import { known, lang, t } from "../text";
 import { useProposals } from "./proposal";
 

@@ -2,12 +2,12 @@
 import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { type Action, type Page, paymentsOf, post, query, Refusal, type Unknown } from "../api";
-import { MoneyInDoubt } from "../charts";
+import { MoneyInDoubt } from "../kit/charts";
 import { count, grouped, listed, sums } from "../format";
-import { Answer, Dialog, Field, Money, Parties, PaymentLink, Section, Since, Total, Trouble, usePayerNames } from "../parts";
+import { Answer, Dialog, Field, Money, Parties, PaymentLink, Section, Since, Total, Trouble, usePayerNames } from "../kit/parts";
 import { filter, go, Link, place, to } from "../route";
 import { banks, may, recentSamples, useAsked, useList } from "../store";
-import { Table } from "../table";
+import { Table } from "../kit/table";
 import { t } from "../text";
 import { Payers } from "./payers";
 

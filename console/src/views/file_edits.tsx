@@ -3,7 +3,7 @@ import { post, type Shown, session } from "../api";
 import { bodyOf, inWords, type Spec, type Values } from "../kit/fields";
 import { FormPanel } from "../kit/form";
 import { Opens } from "../kit/page";
-import { Dialog, Section } from "../parts";
+import { Dialog, Section } from "../kit/parts";
 import { go, to } from "../route";
 import { may } from "../store";
 import { t } from "../text";

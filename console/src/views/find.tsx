@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { type Break, isDispute, type Page, query, type Settlement, type Shown } from "../api";
 import { ungrouped, withoutCurrency } from "../format";
-import { Answer, StatusWord, Trouble, When } from "../parts";
+import { Answer, StatusWord, Trouble, When } from "../kit/parts";
 import { filter, Link, place, to } from "../route";
 import { useAsked } from "../store";
 import { known, t } from "../text";

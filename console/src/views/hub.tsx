@@ -1,7 +1,7 @@
 // Who has settled with the scheme's hub, who is missing, and how long until the cut-off?
 import type { HubParticipant, HubSettlement } from "../api";
 import { count, countdown, lasting, money } from "../format";
-import { Answer, Facts, Mark, Section, type Tone, Trouble, When } from "../parts";
+import { Answer, Facts, Mark, Section, type Tone, Trouble, When } from "../kit/parts";
 import { filter, Link, place, to } from "../route";
 import { now, useAsked, useList } from "../store";
 import { known, t } from "../text";

@@ -1,7 +1,7 @@
 // Which node owns the ledger, and could another one take over? A single process shows nothing.
 import type { Shown } from "../api";
 import { grouped } from "../format";
-import { Mark, Section } from "../parts";
+import { Mark, Section } from "../kit/parts";
 import { useAsked } from "../store";
 import { t } from "../text";
 

@@ -1,7 +1,7 @@
 // A list of payments, added up for each bank that has ordered them.
 import type { Settlement } from "../api";
 import { sums } from "../format";
-import { Money, Section, usePayerNames } from "../parts";
+import { Money, Section, usePayerNames } from "../kit/parts";
 import { t } from "../text";
 
 /** The banks that have sent these payments. Operators such as MTN-GH have only passed theirs on. */

@@ -15,7 +15,7 @@ import {
   type TimelineEvent,
 } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
-import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../parts";
+import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../kit/parts";
 import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";

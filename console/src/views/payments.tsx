@@ -1,13 +1,13 @@
 // Where are the payments of today? And of one payment: has it left, what does it wait for, what comes next?
 import { useEffect } from "preact/hooks";
 import { type Settlement, type Status, query, type Shown } from "../api";
-import { Flow, type Stage } from "../charts";
+import { Flow, type Stage } from "../kit/charts";
 import { add, count, ungrouped } from "../format";
-import { Answer, Money, Parties, StatusWord, Trouble, When } from "../parts";
+import { Answer, Money, Parties, StatusWord, Trouble, When } from "../kit/parts";
 import { recorded } from "../recorded";
 import { filter, Link, place, to } from "../route";
 import { useAsked, useList } from "../store";
-import { Table } from "../table";
+import { Table } from "../kit/table";
 import { known, t } from "../text";
 import { Payment } from "./payment";
 

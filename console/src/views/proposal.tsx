@@ -2,7 +2,7 @@
 import type { Account, RecordStory, TimelineEvent } from "../api";
 import { at, listed } from "../format";
 import { accountName } from "../kit/fields";
-import { Facts, PaymentLink, Trouble, When } from "../parts";
+import { Facts, PaymentLink, Trouble, When } from "../kit/parts";
 import { Link, to } from "../route";
 import { useAsked } from "../store";
 import { known, t } from "../text";

@@ -1,10 +1,10 @@
 // Which payments has a rule or the blocked list stopped, why, and how long do we have to decide?
 import type { Held } from "../api";
 import { countdown } from "../format";
-import { Answer, Money, Parties, Trouble, WhyItWaits } from "../parts";
+import { Answer, Money, Parties, Trouble, WhyItWaits } from "../kit/parts";
 import { Link, to } from "../route";
 import { now, useList } from "../store";
-import { Table } from "../table";
+import { Table } from "../kit/table";
 import { t } from "../text";
 
 export function Review() {

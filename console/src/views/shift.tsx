@@ -17,7 +17,7 @@ import { at, count, grouped, listed, longDay, money, sums } from "../format";
 import { accountName } from "../kit/fields";
 import { Grid } from "../kit/grid";
 import { Named } from "../kit/page";
-import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../parts";
+import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../kit/parts";
 import { recorded } from "../recorded";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked } from "../store";

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { type Action, type Outcome, type Page, paymentsOf, type RecordStory, type Shown, session, signedOut } from "../api";
 import { at, listed } from "../format";
-import { Answer, Copied, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../parts";
+import { Answer, Copied, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../kit/parts";
 import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
 import { lookAgain, may, useAsked } from "../store";

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { post, session } from "../api";
 import { grouped, listed, ungrouped, withoutCurrency } from "../format";
 import { Opens } from "../kit/page";
-import { Dialog, Field, Section } from "../parts";
+import { Dialog, Field, Section } from "../kit/parts";
 import { may } from "../store";
 import { t } from "../text";
 

@@ -3,10 +3,10 @@ import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { type FundLock, post, query, Refusal } from "../api";
 import { count, countdown, listed, sums } from "../format";
-import { Answer, Dialog, Field, Mark, Money, Parties, PaymentLink, Total, Trouble, WhyItWaits } from "../parts";
+import { Answer, Dialog, Field, Mark, Money, Parties, PaymentLink, Total, Trouble, WhyItWaits } from "../kit/parts";
 import { filter, Link, place, to } from "../route";
 import { banks, lookAgain, may, now, useList } from "../store";
-import { Table } from "../table";
+import { Table } from "../kit/table";
 import { t } from "../text";
 
 const left = (when: string | null) => (when ? Date.parse(when) - now.value : Infinity);

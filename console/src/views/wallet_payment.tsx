@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { type Account, type Leg, post, type Timeline, type WalletPayment, type WayChoice, wayTerms } from "../api";
 import { add, at, grouped, money } from "../format";
 import { Grid } from "../kit/grid";
-import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, Trouble } from "../parts";
+import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, Trouble } from "../kit/parts";
 import { Link, to } from "../route";
 import { accountName } from "../kit/fields";
 import { may, ofTheHouse, useAsked } from "../store";

@@ -1,12 +1,12 @@
 // Payments from and to wallets at operators: what moved today, our money there, and each payment.
 import { type Account, type Connector, type DailyReport, type Page, query, type WalletPayment } from "../api";
-import { Balance, Times } from "../charts";
+import { Balance, Times } from "../kit/charts";
 import { compact, grouped, listed, type Sum, sums } from "../format";
-import { Answer, Mark, Money, Parties, Section, type Tone, toneOfBank, Trouble, When } from "../parts";
+import { Answer, Mark, Money, Parties, Section, type Tone, toneOfBank, Trouble, When } from "../kit/parts";
 import { recorded } from "../recorded";
 import { filter, Link, place, to } from "../route";
 import { banks, useAsked, useList } from "../store";
-import { Table } from "../table";
+import { Table } from "../kit/table";
 import { known, lang, t } from "../text";
 import { OneWalletPayment } from "./wallet_payment";
 

@@ -2,10 +2,10 @@
 // reads a new one.
 #include "text/catalogue/bulk.hpp"
 
-#include "formats/workbook.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
-#include "http/gate.hpp"
+#include "http/front/gate.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/list_filter.hpp"

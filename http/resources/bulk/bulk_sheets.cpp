@@ -1,8 +1,8 @@
 #include "http/resources/bulk/bulk_sheets.hpp"
 
 #include "domain/payouts/payout.hpp"
-#include "formats/csv.hpp"
-#include "formats/workbook.hpp"
+#include "formats/sheets/csv.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "http/resources/bulk/bulk_json.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"

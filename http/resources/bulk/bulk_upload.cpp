@@ -1,7 +1,7 @@
 #include "http/resources/bulk/bulk_upload.hpp"
 
 #include "domain/written/written_phone.hpp"
-#include "formats/payroll.hpp"
+#include "formats/orders/payroll.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/bulk/bulk_json.hpp"
 #include "http/upload.hpp"

@@ -5,7 +5,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
-#include "http/gate.hpp"
+#include "http/front/gate.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/resources.hpp"

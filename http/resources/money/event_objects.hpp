@@ -1,6 +1,6 @@
 // A transfer, and a settlement of the hub, as their GET shows them.
 #pragma once
-#include "api/viewer.hpp"
+#include "api/access/viewer.hpp"
 #include "messages/webhooks.hpp"
 
 namespace settled {

@@ -8,8 +8,8 @@
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "text/catalogue/banks/hub.hpp"
 #include "text/catalogue/general.hpp"
-#include "text/catalogue/hub.hpp"
 
 #include <algorithm>
 #include <charconv>

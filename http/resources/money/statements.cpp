@@ -2,7 +2,7 @@
 // spreadsheets.
 #include "api/accounts.hpp"
 #include "domain/bank.hpp"
-#include "formats/csv.hpp"
+#include "formats/sheets/csv.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
 #include "http/json/account_fields.hpp"

@@ -1,7 +1,7 @@
 // The one list of payments of all kinds, its export, and the audit log.
 #include "domain/settlements/payment_legs.hpp"
-#include "formats/csv.hpp"
-#include "formats/workbook.hpp"
+#include "formats/sheets/csv.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"

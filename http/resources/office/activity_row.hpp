@@ -1,7 +1,7 @@
 // A payment of any kind, as the one list shows and exports it.
 #pragma once
-#include "api/viewer.hpp"
-#include "formats/sheet.hpp"
+#include "api/access/viewer.hpp"
+#include "formats/sheets/sheet.hpp"
 #include "messages/office.hpp"
 
 namespace settled {

@@ -1,9 +1,9 @@
 // Committed events: the stream of all of them, and the timeline of one settlement or account.
-// api/event_feed.hpp sends the events to the open streams.
-#include "api/viewer.hpp"
+// api/front/event_feed.hpp sends the events to the open streams.
+#include "api/access/viewer.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
-#include "http/gate.hpp"
+#include "http/front/gate.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/operating/timelines.hpp"

@@ -1,5 +1,5 @@
 // The files that we have written for banks, and those that they have sent (docs/bank-files.md).
-#include "text/catalogue/bank_files.hpp"
+#include "text/catalogue/banks/bank_files.hpp"
 
 #include "http/answers.hpp"
 #include "http/call.hpp"

@@ -1,6 +1,6 @@
 // Payouts and their slices as a client may read them. Our banks, accounts and files are for the house alone.
 #pragma once
-#include "api/viewer.hpp"
+#include "api/access/viewer.hpp"
 #include "messages/payouts.hpp"
 
 namespace settled {

@@ -7,7 +7,7 @@
 #include "http/resources/reconciliation/statement_decisions.hpp"
 #include "http/resources/resources.hpp"
 #include "http/upload.hpp"
-#include "text/catalogue/proof.hpp"
+#include "text/catalogue/banks/proof.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/whole_number.hpp"
 

@@ -1,6 +1,6 @@
 // After a decision of people that can change what the statements prove or match.
 #pragma once
-#include "api/desk.hpp"
+#include "api/front/desk.hpp"
 
 #include <caf/send.hpp>
 

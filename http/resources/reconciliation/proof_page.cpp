@@ -1,6 +1,6 @@
 #include "http/resources/reconciliation/proof_page.hpp"
 
-#include "text/catalogue/proof.hpp"
+#include "text/catalogue/banks/proof.hpp"
 
 namespace settled {
 namespace {

@@ -5,10 +5,10 @@
 #include "http/resources/reconciliation/reconciliation_json.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "text/catalogue/banks/proof.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"
-#include "text/catalogue/proof.hpp"
-#include "text/catalogue/reconciliation.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/whole_number.hpp"
 

@@ -4,7 +4,7 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/setup/records.hpp"
 #include "http/upload.hpp"
-#include "text/catalogue/reconciliation.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/closest_name.hpp"
 #include "text/encoding/hex.hpp"
 

@@ -3,7 +3,7 @@
 #include "domain/rails/connector_record.hpp"
 #include "http/call.hpp"
 #include "http/desk.hpp"
-#include "http/gate.hpp"
+#include "http/front/gate.hpp"
 #include "http/resources/resources.hpp"
 #include "text/catalogue/levels.hpp"
 

@@ -3,7 +3,7 @@
 #include "http/resources/setup/keys.hpp"
 
 #include "http/desk.hpp"
-#include "http/gate.hpp"
+#include "http/front/gate.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"

@@ -1,9 +1,10 @@
-// Who uses the API, and the session of a browser: its cookie stands for an API key (api/session_table.hpp).
+// Who uses the API, and the session of a browser: its cookie stands for an API key
+// (api/access/session_table.hpp).
 #include "http/resources/setup/session.hpp"
 
-#include "api/rates.hpp"
+#include "api/access/rates.hpp"
 #include "http/answers.hpp"
-#include "http/gate.hpp"
+#include "http/front/gate.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "security/access_key.hpp"

@@ -1,6 +1,6 @@
 // What both ways to sign a browser in share.
 #pragma once
-#include "http/gate.hpp"
+#include "http/front/gate.hpp"
 
 namespace settled {
 

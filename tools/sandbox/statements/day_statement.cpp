@@ -1,7 +1,7 @@
 #include "tools/sandbox/statements/day_statement.hpp"
 
-#include "formats/csv.hpp"
-#include "formats/workbook.hpp"
+#include "formats/sheets/csv.hpp"
+#include "formats/sheets/workbook.hpp"
 #include "text/encoding/markup.hpp"
 #include "text/json/json_text.hpp"
 

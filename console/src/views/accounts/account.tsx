@@ -1,15 +1,15 @@
 // One account: its balance over time, its holds and its entries.
 import { useState } from "preact/hooks";
 import { type Account, type FundLock, type Page, query, type Shown } from "../../api";
-import { isLow, Times } from "../../charts";
+import { isLow, Times } from "../../kit/charts";
 import { compact, grouped, isZero, rounded } from "../../format";
 import { accountName } from "../../kit/fields";
 import { Grid } from "../../kit/grid";
 import { Card, Empty, FigureCard, Named, PageHead, StateLabel } from "../../kit/page";
-import { Copied, Facts, Money, Section, Trouble, When } from "../../parts";
+import { Copied, Facts, Money, Section, Trouble, When } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { may, useAsked, useList } from "../../store";
-import { Table } from "../../table";
+import { Table } from "../../kit/table";
 import { t } from "../../text";
 import { NewPayment } from "../activity/new_payment";
 import { useParticipants } from "../settings/kinds";

@@ -6,7 +6,7 @@ import { dayOf, money } from "../../format";
 import { accountName, amountField, bodyOf, currencyField, optionsOf, type Spec, type Values } from "../../kit/fields";
 import { Change, FormPanel } from "../../kit/form";
 import { Opens } from "../../kit/page";
-import { Dialog } from "../../parts";
+import { Dialog } from "../../kit/parts";
 import { go, to } from "../../route";
 import { t } from "../../text";
 import { accountTerms, fundingFields, useParticipants } from "../settings/kinds";

@@ -1,11 +1,11 @@
 // Will our money at each bank and operator last? How much must be added, and by when?
 import { Droplets } from "lucide";
 import { type Page, query, type Shown } from "../../api";
-import { Times } from "../../charts";
+import { Times } from "../../kit/charts";
 import { at, compact, money, rounded } from "../../format";
 import { accountName } from "../../kit/fields";
 import { Card, Empty, filtersHere, Named, PageHead, StateLabel } from "../../kit/page";
-import { Trouble } from "../../parts";
+import { Trouble } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { useAsked } from "../../store";
 import { t } from "../../text";

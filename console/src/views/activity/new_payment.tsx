@@ -6,7 +6,7 @@ import { at, money } from "../../format";
 import { amountField, bodyOf, currencyField, optionsOf, type Spec, type Values } from "../../kit/fields";
 import { FormPanel, Lines } from "../../kit/form";
 import { Opens } from "../../kit/page";
-import { Facts } from "../../parts";
+import { Facts } from "../../kit/parts";
 import { go, to } from "../../route";
 import { may, ofTheHouse, useAsked } from "../../store";
 import { t } from "../../text";

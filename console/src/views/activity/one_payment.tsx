@@ -4,7 +4,7 @@ import { add, isZero, money, negated } from "../../format";
 import { amountField, bodyOf, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Opens } from "../../kit/page";
-import { Answer, Copied, Facts, Section, Trouble, When } from "../../parts";
+import { Answer, Copied, Facts, Section, Trouble, When } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { type Certification, type Connector, post } from "../../api";
 import { at } from "../../format";
-import { Dialog, Facts, Field, Mark, Section, Trouble } from "../../parts";
+import { Dialog, Facts, Field, Mark, Section, Trouble } from "../../kit/parts";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";
 import { callInWords } from "./exchanges";

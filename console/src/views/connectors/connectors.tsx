@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { type Connector, call, type Exchange, type Page, post, query, type Refusal, type Shown } from "../../api";
 import { count, lasting, milliseconds } from "../../format";
-import { Answer, Dialog, Facts, Field, Loaded, Mark, Section, Trouble, toneOfBank } from "../../parts";
+import { Answer, Dialog, Facts, Field, Loaded, Mark, Section, Trouble, toneOfBank } from "../../kit/parts";
 import { go, Link, place, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";

@@ -1,7 +1,7 @@
 // Calls to a bank, each with its redacted bodies.
 import type { Exchange } from "../../api";
 import { milliseconds } from "../../format";
-import { Copied, Facts, Mark, PaymentLink, Section, When } from "../../parts";
+import { Copied, Facts, Mark, PaymentLink, Section, When } from "../../kit/parts";
 import { known, t } from "../../text";
 
 export const callInWords = (call: string, outcome: string): string =>

@@ -1,7 +1,7 @@
 // Adds or changes a connector. The server's table of settings draws the form.
 import { useState } from "preact/hooks";
 import { type Connector, type ConnectorSetting, call, type Shown } from "../../api";
-import { Dialog, Field, Trouble } from "../../parts";
+import { Dialog, Field, Trouble } from "../../kit/parts";
 import { go, to } from "../../route";
 import { useAsked } from "../../store";
 import { lang, t } from "../../text";

@@ -3,7 +3,7 @@ import { query, type TimelineEvent } from "../../api";
 import { money } from "../../format";
 import { optionsOf, orAll } from "../../kit/fields";
 import { Empty, Filters, filtersHere, PageHead } from "../../kit/page";
-import { Trouble, When } from "../../parts";
+import { Trouble, When } from "../../kit/parts";
 import { useList } from "../../store";
 import { known, t } from "../../text";
 import { recordId, recordTitle } from "../proposal";

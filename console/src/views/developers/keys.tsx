@@ -6,7 +6,7 @@ import { bodyOf, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Empty, Named, Opens, PageHead, StateLabel } from "../../kit/page";
-import { Trouble, When } from "../../parts";
+import { Trouble, When } from "../../kit/parts";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";
 import { byName, useRecords } from "../settings/kinds";

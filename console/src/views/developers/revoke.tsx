@@ -3,7 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { call, post, type Shown, tryOut } from "../../api";
 import { bodyOf, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
-import { Dialog, PaymentLink } from "../../parts";
+import { Dialog, PaymentLink } from "../../kit/parts";
 import { t } from "../../text";
 
 type Made = Shown<"MadeWithKey">;

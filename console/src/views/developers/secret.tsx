@@ -1,6 +1,6 @@
 // A secret that the server tells only once. It is gone when the view is left.
 import { Card } from "../../kit/page";
-import { Copied } from "../../parts";
+import { Copied } from "../../kit/parts";
 import { type TextId, t } from "../../text";
 
 export function Secret({ text, title, hint }: { text?: string; title: TextId; hint: TextId }) {

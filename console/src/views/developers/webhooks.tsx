@@ -7,7 +7,7 @@ import { bodyOf, optionsOf, orAll, type Spec, type Values } from "../../kit/fiel
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Card, Empty, Filters, filtersHere, Opens, PageHead, StateLabel } from "../../kit/page";
-import { Dialog, Trouble, When } from "../../parts";
+import { Dialog, Trouble, When } from "../../kit/parts";
 import { go, Link, place, to } from "../../route";
 import { may, ofTheHouse, useAsked, useList } from "../../store";
 import { t } from "../../text";

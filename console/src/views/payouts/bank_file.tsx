@@ -1,6 +1,6 @@
 // One file to or from a bank: its bytes, the bank's answers, and its payments.
 import { type BankFile, query, type Slice } from "../../api";
-import { Answer, Copied, Facts, Section, Trouble, When } from "../../parts";
+import { Answer, Copied, Facts, Section, Trouble, When } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { useAsked, useList } from "../../store";
 import { t } from "../../text";

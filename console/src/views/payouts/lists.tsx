@@ -1,10 +1,10 @@
 // The tables of slices and of the files of banks.
 import type { BankFile, Slice } from "../../api";
 import { count } from "../../format";
-import { Mark, Money, type Tone, When } from "../../parts";
+import { Mark, Money, type Tone, When } from "../../kit/parts";
 import { to } from "../../route";
 import type { Listed } from "../../store";
-import { Table } from "../../table";
+import { Table } from "../../kit/table";
 import { t, type TextId } from "../../text";
 
 const tones: Partial<Record<TextId, Tone>> = {

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { accountName } from "../../kit/fields";
 import { type Account, type Action, type Payout, post, type Slice } from "../../api";
 import { add, isZero, money, negated } from "../../format";
-import { Answer, Copied, Dialog, Facts, Field, PaymentLink, Section, Trouble, When } from "../../parts";
+import { Answer, Copied, Dialog, Facts, Field, PaymentLink, Section, Trouble, When } from "../../kit/parts";
 import { go, Link, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";

@@ -1,10 +1,10 @@
 // Has each payout reached its bank account? Which ones must somebody correct?
 import type { BankFile, Payout, Slice } from "../../api";
 import { isZero } from "../../format";
-import { Answer, Money, Trouble, When } from "../../parts";
+import { Answer, Money, Trouble, When } from "../../kit/parts";
 import { filter, place, to } from "../../route";
 import { useList } from "../../store";
-import { Table } from "../../table";
+import { Table } from "../../kit/table";
 import { t } from "../../text";
 import { OneBankFile } from "./bank_file";
 import { FileTable, SliceTable, State } from "./lists";

@@ -4,7 +4,7 @@ import { fullDay } from "../../format";
 import { bodyOf, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Card, Opens, PageHead, StateLabel } from "../../kit/page";
-import { Trouble } from "../../parts";
+import { Trouble } from "../../kit/parts";
 import { recorded } from "../../recorded";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";

@@ -7,9 +7,9 @@ import { bodyOf, currencyField, type Spec, type Values } from "../../kit/fields"
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Empty, Named, Opens, PageHead } from "../../kit/page";
-import { Trouble, usePayerNames, When } from "../../parts";
+import { Trouble, usePayerNames, When } from "../../kit/parts";
 import { may, useList } from "../../store";
-import { Table } from "../../table";
+import { Table } from "../../kit/table";
 import { t } from "../../text";
 import { methodField } from "./kinds";
 

@@ -6,7 +6,7 @@ import { inWords, linesOf } from "../../kit/fields";
 import { Lines } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Card, Empty, Filters, filtersHere, Named, Opens, PageHead } from "../../kit/page";
-import { Dialog, Trouble } from "../../parts";
+import { Dialog, Trouble } from "../../kit/parts";
 import { to } from "../../route";
 import { may } from "../../store";
 import { t } from "../../text";

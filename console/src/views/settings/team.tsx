@@ -6,7 +6,7 @@ import { amountField, bodyOf, currencyField, optionsOf, type Spec } from "../../
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Card, Named, Opens, PageHead } from "../../kit/page";
-import { Dialog, Trouble, When } from "../../parts";
+import { Dialog, Trouble, When } from "../../kit/parts";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";
 import { recordPath, recordTitle } from "../proposal";

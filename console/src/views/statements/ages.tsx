@@ -1,7 +1,7 @@
 // The open breaks of statements, by how long they have been open.
 import type { Break, Page } from "../../api";
 import { count, listed, sums } from "../../format";
-import { Section } from "../../parts";
+import { Section } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { useAsked } from "../../store";
 import { t } from "../../text";

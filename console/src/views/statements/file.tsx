@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { type Account, type Page, post, type StatementFile } from "../../api";
 import { count, grouped } from "../../format";
 import { Grid } from "../../kit/grid";
-import { Answer, Dialog, Facts, Field, Section, type Tone, Trouble, When } from "../../parts";
+import { Answer, Dialog, Facts, Field, Section, type Tone, Trouble, When } from "../../kit/parts";
 import { go, Link, place, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";

@@ -2,7 +2,7 @@
 import { useState } from "preact/hooks";
 import { type ComparedItem, type Match, type Page, post, type Proof, query } from "../../api";
 import { add, grouped, isZero, money, negated } from "../../format";
-import { Answer, Facts, Money, Section, Trouble } from "../../parts";
+import { Answer, Facts, Money, Section, Trouble } from "../../kit/parts";
 import { filter, place } from "../../route";
 import { may, useAsked } from "../../store";
 import { lang, t } from "../../text";

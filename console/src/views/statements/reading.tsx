@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { type Account, type BankLine, bytesOf, call, type Page, type RecordStory, type StatementFile } from "../../api";
 import { count, grouped } from "../../format";
 import { Grid } from "../../kit/grid";
-import { Facts, Section } from "../../parts";
+import { Facts, Section } from "../../kit/parts";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";
 import { path, Question, type Said, SheetChoices, useImport } from "./sheet_choices";

@@ -4,10 +4,10 @@ import { type Account, type Comparison, post, type Shown, type StatementFile } f
 import { count, isZero, listed } from "../../format";
 import { accountName } from "../../kit/fields";
 import { Named } from "../../kit/page";
-import { Answer, Mark, Money, Section, type Tone, Trouble, When } from "../../parts";
+import { Answer, Mark, Money, Section, type Tone, Trouble, When } from "../../kit/parts";
 import { place, to } from "../../route";
 import { may, useAsked, useList } from "../../store";
-import { Table } from "../../table";
+import { Table } from "../../kit/table";
 import { t } from "../../text";
 import { BreaksByAge } from "./ages";
 import { FileOfBank, StatementDrop, toneOfFile } from "./file";

@@ -1,10 +1,10 @@
 // The four figures of a day, and the course of the chosen one against the week before. Only pictures and percentages use floating point.
 import { useState } from "preact/hooks";
 import type { Shown } from "../../api";
-import { Times } from "../../charts";
+import { Times } from "../../kit/charts";
 import { compact, hour, percent, rounded } from "../../format";
 import { Card, FigureCard } from "../../kit/page";
-import { Money } from "../../parts";
+import { Money } from "../../kit/parts";
 import { ofTheHouse } from "../../store";
 import { t } from "../../text";
 

@@ -4,7 +4,7 @@ import type { Page, Shown } from "../../api";
 import { at, dayOf, fullDay, hour, lasting } from "../../format";
 import { accountName, Control } from "../../kit/fields";
 import { Card, Empty, filtersHere, Named, PageHead } from "../../kit/page";
-import { Money, Trouble } from "../../parts";
+import { Money, Trouble } from "../../kit/parts";
 import { filter, Link, to } from "../../route";
 import { banks, may, now, ofTheHouse, troubled, useAsked } from "../../store";
 import { t } from "../../text";

@@ -1,7 +1,7 @@
 // One inbox: signatures, payrolls, reviews, doubts, breaks, dead letters and payouts that came back.
 import { CircleCheck } from "lucide";
 import { Card, Empty, PageHead, StateLabel } from "../../kit/page";
-import { Since, type Tone, Trouble } from "../../parts";
+import { Since, type Tone, Trouble } from "../../kit/parts";
 import { Link } from "../../route";
 import { t } from "../../text";
 import { Reject } from "../signing";

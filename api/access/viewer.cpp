@@ -1,0 +1,198 @@
+#include "api/access/viewer.hpp"
+
+#include "api/refusal_table.hpp"
+#include "domain/bank.hpp"
+#include "domain/settlements/holds.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "text/catalogue/banks/hub.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace settled {
+namespace {
+/// Their sentences name balances, connectors or people of the house, or entries of its lists.
+bool names_the_house(std::string_view waiting_for) {
+  return waiting_for != to_string(Waiting::no) && waiting_for != to_string(Waiting::window);
+}
+bool names_the_house(const Settlement& s) {
+  constexpr std::array codes{Errc::insufficient_funds, Errc::blocked_party, Errc::resolved_not_executed,
+                             Errc::cancelled,          Errc::risk_refused,  Errc::operator_funds,
+                             Errc::booked_elsewhere};
+  return names_the_house(to_string(s.waiting)) || s.phrase.find("\"released_by\"") != std::string::npos ||
+         s.phrase.find("\"not_delivered\"") != std::string::npos ||
+         std::any_of(codes.begin(), codes.end(),
+                     [&](Errc code) { return s.failure_code == to_string(code); });
+}
+
+void append_value(std::string& out, const JsonValue& value) {
+  if (value.kind == JsonValue::Kind::text)
+    append_json_string(out, value.text);
+  else
+    out += value.kind == JsonValue::Kind::null ? "null" : value.text;
+}
+
+/// The note of a receipt (ledger/operations/order_opener.cpp) without the detail of its reason to wait.
+std::string without_detail(const std::string& note) {
+  const auto object = json_value_from('{' + note + '}');
+  const JsonValue* waiting = object ? object->member("waiting") : nullptr;
+  const JsonValue* what = waiting ? waiting->member("for") : nullptr;
+  if (!what || !names_the_house(what->text)) return note;
+  std::string out;
+  for (const JsonValue& member : object->below) {
+    append_json_string(out += out.empty() ? "" : ",", member.name);
+    out += ':';
+    if (&member != waiting) {
+      append_value(out, member);
+      continue;
+    }
+    out += '{';
+    for (const JsonValue& part : waiting->below) {
+      append_json_name(out, part.name);
+      if (part.name == "detail")
+        out += "\"\"";
+      else
+        append_value(out, part);
+    }
+    out += '}';
+  }
+  return out;
+}
+
+}  // namespace
+
+Settlement for_partner(Settlement s, Lang lang) {
+  if (names_the_house(s) && !awaits_own_second_person(s)) {
+    const auto code = errc_from(s.failure_code);
+    s.failure_detail = code ? title(*code, lang) : "";
+    s.waiting_detail.clear();
+    s.phrase.clear();
+  }
+  if (!s.opened_note.empty()) s.opened_note = without_detail(s.opened_note);
+  return s;
+}
+
+SettlementPtr as_seen(const Viewer& viewer, const SettlementPtr& s) {
+  return viewer.of_the_house() ? s : SettlementPtr(for_partner(*s, viewer.lang));
+}
+
+PaymentView as_seen(const Viewer& viewer, PaymentView payment) {
+  if (!viewer.of_the_house())
+    for (Settlement& leg : payment.legs) leg = for_partner(std::move(leg), viewer.lang);
+  return payment;
+}
+
+EventView for_partner(EventView event) {
+  // A new member of an event is for the house, until somebody adds it here.
+  constexpr std::array<std::string_view, 21> open{
+      "status", "steps",   "obligation_id", "from_bank",      "to_bank",   "amount",  "currency",
+      "code",   "waiting", "waited_for",    "bank_reference", "reference", "netting", "journal",
+      "bank",   "kind",    "balance",       "threshold",      "floor",     "account", "payout"};
+  const auto payload = json_value_from(event.payload);
+  std::string out = "{";
+  if (payload)
+    for (const JsonValue& member : payload->below) {
+      if (std::find(open.begin(), open.end(), member.name) == open.end()) continue;
+      append_json_name(out, member.name);
+      if (member.kind != JsonValue::Kind::array) {
+        append_value(out, member);
+        continue;
+      }
+      out += '[';
+      for (const JsonValue& item : member.below) {
+        if (out.back() != '[') out += ',';
+        append_value(out, item);
+      }
+      out += ']';
+    }
+  event.payload = out + '}';
+  return event;
+}
+
+bool sees(const Viewer& viewer, const Settlement& s) {
+  if (is_slice(s.order)) return viewer.of_the_house();
+  const auto& bank = viewer.bank;
+  return bank.empty() || one_bank(bank, s.order.payer.bank) || one_bank(bank, s.order.payee.bank);
+}
+
+bool owns(const Viewer& viewer, const Settlement& s) {
+  const auto& owner = viewer.owner;
+  return owner.empty() || owner == s.order.owner ||
+         (owner == s.order.payee_owner && s.status == Status::COMPLETED);
+}
+
+bool sees(const Viewer& viewer, const Account& account) {
+  const auto& bank = viewer.bank;
+  return bank.empty() || (one_bank(bank, account.bank) && account.kind == AccountKind::vostro) ||
+         viewer.owner == account.owner;
+}
+
+bool pays(const Viewer& viewer, const SettlementOrder& order) {
+  return viewer.bank.empty() || one_bank(viewer.bank, order.payer.bank);
+}
+
+std::vector<std::string> parties_of(const Viewer& viewer) {
+  if (viewer.of_the_house()) return {};
+  return {viewer.bank, other_spelling(viewer.bank), '@' + viewer.owner};
+}
+
+void only_settlements_of(const Viewer& viewer, ListSettlements& question) {
+  question.flows = flows_where([](const FlowRow& row) {
+    return row.carrier != Carrier::ledger && !row.gives_back && !row.follows_refund;
+  });
+  question.only_bank = viewer.bank;
+  // The beneficiary's bank is no party to a payout.
+  if (!viewer.of_the_house()) std::erase(question.flows, Flow::payout_slice);
+}
+
+void only_transfers_of(const Viewer& viewer, ListSettlements& question) {
+  question.flows = {Flow::transfer, Flow::refund, Flow::to_another_house};
+  question.by_phone = true;
+  question.only_owner = viewer.owner;
+}
+
+void only_activity_of(const Viewer& viewer, ListSettlements& question) {
+  question.as_ordered = true;
+  question.flows = flows_where([&](const FlowRow& row) {
+    return row.carrier != Carrier::banks || viewer.scopes.has(Scope::settlements_read);
+  });
+  question.only_bank = viewer.bank;
+  question.only_owner = viewer.owner;
+}
+
+void only_own(const Viewer& viewer, ListPayments& question) { question.only_owner = viewer.owner; }
+
+void only_own(const Viewer& viewer, ListAccounts& question) {
+  question.only_bank = viewer.bank;
+  question.only_owner = viewer.owner;
+}
+
+void only_own(const Viewer& viewer, ReadTimeline& question) {
+  question.only_bank = viewer.bank;
+  question.only_owner = viewer.owner;
+}
+
+std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settlement& s,
+                                              const Aftermath& after) {
+  std::vector<std::string_view> allowed;
+  if (viewer.scopes.has(Scope::settlements_write) && pays(viewer, s.order)) {
+    if (!cannot_cancel(s)) allowed.emplace_back("cancel");
+    if (!cannot_retry(s) && !after.replaced_by && !after.paid_late) allowed.emplace_back("retry");
+  }
+  if (viewer.scopes.has(Scope::operations_write) && !cannot_decide(ActionKind::resolve, "executed", s, after))
+    allowed.emplace_back(final_status(s.status) ? "book" : "resolve");
+  for (const auto& [kind, scope] : {std::pair(ActionKind::compensate, Scope::operations_write),
+                                    {ActionKind::decide, Scope::compliance_write}})
+    if (viewer.scopes.has(scope) && !cannot_decide(kind, "", s, after)) allowed.push_back(to_string(kind));
+  return allowed;
+}
+
+std::optional<Refusal> speaks_for_another(const Client& client, const std::string& participant) {
+  if (client.dfsp.empty() || client.dfsp == participant) return std::nullopt;
+  return Refusal{Errc::forbidden, "/participantId",
+                 say_hub("speaks_for_another", client.dfsp, excerpt(participant)), verbatim(client.dfsp)};
+}
+}  // namespace settled

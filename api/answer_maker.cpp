@@ -1,9 +1,0 @@
-#include "api/answer_maker.hpp"
-
-namespace settled {
-
-AnswerMaker::behavior_type answer_maker(AnswerMaker::pointer) {
-  return {[](const MakeAnswer& wanted) { guarded(wanted.requester, wanted.make); }};
-}
-
-}  // namespace settled

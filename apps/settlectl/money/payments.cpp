@@ -1,0 +1,261 @@
+// settlectl pay, payment: money from and to wallets at operators, such as MTN MoMo.
+#include "text/catalogue/payments.hpp"
+
+#include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "domain/wallets/way.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/payment_words.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <chrono>
+#include <cstdio>
+#include <memory>
+#include <thread>
+
+namespace settled::ctl {
+namespace {
+struct PaymentFlags {
+  std::string id, amount, currency, from, to, account, reference, description, key;
+  std::string payer_operator, payee_operator, reason, type, outcome, since, until;
+  std::size_t limit = 50;
+  bool wait = false;
+};
+
+std::string shown_state(const json& payment) {
+  const auto state = payment.value("in_doubt", false) ? "IN_DOUBT" : text(payment, "status");
+  const Colour colour = state == "CONFIRMED"                                              ? Colour::green
+                        : state == "IN_DOUBT"                                             ? Colour::violet
+                        : state == "FAILED" || state == "EXPIRED" || state == "CANCELLED" ? Colour::red
+                                                                                          : Colour::plain;
+  return coloured(in_own(state_in_words(state)), colour);
+}
+
+/// 0: the payee got the money. 1: not paid. 2: still open.
+int exit_code_of_payment(const json& payment) {
+  const auto state = text(payment, "status");
+  if (state == "CONFIRMED") return exit_ok;
+  if (state == "REFUNDED") return payment.value("failure", json()).is_null() ? exit_ok : exit_failed;
+  return state == "FAILED" || state == "EXPIRED" || state == "CANCELLED" ? exit_failed : exit_pending;
+}
+
+std::string party(const json& payment, const char* phone) {
+  if (std::string_view(phone) == "payee_msisdn" && payment.contains("payee_id"))
+    return text(payment, "payee_id");
+  const auto number = text(payment, phone), account = text(payment, "account");
+  return !number.empty() ? number : account.empty() ? "-" : in_own(say_payment("ctl_our_account", account));
+}
+
+/// "set_…  12.50 GHS  +233241234567 → +233201234567  paid"
+void print_payment(const json& payment) {
+  print_line(text(payment, "id") + "  " + money(payment) + "  " + party(payment, "payer_msisdn") + " → " +
+             party(payment, "payee_msisdn") + "  " + shown_state(payment));
+  for (const char* why : {"waiting", "failure"}) {
+    const auto& found = payment.value(why, json());
+    const auto words = found.is_object() ? text(found, "detail") : text(payment, why);
+    if (!words.empty()) print_line("  " + words);
+  }
+}
+
+void print_legs(const json& payment) {
+  std::puts("");
+  print_line(say_payment("ctl_legs"));
+  Table table({say_payment("head_kind"), say_payment("head_operator"), right(say_payment("head_amount")),
+               say_payment("head_state"), "id"});
+  for (const auto& leg : payment.at("legs"))
+    table.add({in_own(kind_in_words(text(leg, "kind"))), text(leg, "operator"), money(leg), shown_state(leg),
+               text(leg, "id")});
+  table.print();
+}
+
+/// Each operator with its terms, or the reason why it cannot take the payment.
+void print_route(const json& choice) {
+  std::puts("");
+  print_line(say_payment("ctl_route"));
+  std::vector<Column> titles{say_payment("head_operator"), say_ctl("ctl_connector")};
+  for (const auto term : way_terms) titles.push_back(right(term_in_words(term)));
+  titles.push_back(right(say_payment("ctl_score")));
+  titles.emplace_back("");
+  Table table(titles);
+  for (const auto& way : choice.at("ways")) {
+    const auto excluded = text(way, "excluded");
+    const bool chosen = text(way, "connector") == text(choice, "connector") &&
+                        text(way, "operator") == text(choice, "operator");
+    std::vector<std::string> cells{text(way, "operator"), text(way, "connector")};
+    for (const auto term : way_terms) cells.push_back(text(way.at("terms"), std::string(term).c_str()));
+    cells.push_back(text(way, "score"));
+    cells.push_back(!excluded.empty() ? in_own(exclusion_in_words(excluded))
+                    : chosen          ? in_own(say_payment("ctl_chosen"))
+                                      : "");
+    table.add(std::move(cells));
+  }
+  table.print();
+}
+
+int show(const Context& context, const PaymentFlags& o) {
+  ApiClient client(context);
+  const auto path = "/api/v1/payments/" + percent_encoded(o.id);
+  const auto payment = fetch(client, path);
+  const auto routing = fetch(client, path + "/routing");
+  if (context.json) {
+    auto all = payment;
+    all["routing"] = routing.at("choices");
+    std::puts(dumped(all).c_str());
+    return exit_code_of_payment(payment);
+  }
+  print_payment(payment);
+  print_legs(payment);
+  for (const auto& one : routing.at("choices")) print_route(one.at("choice"));
+  return exit_code_of_payment(payment);
+}
+
+/// Asks until the payment has ended, or nothing has come for the context's time limit.
+json followed(const Context& context, ApiClient& client, const std::string& id) {
+  const auto until = std::chrono::steady_clock::now() + std::chrono::seconds(context.timeout_seconds);
+  const auto path = "/api/v1/payments/" + id;
+  while (!fetch(client, path + "/status").value("final", false) && std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(std::chrono::milliseconds(500));
+  return fetch(client, path);
+}
+
+/// Orders a payment or a refund, and shows it.
+int submit_payment(const Context& context, const PaymentFlags& o, const char* path, const json& body) {
+  const auto key = o.key.empty() ? fresh_key() : o.key;
+  ApiClient client(context);
+  const auto answer = with_patience(context, client, [&] { return client.post(path, dumped(body), key); });
+  if (answer.transient()) std::fprintf(stderr, "%s\n", in_own(say_payment("ctl_same_key", key)).c_str());
+  auto payment = parsed(answer, client.url());
+  const auto id = text(payment, "id");
+  if (o.wait)
+    payment = followed(context, client, id);
+  else if (payment.contains("refund_of"))
+    payment = fetch(client, "/api/v1/payments/" + id);
+  if (context.json) {
+    std::puts(dumped(payment).c_str());
+    return o.wait ? exit_code_of_payment(payment) : exit_ok;
+  }
+  print_payment(payment);
+  if (o.wait) return exit_code_of_payment(payment);
+  const bool approves = !text(payment, "payer_msisdn").empty();
+  print_line(approves ? say_payment("ctl_approve_on_phone", id) : say_payment("ctl_follow_payment", id));
+  return exit_ok;
+}
+
+int pay(const Context& context, const PaymentFlags& o, const char* type) {
+  json body{{"type", type}, {"amount", o.amount}, {"currency", o.currency}};
+  for (const auto& [name, value] : {std::pair("payer_msisdn", &o.from),
+                                    {"payee_msisdn", &o.to},
+                                    {"account", &o.account},
+                                    {"reference", &o.reference},
+                                    {"description", &o.description},
+                                    {"payer_operator", &o.payer_operator},
+                                    {"payee_operator", &o.payee_operator}})
+    if (!value->empty()) body[name] = *value;
+  return submit_payment(context, o, "/api/v1/payments/initiate", body);
+}
+
+int refund_payment(const Context& context, const PaymentFlags& o, bool in_part) {
+  ApiClient client(context);
+  fetch(client, "/api/v1/payments/" +
+                    percent_encoded(o.id));  // a transfer between our wallets has `settlectl refund`
+  json body{{"payment", o.id}};
+  if (in_part) body["amount"] = o.amount;
+  if (!o.reason.empty()) body["reason"] = o.reason;
+  return submit_payment(context, o, "/api/v1/refunds", body);
+}
+
+int list_payments(const Context& context, const PaymentFlags& o) {
+  ApiClient client(context);
+  const auto payments =
+      all_pages(client,
+                "/api/v1/payments?limit=200" + filter("outcome", o.outcome) + filter("type", o.type) +
+                    filter("created_from", o.since) + filter("created_to", o.until),
+                o.limit);
+  if (context.json)
+    print_json(payments);
+  else if (payments.empty())
+    print(say_ctl("ctl_empty_list"));
+  else
+    std::ranges::for_each(payments, print_payment);
+  return exit_ok;
+}
+
+void add_refund_and_list(CLI::App& parent, Line& line, const std::shared_ptr<PaymentFlags>& o) {
+  auto* back = command(parent, "refund", "Give a collection or a transfer back, in full or in part",
+                       "  settlectl pay refund set_01j9… --amount 10 --wait\n");
+  back->add_option("ID", o->id)->required();
+  const auto* amount = back->add_option("--amount", o->amount, "Without it: all that is left");
+  back->add_option("--reason", o->reason, "For the record");
+  back->add_option("--key", o->key, "Idempotency key: the same key never refunds twice");
+  back->add_flag("--wait", o->wait, "Wait for the end. Exit codes: 0 paid, 1 not paid, 2 still open");
+  back->callback([&line, o, amount] {
+    line.run = [&line, o, in_part = amount->count() > 0] {
+      return refund_payment(line.context, *o, in_part);
+    };
+  });
+
+  auto* many = command(parent, "list", "The newest payments",
+                       "  settlectl pay list --outcome failed --since 2026-12-01\n");
+  many->add_option("--outcome", o->outcome, "pending, in_doubt, succeeded, failed or reversed");
+  many->add_option("--type", o->type, "collect, disburse or transfer");
+  many->add_option("--since", o->since, "A day or a time");
+  many->add_option("--until", o->until, "A day or a time");
+  many->add_option("--limit", o->limit, "At most so many")->capture_default_str();
+  many->callback([&line, o] { line.run = [&line, o] { return list_payments(line.context, *o); }; });
+}
+
+CLI::App* add_way_to_pay(CLI::App& parent, Line& line, const std::shared_ptr<PaymentFlags>& o,
+                         const char* name, const char* type, const char* what, const char* example) {
+  auto* c = command(parent, name, what, example);
+  c->add_option("AMOUNT", o->amount)->required();
+  c->add_option("CURRENCY", o->currency)->required();
+  c->add_option("--reference", o->reference, "Your own name of the payment");
+  c->add_option("--description", o->description, "For the customer");
+  c->add_option("--key", o->key, "Idempotency key: the same key never pays twice");
+  c->add_flag("--wait", o->wait, "Wait for the end. Exit codes: 0 paid, 1 not paid, 2 still open");
+  c->callback([&line, o, type] { line.run = [&line, o, type] { return pay(line.context, *o, type); }; });
+  return c;
+}
+}  // namespace
+
+void add_payments(CLI::App& app, Line& line) {
+  const auto o = std::make_shared<PaymentFlags>();
+  auto* p = command(app, "pay", "Move money from and to wallets at operators, such as MTN MoMo",
+                    "  settlectl pay collect 50 GHS +233241234567 --account acc_01j9…\n"
+                    "  settlectl pay disburse 50 GHS +233201234567 --account acc_01j9…\n"
+                    "  settlectl pay send 50 GHS +233241234567 +233201234567 --wait\n\n"
+                    "To send money between two wallets of this ledger: settlectl send\n");
+  p->require_subcommand(1);
+  auto* collect = add_way_to_pay(*p, line, o, "collect", "collect", "A customer pays to an account here",
+                                 "  settlectl pay collect 50 GHS +233241234567 --account acc_01j9…\n");
+  collect->add_option("FROM", o->from, "The customer's phone number with its country code")->required();
+  collect->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
+  auto* disburse = add_way_to_pay(*p, line, o, "disburse", "disburse", "An account here pays a customer",
+                                  "  settlectl pay disburse 50 GHS +233201234567 --account acc_01j9…\n");
+  disburse->add_option("TO", o->to, "The customer's phone number with its country code")->required();
+  disburse->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
+  auto* send =
+      add_way_to_pay(*p, line, o, "send", "transfer", "One customer pays another one, over their operators",
+                     "  settlectl pay send 50 GHS +233241234567 +233201234567\n");
+  send->add_option("FROM", o->from, "The payer's phone number with its country code")->required();
+  send->add_option("TO", o->to, "The payee's")->required();
+  for (CLI::App* from : {collect, send})
+    from->add_option("--from-operator", o->payer_operator,
+                     "Such as MTN-GH. Without it, the best one is chosen");
+  for (CLI::App* to : {disburse, send})
+    to->add_option("--to-operator", o->payee_operator,
+                   "Such as TELECEL-GH. Without it, the best one is chosen");
+
+  add_refund_and_list(*p, line, o);
+
+  auto* one =
+      command(app, "payment", "A payment over operators: its state, where the money went, and why that way",
+              "  settlectl payment set_01j9…\n\n"
+              "Exit codes: 0 paid or given back, 1 not paid, 2 still open.\n");
+  one->add_option("ID", o->id)->required();
+  one->callback([&line, o] { line.run = [&line, o] { return show(line.context, *o); }; });
+}
+}  // namespace settled::ctl

@@ -1,0 +1,318 @@
+// settlectl unknowns, actions, held, decide, cancel, compensate: decisions, most of which need two people.
+#include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/operating/signatures.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/titles.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <cstdio>
+#include <memory>
+
+namespace settled::ctl {
+namespace {
+std::string settlement_path(const std::string& id) { return "/api/v1/settlements/" + percent_encoded(id); }
+
+int list_unknowns(const Context& context, const std::string& settlement) {
+  ApiClient client(context);
+  const auto unknowns = all_pages(client, "/api/v1/unknowns?limit=200" + filter("settlement", settlement));
+  if (context.json) {
+    print_json(unknowns);
+    return exit_ok;
+  }
+  if (unknowns.empty()) {
+    print(say_ctl("ctl_no_unknowns"));
+    return exit_ok;
+  }
+  Table table({heading("col_settlement"), right(heading("col_amount")), heading("col_from"),
+               heading("col_to"), heading("col_open_for"), heading("col_asks"), heading("col_last_word"),
+               heading("col_break"), heading("col_asked_for")});
+  for (const auto& u : unknowns)
+    table.add({text(u, "settlement"), money(u), text(u, "from_bank"), text(u, "to_bank"),
+               coloured(age(u.value("age_s", json())), Colour::violet), text(u, "owner"), text(u, "outcome"),
+               text(u, "break"), text(u, "action")});
+  table.print();
+  print_err(say_ctl("ctl_funds_stay_held"));
+  return exit_ok;
+}
+
+int propose(const Context& context, const std::string& path, const json& body) {
+  ApiClient client(context);
+  const auto action = parsed(client.post(path, dumped(body)), client.url());
+  if (context.json) {
+    std::puts(dumped(action).c_str());
+    return exit_ok;
+  }
+  print_action(action);
+  return exit_ok;
+}
+
+/// Finds the pending action by its own id or by its settlement's id.
+json pending_action(ApiClient& client, const std::string& id) {
+  const bool settlement = id.starts_with("set_");
+  const auto path = "/api/v1/actions?state=pending&limit=200" + filter("settlement", settlement ? id : "");
+  for (auto& action : all_pages(client, path))
+    if (settlement || text(action, "id") == id) return action;
+  throw Stop(exit_data, say_ctl("ctl_no_such_action", id));
+}
+
+/// What became of the payments of a list.
+void print_results(const std::string& id, const json& results) {
+  std::size_t taken = 0;
+  for (const auto& one : results) taken += text(one, "detail").empty() ? 1 : 0;
+  print(say_ctl("ctl_list_approved", id, grouped(static_cast<long long>(taken))));
+  for (const auto& one : results)
+    if (const auto why = text(one, "detail"); !why.empty()) print(say_ctl("ctl_left_out", why));
+}
+
+int approve(const Context& context, const std::string& id, std::string digest) {
+  ApiClient client(context);
+  if (digest.empty()) {
+    const auto action = pending_action(client, id);
+    digest = text(action, "digest");
+    print_words(ask_if_there(client, "/api/v1/actions/" + text(action, "id") + "/words"));
+    print_err(say_ctl("ctl_action_to_approve", text(action, "id"), text(action, "requested_by"),
+                      text(action, "shown"), digest));
+    if (!confirmed(say_ctl("ctl_approve_this"), say_ctl("ctl_read_then_digest"))) {
+      print_err(say_ctl("ctl_not_approved"));
+      return exit_failed;
+    }
+  }
+  const auto path = (id.starts_with("set_") ? "/api/v1/unknowns/" : "/api/v1/actions/") + percent_encoded(id);
+  const auto approved = parsed(client.post(path + "/approve", dumped({{"digest", digest}})), client.url());
+  if (context.json) {
+    std::puts(dumped(approved).c_str());
+    return exit_ok;
+  }
+  if (const auto results = approved.at("action").value("results", json::array()); !results.empty()) {
+    print_results(id, results);
+    return exit_ok;
+  }
+  const auto& s = approved.at("settlement");
+  print(say_ctl("ctl_action_approved", text(approved.at("action"), "id"), text(s, "id"),
+                shown_status(text(s, "status"))));
+  if (const auto back = text(s, "compensated_by"); !back.empty()) print(say_ctl("ctl_money_back", back));
+  return exit_ok;
+}
+
+int list_actions(const Context& context, const std::string& state, const std::string& settlement) {
+  ApiClient client(context);
+  const auto actions = all_pages(
+      client, "/api/v1/actions?limit=200" + filter("state", state) + filter("settlement", settlement));
+  if (context.json) {
+    print_json(actions);
+    return exit_ok;
+  }
+  const bool pending = state.empty() || state == "pending";
+  std::vector<Signature> others;
+  const bool sees_all = !pending || !settlement.empty() || ask_signatures(client, others);
+  std::erase_if(others, [](const Signature& one) { return one.type == "action"; });
+  if (!others.empty()) print(say_control("other_signatures"));
+  for (const Signature& one : others) print_signature(one);
+  if (!sees_all) print(say_ctl("ctl_signatures_hidden"));
+  if (actions.empty()) {
+    if (others.empty() && sees_all) print(pending ? say_ctl("ctl_no_actions") : say_ctl("ctl_empty_list"));
+    return exit_ok;
+  }
+  Table table({heading("col_action"), heading("col_kind"), heading("col_verdict"), heading("col_settlement"),
+               heading("col_state"), heading("col_asked_for_by"), heading("col_at"),
+               heading("col_approved_by"), heading("col_reason")});
+  for (const auto& a : actions)
+    table.add({text(a, "id"), text(a, "kind"), text(a, "verdict"), text(a, "settlement"), text(a, "state"),
+               text(a, "requested_by"), moment(a, "requested_at"), text(a, "approved_by"),
+               text(a, "reason")});
+  table.print();
+  return exit_ok;
+}
+
+int reject_action(const Context& context, const std::string& id, const std::string& reason) {
+  ApiClient client(context);
+  const auto action =
+      parsed(client.post("/api/v1/actions/" + percent_encoded(id) + "/reject", dumped({{"reason", reason}})),
+             client.url());
+  print(context.json ? verbatim(dumped(action)) : say_ctl("ctl_action_rejected"));
+  return exit_ok;
+}
+
+int list_held(const Context& context) {
+  ApiClient client(context);
+  const auto held = all_pages(client, "/api/v1/held?limit=200");
+  if (context.json) {
+    print_json(held);
+    return exit_ok;
+  }
+  if (held.empty()) {
+    print(say_ctl("ctl_none_held"));
+    return exit_ok;
+  }
+  Table table({heading("col_settlement"), right(heading("col_amount")), heading("col_from"),
+               heading("col_to"), heading("col_since"), heading("col_until"), heading("col_asked_for"),
+               heading("col_why")});
+  // Of a payment the number says more than its operator.
+  const auto party = [](const json& h, const char* number, const char* bank) {
+    return text(h, text(h, number).empty() ? bank : number);
+  };
+  for (const auto& h : held)
+    table.add({text(h, "settlement"), money(h), party(h, "payer_msisdn", "from_bank"),
+               party(h, text(h, "beneficiary").empty() ? "payee_msisdn" : "beneficiary", "to_bank"),
+               moment(h, "created_at"), moment(h, "expires_at"), text(h, "action"), text(h, "why")});
+  table.print();
+  print_err(say_ctl("ctl_how_to_decide"));
+  return exit_ok;
+}
+
+int cancel(const Context& context, const std::string& id, const std::string& reason) {
+  ApiClient client(context);
+  const auto s =
+      parsed(client.post(settlement_path(id) + "/cancel", dumped({{"reason", reason}})), client.url());
+  if (context.json)
+    std::puts(dumped(s).c_str());
+  else
+    print(say_ctl("ctl_order_cancelled", text(s, "id"), shown_status(text(s, "status"))));
+  return exit_ok;
+}
+
+struct ActionFlags {
+  std::string id, verdict, reason, bank_reference, digest, state, settlement;
+};
+
+void need_reason(CLI::App* c, const std::shared_ptr<ActionFlags>& o) {
+  c->add_option("--reason", o->reason, "For the record and for the second person; 1 to 500 characters")
+      ->required();
+}
+
+void add_approve(CLI::App& parent, Line& line) {
+  const auto o = std::make_shared<ActionFlags>();
+  auto* c =
+      command(parent, "approve", "Approve what another person asked for",
+              "  settlectl unknowns approve set_01j9… --as-approver\n"
+              "  settlectl actions approve act_01j9… --digest 5f2c…\n\n"
+              "Shows what is approved and asks, unless --digest names exactly what you have read. Needs the\n"
+              "key of another person than the one who asked. Exit codes: 0 approved, 1 not confirmed,\n"
+              "65 refused (nothing waits, another digest), 77 the same person.\n");
+  c->add_option("ID", o->id, "The action, act_…, or its settlement, set_…")->required();
+  c->add_option("--digest", o->digest, "Of what you have read: approves without asking");
+  c->callback([&line, o] { line.run = [&line, o] { return approve(line.context, o->id, o->digest); }; });
+}
+}  // namespace
+
+void add_actions(CLI::App& app, Line& line) {
+  const auto u = std::make_shared<ActionFlags>();
+  auto* unknowns = command(
+      app, "unknowns", "Settlements whose outcome nobody knows; resolve them with a second person",
+      "  settlectl unknowns\n"
+      "  settlectl unknowns resolve set_01j9… --verdict executed --reason 'statement of 21 Nov, line 14'\n"
+      "  settlectl unknowns approve set_01j9… --as-approver\n");
+  unknowns->require_subcommand(0, 1);
+  unknowns->callback([&line, u, unknowns] {
+    if (unknowns->get_subcommands().empty()) line.run = [&line] { return list_unknowns(line.context, ""); };
+  });
+  auto* list = command(*unknowns, "list", "The list (as without a word)",
+                       "  settlectl unknowns list --settlement set_01j9…\n");
+  list->add_option("--settlement", u->settlement, "Only this one");
+  list->callback(
+      [&line, u] { line.run = [&line, u] { return list_unknowns(line.context, u->settlement); }; });
+  const auto r = std::make_shared<ActionFlags>();
+  auto* resolve = command(
+      *unknowns, "resolve", "Say what became of one; takes effect when a second person approves",
+      "  settlectl unknowns resolve set_01j9… --verdict executed --reason 'on the statement' \\\n"
+      "    --bank-reference BP-7719\n"
+      "  settlectl unknowns resolve set_01j9… --verdict not_executed --reason 'the bank says so in "
+      "writing'\n\n"
+      "executed completes the settlement, not_executed gives the hold back. Exit codes: 0 asked for,\n"
+      "65 refused (no doubt there, resolved already).\n");
+  resolve->add_option("ID", r->id, "The settlement")->required();
+  resolve->add_option("--verdict", r->verdict, "executed or not_executed")->required();
+  need_reason(resolve, r);
+  resolve->add_option("--bank-reference", r->bank_reference, "Of executed, where the bank told one");
+  resolve->callback([&line, r] {
+    line.run = [&line, r] {
+      json body{{"verdict", r->verdict}, {"reason", r->reason}};
+      if (!r->bank_reference.empty()) body["bank_reference"] = r->bank_reference;
+      return propose(line.context, "/api/v1/unknowns/" + percent_encoded(r->id) + "/resolve", body);
+    };
+  });
+  add_approve(*unknowns, line);
+
+  const auto a = std::make_shared<ActionFlags>();
+  auto* actions = command(app, "actions", "What one person asked for and a second one approves",
+                          "  settlectl actions\n"
+                          "  settlectl actions --state all --settlement set_01j9…\n"
+                          "  settlectl actions approve act_01j9… --as-approver\n");
+  actions->require_subcommand(0, 1);
+  actions->add_option("--state", a->state, "pending (default), approved, superseded, rejected or all");
+  actions->add_option("--settlement", a->settlement, "Only about this one");
+  actions->callback([&line, a, actions] {
+    if (actions->get_subcommands().empty())
+      line.run = [&line, a] { return list_actions(line.context, a->state, a->settlement); };
+  });
+  add_approve(*actions, line);
+  auto* reject = command(*actions, "reject", "Reject a request, or withdraw your own",
+                         "  settlectl actions reject act_01j9… --reason 'not on the statement'\n");
+  reject->add_option("ID", a->id, "The request")->required();
+  need_reason(reject, a);
+  reject->callback(
+      [&line, a] { line.run = [&line, a] { return reject_action(line.context, a->id, a->reason); }; });
+
+  auto* held =
+      command(app, "held", "Orders that wait for two people: a blocked party, or a rule against fraud",
+              "  settlectl held\n");
+  held->callback([&line] { line.run = [&line] { return list_held(line.context); }; });
+
+  const auto d = std::make_shared<ActionFlags>();
+  auto* decide =
+      command(app, "decide", "Release or reject an order held for compliance, with a second person",
+              "  settlectl decide set_01j9… --verdict release --reason 'another person of this name'\n\n"
+              "Exit codes: 0 asked for, 65 refused (not held, decided already).\n");
+  decide->add_option("ID", d->id, "The settlement")->required();
+  decide->add_option("--verdict", d->verdict, "release or reject")->required();
+  need_reason(decide, d);
+  decide->callback([&line, d] {
+    line.run = [&line, d] {
+      return propose(line.context, settlement_path(d->id) + "/decide",
+                     {{"verdict", d->verdict}, {"reason", d->reason}});
+    };
+  });
+
+  const auto c = std::make_shared<ActionFlags>();
+  auto* back =
+      command(app, "compensate", "Give the money of a COMPLETED settlement back, with a second person",
+              "  settlectl compensate set_01j9… --reason 'paid to the wrong bank'\n\n"
+              "Moves money in our books only: the bank is not asked to give anything back. Exit codes:\n"
+              "0 asked for, 65 refused (not COMPLETED, compensated already).\n");
+  back->add_option("ID", c->id, "The settlement")->required();
+  need_reason(back, c);
+  back->callback([&line, c] {
+    line.run = [&line, c] {
+      return propose(line.context, settlement_path(c->id) + "/compensate", {{"reason", c->reason}});
+    };
+  });
+
+  auto* recall =
+      command(app, "recall", "Ask a bank to send a payment back, with a second person",
+              "  settlectl recall set_01j9… --code DUPL --reason 'the invoice was paid twice'\n\n"
+              "The payer gets what comes back, when it comes back. Exit codes: 0 asked for, 65 refused.\n");
+  recall->add_option("ID", c->id, "The settlement, such as a slice of a payout")->required();
+  recall->add_option("--code", c->verdict, "For the bank: CUST, DUPL, TECH, FRAD, AC03 or AM09")
+      ->default_val("CUST");
+  need_reason(recall, c);
+  recall->callback([&line, c] {
+    line.run = [&line, c] {
+      return propose(line.context, settlement_path(c->id) + "/recall",
+                     {{"verdict", c->verdict}, {"reason", c->reason}});
+    };
+  });
+
+  const auto k = std::make_shared<ActionFlags>();
+  auto* stop = command(app, "cancel", "Cancel an order of which nothing has left",
+                       "  settlectl cancel set_01j9… --reason 'sent twice by the client'\n\n"
+                       "Exit codes: 0 cancelled, 65 refused (its bank may have seen it, or it has ended).\n");
+  stop->add_option("ID", k->id, "The settlement")->required();
+  need_reason(stop, k);
+  stop->callback([&line, k] { line.run = [&line, k] { return cancel(line.context, k->id, k->reason); }; });
+}
+}  // namespace settled::ctl

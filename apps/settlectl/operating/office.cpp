@@ -1,0 +1,180 @@
+// The questions of the back office.
+#include "text/catalogue/office.hpp"
+
+#include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/history.hpp"
+#include "text/encoding/hex.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <cstdio>
+#include <iostream>
+#include <map>
+
+namespace settled::ctl {
+namespace {
+/// The options of a command, under the names of the API's parameters.
+using Parameters = std::map<std::string, std::string>;
+
+std::string query_from(const Parameters& given) {
+  std::string query = "?";
+  for (const auto& [name, value] : given) query += filter(name, value);
+  return query;
+}
+
+std::vector<json> first_page(const Context& context, const std::string& path, const Parameters& given) {
+  ApiClient client(context);
+  return fetch(client, path + query_from(given)).at("data");
+}
+
+int print_items(const Context& context, const std::vector<json>& items, const std::vector<Column>& columns,
+                std::vector<std::string> (*cells)(const json&)) {
+  Table table(columns);
+  for (const json& item : items) table.add(cells(item));
+  context.json ? print_json(items) : table.print();
+  return exit_ok;
+}
+
+std::string name_or(const json& thing, const char* code) {
+  return text(thing, text(thing, "name").empty() ? code : "name");
+}
+
+int show_activity(const Context& context, Parameters& given) {
+  if (given["format"].empty())
+    return print_items(
+        context, first_page(context, "/api/v1/activity", given),
+        {say_office("export_time"), say_office("export_type"), say_office("export_payer"),
+         say_office("export_payee"), right(say_office("export_amount")), say_office("export_outcome"), "ID"},
+        [](const json& one) {
+          return std::vector{moment(one, "created_at"),
+                             text(one, "type"),
+                             name_or(one.at("payer"), "id"),
+                             name_or(one.at("payee"), "id"),
+                             money(one),
+                             text(one, "outcome"),
+                             text(one, "id")};
+        });
+  ApiClient client(context);
+  const auto answer =
+      client.stream("/api/v1/activity/export" + query_from(given), "", [](std::string_view bytes) {
+        return std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size();
+      });
+  require(answer, client.url());
+  if (!answer.error.empty()) throw Stop(exit_away, say_history("download_cut"));
+  return exit_ok;
+}
+
+int show_overview(const Context& context, Parameters& given) {
+  return print_items(context, first_page(context, "/api/v1/overview", given),
+                     {right(say_office("export_amount")), right(say_office("export_fee")),
+                      right(say_office("activity_succeeded")), right(say_office("activity_failed")),
+                      right(say_office("activity_pending"))},
+                     [](const json& one) {
+                       return std::vector{money(one), grouped(text(one, "fees")), text(one, "succeeded"),
+                                          text(one, "failed"), text(one, "open")};
+                     });
+}
+
+int show_liquidity(const Context& context, Parameters&) {
+  ApiClient client(context);
+  const auto all = all_pages(client, "/api/v1/liquidity?limit=200");
+  print_items(context, all,
+              {say_office("outlook_account"), right(say_office("outlook_available")),
+               right(say_office("outlook_queued")), right(say_office("outlook_scheduled")),
+               say_office("outlook_dry"), right(say_office("outlook_add")), say_office("outlook_by")},
+              [](const json& one) {
+                const json& account = one.at("account");
+                return std::vector{name_or(account, "bank"),
+                                   grouped(text(account, "available")) + ' ' + text(account, "currency"),
+                                   grouped(text(one, "queued")),
+                                   grouped(text(one, "scheduled")),
+                                   moment(one, "runs_dry_at"),
+                                   grouped(text(one, "to_add")),
+                                   coloured(moment(one, "add_by"),
+                                            one.at("state") == "urgent" ? Colour::red : Colour::plain)};
+              });
+  return !all.empty() && all.front().at("state") == "urgent" ? exit_failed : exit_ok;
+}
+
+int show_balances(const Context& context, Parameters& given) {
+  const auto path = "/api/v1/accounts/" + percent_encoded(given.extract("ACCOUNT").mapped()) + "/balances";
+  return print_items(context, first_page(context, path, given),
+                     {say_office("export_time"), right(say_office("export_amount"))}, [](const json& one) {
+                       return std::vector{moment(one, "at"), grouped(text(one, "balance"))};
+                     });
+}
+
+int show_audit(const Context& context, Parameters& given) {
+  const auto events = first_page(context, "/api/v1/audit", given);
+  if (context.json)
+    print_json(events);
+  else
+    std::ranges::for_each(events, print_event);
+  return exit_ok;
+}
+
+int show_preview(const Context& context, Parameters&) {
+  const std::string order(std::istreambuf_iterator<char>(std::cin), {});
+  const bool is_payout = json::parse(order, nullptr, false).contains("beneficiary");
+  ApiClient client(context);
+  const auto found = parsed(
+      client.post(is_payout ? "/api/v1/payouts/preview" : "/api/v1/payments/preview", order), client.url());
+  return print_items(context, found.at("route"),
+                     {say_office("preview_route"), right(say_office("export_amount"))}, [](const json& one) {
+                       return std::vector{text(one, "bank") + " (" + text(one, "connector") + ')',
+                                          grouped(text(one, "amount"))};
+                     });
+}
+
+/// An option in capitals is a required word.
+void with_options(CLI::App* c, Line& line, int (*run)(const Context&, Parameters&),
+                  const std::vector<std::pair<std::string, std::string>>& options = {}) {
+  const auto given = std::make_shared<Parameters>();
+  for (const auto& [name, help] : options) {
+    const bool is_word = std::isupper(name.front()) != 0;
+    auto flag = is_word ? name : "--" + name;
+    std::ranges::replace(flag, '_', '-');
+    c->add_option(flag, (*given)[name], help)->required(is_word);
+  }
+  c->callback([&line, run, given] { line.run = [&line, run, given] { return run(line.context, *given); }; });
+}
+}  // namespace
+
+void add_office(CLI::App& app, Line& line) {
+  with_options(command(app, "activity", "List or export payments of all kinds",
+                       "  settlectl activity --outcome failed\n"
+                       "  settlectl activity --created-from 2026-12-01 --format xlsx > december.xlsx\n"),
+               line, show_activity,
+               {{"type", "Such as collect, payout or refund"},
+                {"outcome", "Such as pending, succeeded or failed"},
+                {"created_from", "A day or a time"},
+                {"created_to", "A day or a time"},
+                {"currency", "Such as XOF"},
+                {"amount_min", "At least"},
+                {"amount_max", "At most"},
+                {"msisdn", "Of payer or payee"},
+                {"bank", "Of payer or payee"},
+                {"reference", "Your own"},
+                {"limit", "1 to 200"},
+                {"format", "csv or xlsx: write all that match to standard output"}});
+  with_options(command(app, "overview", "Volume, fees and successes of a day",
+                       "  settlectl overview --date 2026-12-17\n"),
+               line, show_overview, {{"date", "In UTC (default: today)"}});
+  with_options(command(app, "liquidity", "When each nostro and float will run dry",
+                       "  settlectl liquidity\n\nExit code 1: an account needs money within two hours.\n"),
+               line, show_liquidity);
+  with_options(command(app, "balances", "The balance of an account over the last days",
+                       "  settlectl balances acc_01j9… --days 7\n"),
+               line, show_balances, {{"ACCOUNT", "acc_…"}, {"days", "1 to 366 (default: 30)"}});
+  with_options(
+      command(app, "audit", "Who has changed or decided what", "  settlectl audit --kind record.\n"), line,
+      show_audit,
+      {{"kind", "Only kinds that begin so"}, {"client", "Only what this client did"}, {"limit", "1 to 200"}});
+  with_options(command(app, "preview", "Which route a payment or a payout would take",
+                       "  settlectl preview < order.json\n"),
+               line, show_preview);
+}
+}  // namespace settled::ctl

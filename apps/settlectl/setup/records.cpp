@@ -1,0 +1,263 @@
+// settlectl participant, client, record: who may use the API, and other settings that are records.
+#include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/controls.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/titles.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+#include <cstdio>
+#include <fstream>
+#include <iostream>
+#include <iterator>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace settled::ctl {
+namespace {
+struct RecordFlags {
+  std::string kind, name, title, bic, dfsp, participant, role, file, from, reason, digest;
+  std::string participant_kind = "bank";
+  std::vector<std::string> scopes;
+  bool person = false;
+};
+
+std::string path_of(const std::string& kind, const std::string& name) {
+  return "/api/v1/records/" + percent_encoded(kind) + '/' + percent_encoded(name);
+}
+
+/// What became of a change.
+int told(const Context& context, const json& story, const Text& what) {
+  if (context.json) {
+    std::puts(dumped(story).c_str());
+    return exit_ok;
+  }
+  if (story.contains("second_half")) {  // alone on stdout, as a key is
+    print_err(say_control("second_half"));
+    std::puts(text(story, "second_half").c_str());
+  } else if (story.at("proposal").is_null()) {
+    print(what);
+  } else {
+    print_proposal(story);
+  }
+  return exit_ok;
+}
+
+int put(const Context& context, const RecordFlags& o, const std::string& kind, const json& value) {
+  ApiClient api(context);
+  json change{{"value", value}};
+  if (!o.reason.empty()) change["reason"] = o.reason;
+  if (!o.from.empty()) change["valid_from"] = o.from;
+  return told(context, parsed(api.send("PUT", path_of(kind, o.name), dumped(change)), api.url()),
+              say_ctl("ctl_record_set", kind, o.name));
+}
+
+int remove(const Context& context, const std::string& kind, const std::string& name) {
+  ApiClient api(context);
+  return told(context, parsed(api.send("DELETE", path_of(kind, name), ""), api.url()),
+              say_ctl("ctl_record_removed", kind, name));
+}
+
+std::vector<json> records(const Context& context, const std::string& kind) {
+  ApiClient api(context);
+  return fetch(api, "/api/v1/records/" + percent_encoded(kind)).at("records").get<std::vector<json>>();
+}
+
+int list(const Context& context, const std::string& kind) {
+  const auto found = records(context, kind);
+  if (context.json) {
+    print_json(found);
+    return exit_ok;
+  }
+  Table table(
+      {verbatim(kind), heading("col_value"), "version", heading("col_since"), heading("col_changed_by")});
+  for (const json& one : found)
+    table.add({text(one, "name"), dumped(one.at("value")), text(one, "version"), moment(one, "valid_from"),
+               text(one, "changed_by")});
+  table.print();
+  return exit_ok;
+}
+
+int list_participants(const Context& context) {
+  if (context.json) return list(context, "participant");
+  Table table({"participant", heading("col_kind"), "BIC", heading("col_name")});
+  for (const json& one : records(context, "participant")) {
+    const auto& value = one.at("value");
+    table.add({text(one, "name"), text(value, "kind"), text(value, "bic"), text(value, "name")});
+  }
+  table.print();
+  return exit_ok;
+}
+
+int list_clients(const Context& context) {
+  if (context.json) return list(context, "client");
+  Table table({"client", "participant", heading("col_role"), heading("col_scopes"), heading("col_person"),
+               heading("col_name")});
+  for (const json& one : records(context, "client")) {
+    const auto& value = one.at("value");
+    std::string scopes;
+    for (const auto& scope : value.value("scopes", json::array())) scopes += scope.get<std::string>() + ' ';
+    table.add({text(one, "name"), text(value, "participant"), text(value, "role"),
+               scopes.empty() ? in_own(say_ctl("ctl_all_of_role")) : scopes,
+               in_own(value.value("person", false) ? say_ctl("ctl_yes") : say_ctl("ctl_no")),
+               text(value, "name")});
+  }
+  table.print();
+  return exit_ok;
+}
+
+int set_participant(const Context& context, const RecordFlags& o) {
+  json value{{"kind", o.participant_kind}, {"name", o.title.empty() ? o.name : o.title}};
+  if (!o.bic.empty()) value["bic"] = o.bic;
+  if (!o.dfsp.empty()) value["dfsp"] = o.dfsp;
+  return put(context, o, "participant", value);
+}
+
+int set_client(const Context& context, const RecordFlags& o) {
+  json value{{"participant", o.participant}, {"role", o.role}, {"person", o.person}};
+  if (!o.scopes.empty()) value["scopes"] = o.scopes;
+  if (!o.title.empty()) value["name"] = o.title;
+  return put(context, o, "client", value);
+}
+
+int set_record(const Context& context, const RecordFlags& o) {
+  std::ifstream file(o.file, std::ios::binary);
+  if (o.file != "-" && !file) throw Stop(exit_data, say_ctl("ctl_setting_unreadable", o.file));
+  std::istream& in = o.file == "-" ? std::cin : file;
+  const std::string content{std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
+  const auto value = json::parse(content, nullptr, false);
+  if (value.is_discarded()) throw Stop(exit_data, say_ctl("ctl_setting_not_json", o.file));
+  return put(context, o, o.kind, value);
+}
+
+int show_record(const Context& context, const RecordFlags& o) {
+  ApiClient api(context);
+  std::puts(fetch(api, path_of(o.kind, o.name)).dump(2).c_str());
+  return exit_ok;
+}
+
+int approve_record(const Context& context, const RecordFlags& o) {
+  ApiClient api(context);
+  const auto path = path_of(o.kind, o.name);
+  auto digest = o.digest;
+  if (digest.empty()) {
+    const auto proposal = fetch(api, path).at("proposal");
+    if (proposal.is_null()) throw Stop(exit_data, say_ctl("ctl_no_proposal"));
+    digest = text(proposal, "digest");
+    print_words(proposal);
+    print_err(say_ctl("ctl_change_to_approve", text(proposal, "shown"), digest));
+    if (!confirmed(say_ctl("ctl_approve_this"), say_ctl("ctl_give_digest", digest))) return exit_failed;
+  }
+  return told(context, parsed(api.post(path + "/approve", dumped({{"digest", digest}})), api.url()),
+              say_ctl("ctl_approved"));
+}
+
+/// `verb` is "reject" or "withdraw".
+auto end_proposal(const char* verb) {
+  return [verb](const Context& context, const RecordFlags& o) {
+    ApiClient api(context);
+    return told(
+        context,
+        parsed(api.post(path_of(o.kind, o.name) + '/' + verb, dumped({{"reason", o.reason}})), api.url()),
+        say_ctl("ctl_rejected"));
+  };
+}
+
+void add_participant(CLI::App& app, Line& line) {
+  const auto o = std::make_shared<RecordFlags>();
+  auto* group = app.add_subcommand("participant", "Banks, wallet operators and merchants that use the API");
+  group->require_subcommand(1)->fallthrough();
+  auto* set = command(*group, "set", "Add or change one",
+                      "  settlectl participant set abidjan --bic ABIDCIAB --title \"Banque d'Abidjan\"\n");
+  set->add_option("NAME", o->name)->required();
+  set->add_option("--bic", o->bic, "Whose settlements and accounts its clients see");
+  set->add_option("--dfsp", o->dfsp, "Its name at the payment scheme's hub, if it has another one there");
+  set->add_option("--kind", o->participant_kind, "bank, wallet_operator or merchant")->capture_default_str();
+  set->add_option("--title", o->title, "For people");
+  run_with(set, line, o, set_participant);
+  run_with(command(*group, "list", "List them", "  settlectl participant list\n"), line, o,
+           [](const Context& context, const RecordFlags&) { return list_participants(context); });
+  auto* drop = command(*group, "remove", "Remove one: the keys of its clients end at once",
+                       "  settlectl participant remove abidjan\n");
+  drop->add_option("NAME", o->name)->required();
+  run_with(drop, line, o, [](const Context& context, const RecordFlags& given) {
+    return remove(context, "participant", given.name);
+  });
+}
+
+void add_client(CLI::App& app, Line& line) {
+  const auto o = std::make_shared<RecordFlags>();
+  auto* group = app.add_subcommand("client", "Systems and people that use the API, with their roles");
+  group->require_subcommand(1)->fallthrough();
+  auto* set =
+      command(*group, "set", "Add or change one",
+              "  settlectl client set abidjan-erp --participant abidjan --role operator\n"
+              "  settlectl client set awa --participant house --role approver --person --title 'Awa Diop'\n");
+  set->add_option("NAME", o->name)->required();
+  set->add_option("--participant", o->participant, "A name of settlectl participant list, or house")
+      ->required();
+  set->add_option("--role", o->role,
+                  "viewer, operator, approver or admin; in the house also payroll, accounting or compliance")
+      ->required();
+  set->add_option("--scope", o->scopes,
+                  "Only this scope of the role, such as settlements:read; once for each")
+      ->allow_extra_args(false);
+  set->add_flag("--person", o->person, "Can be one of the two people who decide");
+  set->add_option("--title", o->title, "For people");
+  run_with(set, line, o, set_client);
+  run_with(command(*group, "list", "List them", "  settlectl client list\n"), line, o,
+           [](const Context& context, const RecordFlags&) { return list_clients(context); });
+  auto* drop = command(*group, "remove", "Remove one: its keys end at once",
+                       "  settlectl client remove abidjan-erp\n");
+  drop->add_option("NAME", o->name)->required();
+  run_with(drop, line, o, [](const Context& context, const RecordFlags& given) {
+    return remove(context, "client", given.name);
+  });
+}
+
+void add_record(CLI::App& app, Line& line) {
+  const auto o = std::make_shared<RecordFlags>();
+  auto* group = app.add_subcommand("record", "Any setting that is a record, with its history");
+  group->require_subcommand(1)->fallthrough();
+  const auto add = [&](const char* name, const char* what, const std::string& example, auto run) {
+    auto* c = command(*group, name, what, "  settlectl record " + std::string(name) + ' ' + example + '\n');
+    c->add_option("KIND", o->kind, "Such as client")->required();
+    run_with(c, line, o, run);
+    return c;
+  };
+  const auto named = [&](CLI::App* c) {
+    c->add_option("NAME", o->name)->required();
+    return c;
+  };
+  add("list", "Those that hold now", "client",
+      [](const Context& context, const RecordFlags& given) { return list(context, given.kind); });
+  named(add("show", "One with its history, as JSON", "client abidjan-erp", show_record));
+  auto* set = named(add("set", "Set one from a file with its value as JSON",
+                        "participant abidjan abidjan.json", set_record));
+  set->add_option("FILE", o->file, "- is stdin")->required();
+  set->add_option("--from", o->from, "The first day, such as 2027-01-01 (default: at once)");
+  set->add_option("--reason", o->reason);
+  named(add("remove", "Remove one; its history stays", "participant abidjan",
+            [](const Context& context, const RecordFlags& given) {
+              return remove(context, given.kind, given.name);
+            }));
+  named(add("approve", "Approve a change, as the second person", "KIND NAME", approve_record))
+      ->add_option("--digest", o->digest, "Of what you have read: approves without asking");
+  for (const auto& [verb, about] :
+       {std::pair("reject", "Reject a change"), {"withdraw", "Withdraw a change that you have proposed"}})
+    named(add(verb, about, "KIND NAME --reason 'wrong rate'", end_proposal(verb)))
+        ->add_option("--reason", o->reason)
+        ->required();
+}
+}  // namespace
+
+void add_records(CLI::App& app, Line& line) {
+  add_participant(app, line);
+  add_client(app, line);
+  add_record(app, line);
+}
+}  // namespace settled::ctl

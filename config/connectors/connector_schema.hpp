@@ -1,0 +1,51 @@
+// A type of connector as config/ sees it: a name, and settings that only this type has. config/ reads, checks
+// and shows them without knowing what they are. connectors/registry.cpp lists the types.
+#pragma once
+#include "config/setting.hpp"
+#include "config/sources/environment.hpp"
+
+#include <any>
+#include <chrono>
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace settled {
+
+struct ConnectorSchema {
+  using Check =
+      std::function<std::vector<std::string>(const std::any& own, const std::string& who, Environment)>;
+
+  std::string type;  // "rest_bank"
+  /// Holds the struct of this type's own settings, with their defaults.
+  std::any defaults{};
+  /// Targets of the same struct.
+  std::vector<Setting<std::any>> settings{};
+  /// Everything that is wrong with the values taken together, a sentence each. `who` is `connector "b1"`. May
+  /// be empty.
+  Check problems{};
+  /// The same for what prevents the start only with `strict` (config/warnings.hpp). May be empty.
+  Check warnings{};
+  /// Defaults of this type for settings that all connectors have. Empty or 0: the usual ones.
+  std::vector<std::string> banks{};
+  std::chrono::milliseconds send_timeout{0}, inquiry_timeout{0}, not_found_final_after{0};
+  /// Changes the defaults for a record. Those of settled.toml must stay as they were released. May be empty.
+  std::function<void(std::any& own)> for_records{};
+};
+
+/// Own is the struct of the type's own settings.
+template <class Own>
+ConnectorSchema connector_schema(const std::string& type, const std::vector<Setting<Own>>& settings,
+                                 std::vector<std::string> (*problems)(const Own&, const std::string& who,
+                                                                      Environment)) {
+  ConnectorSchema schema{.type = type, .defaults = Own{}};
+  for (const auto& one : settings)
+    schema.settings.push_back(setting::inside<std::any>(
+        one, [](auto& any) -> auto& { return *std::any_cast<Own>(&any); }));
+  schema.problems = [problems](const std::any& own, const std::string& who, Environment environment) {
+    return problems(*std::any_cast<Own>(&own), who, environment);
+  };
+  return schema;
+}
+
+}  // namespace settled

@@ -1,0 +1,67 @@
+#include "runtime/guard/books_guard.hpp"
+
+#include "storage/installation.hpp"
+#include "telemetry/log.hpp"
+
+namespace settled {
+
+void BooksGuard::look_for_older_books(const std::string& database_url) {
+  const auto books = seen_.look_at(database_url);
+  era_ = books.era;
+  if (books.quarantine) quarantine_.set(books.quarantine->why);
+  records_seen_ = seen_.records();
+}
+
+std::string BooksGuard::why_quarantined() const {
+  auto why = quarantine_.get();
+  return why.empty() ? seen_.why_quarantined() : why;
+}
+
+void BooksGuard::took_over(const LedgerSnapshot& books) {
+  const auto older = seen_.took_over({books.last_seq, books.last_hash, era_});
+  if (older.empty()) return;
+  lose(older);
+  throw Fenced(older);
+}
+
+void BooksGuard::lose(const std::string& why) {
+  lost_.set("the books are not ours any more: " + why);
+  log_error("ledger_fenced", {{"why", why}});
+  told_.on_lost();
+}
+
+void BooksGuard::checked(const InvariantReport& report) {
+  std::string why;
+  for (const auto& one : report.invariants)
+    if (one.violations > 0 && why.empty())
+      why = "sends are stopped: the books are not right (" + one.name + ": " + one.example + ")";
+  told_.on_sends_stopped(!why.empty());
+  const auto unchecked = unchecked_.get();
+  unchecked_.set("");
+  if (why != wrong_.get() || (why.empty() && !unchecked.empty())) {
+    if (why.empty())
+      log_info("sends_allowed", {{"why", "the books are right again"}});
+    else
+      log_error("sends_stopped", {{"why", why}});
+  }
+  wrong_.set(why);
+  first_check_.set("");
+}
+
+void BooksGuard::unchecked(const std::string& why) {
+  told_.on_sends_stopped(true);
+  if (unchecked_.get().empty()) log_error("sends_stopped", {{"why", why}});
+  unchecked_.set(why);
+}
+
+std::string BooksGuard::sends_stopped() const {
+  for (const auto& why : {lost_.get(), why_quarantined(), wrong_.get(), unchecked_.get()})
+    if (!why.empty()) return why;
+  return {};
+}
+
+std::string BooksGuard::sends_held() const {
+  auto why = sends_stopped();
+  return why.empty() ? first_check_.get() : why;
+}
+}  // namespace settled
