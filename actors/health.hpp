@@ -21,7 +21,7 @@ namespace settled {
 struct HealthSources {
   IntakeActor intake;
   ReaderActor reader;
-  HubDeskActor hub = {};  // null: no hub is configured
+  HubSupervisorActor hub = {};  // null: no hub is configured
   std::function<std::vector<RailActor>()> rails = [] { return std::vector<RailActor>(); };
   /// Of the parts without which the process stays ready, such as the settings of a connector.
   std::function<std::vector<HealthItem>()> side_parts = [] { return std::vector<HealthItem>(); };

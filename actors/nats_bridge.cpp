@@ -10,9 +10,9 @@ namespace {
 caf::behavior nats_bridge(caf::event_based_actor* self, const std::shared_ptr<NatsPublisher>& publisher) {
   self->send(self, NatsRound{});
   return {[=](const NatsRound&) { self->delayed_send(self, publisher->round(), NatsRound{}); },
-          [=](const ResendEvents& wish) -> caf::result<EventsResent> {
+          [=](const ResendEvents& request) -> caf::result<EventsResent> {
             try {
-              return publisher->resend(wish.from);
+              return publisher->resend(request.from);
             } catch (const std::exception& e) {
               return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
             }

@@ -41,11 +41,11 @@ void ended(SchedulerSelf self, const std::string& name, bool ok, std::string res
   for (auto& promise : job.waiting) promise.deliver(report_of(state, name));
   job.waiting.clear();
   state.settings.on_job(view);
-  self->request(state.settings.keeper, state.settings.keeper_max, KeepJob{view})
+  self->request(state.settings.books_checker, state.settings.books_checker_max, KeepJob{view})
       .then([](const Count&) {}, [](const caf::error&) {});
   const auto took = state.settings.steady() - job.started;
   const auto every = interval_of(view);
-  // The keeper spreads a check over time by itself, so no longer pause is needed.
+  // The books checker spreads a check over time by itself, so no longer pause is needed.
   const auto pause = name == check_invariants ? every : std::max(every, ok ? pause_after(took) : took);
   self->delayed_send(self, std::chrono::microseconds(pause), JobDue{name, view.runs});
 }
@@ -54,7 +54,8 @@ void ended(SchedulerSelf self, const std::string& name, bool ok, std::string res
 template <class Answer, class Whom, class Question, class Words>
 void ask(SchedulerSelf self, const std::string& name, const Whom& whom, Question question, Words words) {
   const auto& settings = self->state.settings;
-  const auto most = std::is_same_v<Whom, KeeperActor> ? settings.keeper_max : settings.answer_max;
+  const auto most =
+      std::is_same_v<Whom, BooksCheckerActor> ? settings.books_checker_max : settings.answer_max;
   self->request(whom, most, std::move(question))
       .then([=](const Answer& answer) { ended(self, name, true, words(answer)); },
             [=](const caf::error& why) { ended(self, name, false, self->system().render(why)); });
@@ -81,7 +82,7 @@ void retry(SchedulerSelf self) {
       .then(
           [=](const Count& parked) {
             const auto& s = self->state.settings;
-            self->request(s.keeper, s.keeper_max, ReadEnded{s.clock() - micros(s.watch_ended)})
+            self->request(s.books_checker, s.books_checker_max, ReadEnded{s.clock() - micros(s.watch_ended)})
                 .then(
                     [=](WatchEnded& over) { watch_ended(self, std::move(over), parked.value); },
                     [=](const caf::error& why) { ended(self, "retry", false, self->system().render(why)); });
@@ -91,7 +92,7 @@ void retry(SchedulerSelf self) {
 
 void reconcile(SchedulerSelf self) {
   const auto& settings = self->state.settings;
-  self->request(settings.reconciler, settings.keeper_max, Reconcile{.fetch = true})
+  self->request(settings.reconciler, settings.books_checker_max, Reconcile{.fetch = true})
       .then(
           [=](const ReportsFound& found) {
             ended(self, "reconcile", found.trouble.empty(),
@@ -136,7 +137,7 @@ void check(SchedulerSelf self) {
   // check as well.
   const bool at_once =
       !state.invariants.checked || !state.invariants.ok || !state.jobs.at(check_invariants).waiting.empty();
-  self->request(state.settings.keeper, state.settings.keeper_max, CheckInvariants{at_once})
+  self->request(state.settings.books_checker, state.settings.books_checker_max, CheckInvariants{at_once})
       .then(
           [=](const InvariantReport& report) {
             self->state.invariants = report;
@@ -173,7 +174,7 @@ void begin(SchedulerSelf self, const std::string& name) {
 
 /// Reads when each job last ran, and plans the next run of each.
 void plan(SchedulerSelf self) {
-  self->request(self->state.settings.keeper, self->state.settings.answer_max, ReadKeptJobs{})
+  self->request(self->state.settings.books_checker, self->state.settings.answer_max, ReadKeptJobs{})
       .then(
           [=](const JobsReport& kept) {
             auto& state = self->state;
@@ -218,7 +219,7 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
       s.retry_every, [=] { retry(self); });
   add(self, "cleanup", "move ended fund locks to the archive", s.cleanup_every, [=] {
     const auto& at = self->state.settings;
-    ask<Count>(self, "cleanup", at.keeper, ArchiveFinished{at.clock() - micros(at.archive_after)},
+    ask<Count>(self, "cleanup", at.books_checker, ArchiveFinished{at.clock() - micros(at.archive_after)},
                [](const Count& moved) { return std::to_string(moved.value) + " locks archived"; });
   });
   add(self, "escalate_unknowns",
@@ -239,7 +240,7 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
       });
   add(self, "daily_report", "keep the report of each day that has ended", s.report_every, [=] {
     const auto& at = self->state.settings;
-    ask<Count>(self, "daily_report", at.keeper,
+    ask<Count>(self, "daily_report", at.books_checker,
                KeepDays{at.report_zones, at.believed() - micros(at.report_after)},
                [](const Count& kept) { return std::to_string(kept.value) + " reports kept"; });
   });
@@ -260,27 +261,29 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
   plan(self);
   return {
       [=](const ReadJobs&) { return report_of(self->state); },
-      [=](const RunJob& wish) -> caf::result<JobsReport> {
-        const auto job = self->state.jobs.find(wish.name);
+      [=](const RunJob& request) -> caf::result<JobsReport> {
+        const auto job = self->state.jobs.find(request.name);
         if (job == self->state.jobs.end()) {
           std::string names;
           for (const auto& [name, known] : self->state.jobs) names += (names.empty() ? "" : ", ") + name;
           return JobsReport{
-              {}, {Errc::not_found, "path:id", say_account("no_job", wish.name), verbatim(std::move(names))}};
+              {},
+              {Errc::not_found, "path:id", say_account("no_job", request.name), verbatim(std::move(names))}};
         }
         auto promise = self->make_response_promise<JobsReport>();
         job->second.waiting.push_back(promise);
-        if (!wish.caller.key.empty())  // by hand
+        if (!request.caller.key.empty())  // by hand
           self->request(self->state.settings.ledger, caf::infinite,
                         NoteEvent{.kind = "job.run",
-                                  .payload = JsonObject{}.text("job", wish.name).done(),
-                                  .caller = wish.caller})
+                                  .payload = JsonObject{}.text("job", request.name).done(),
+                                  .caller = request.caller})
               .then([](const EventNoted&) {}, [](const caf::error&) {});
-        // If a check is spread over time, tell the keeper to finish it now.
-        if (job->second.view.running && wish.name == check_invariants)
-          self->request(self->state.settings.keeper, self->state.settings.keeper_max, CheckInvariants{true})
+        // If a check is spread over time, tell the books checker to finish it now.
+        if (job->second.view.running && request.name == check_invariants)
+          self->request(self->state.settings.books_checker, self->state.settings.books_checker_max,
+                        CheckInvariants{true})
               .then([](const InvariantReport&) {}, [](const caf::error&) {});
-        begin(self, wish.name);
+        begin(self, request.name);
         return promise;
       },
       [=](const ReadInvariants&) {

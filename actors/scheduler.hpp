@@ -13,14 +13,15 @@
 //              it. The first check starts with the scheduler, and nothing is sent before it has passed. After
 //              three checks in a row that could not run, `on_unchecked` stops the sends. A database that is
 //              away does not count as such, because then no process can change the ledger either.
-// Waits for    an answer at most `answer_max` (`keeper_max`). Then the run has failed, and the next one is
+// Waits for    an answer at most `answer_max` (`books_checker_max`). Then the run has failed, and the next
+// one is
 //              planned.
 // On failure   the supervisor restarts it. A job that was running is run again; every job allows that.
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/books_checker.hpp"
 #include "messages/history.hpp"
-#include "messages/keeper.hpp"
 #include "messages/statements.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
@@ -58,11 +59,11 @@ struct SchedulerSettings {
   /// due again. This happens when that actor was restarted and lost the question. Both normally answer much
   /// faster. A late answer is ignored.
   std::chrono::milliseconds answer_max{60'000};
-  /// The same for the keeper, whose checks and archives read whole tables.
-  std::chrono::milliseconds keeper_max{1'800'000};
+  /// The same for the books checker, whose checks and archives read whole tables.
+  std::chrono::milliseconds books_checker_max{1'800'000};
   IntakeActor intake;
   LedgerActor ledger;
-  KeeperActor keeper;
+  BooksCheckerActor books_checker;
   ReconcilerActor reconciler = {};                // null: there is no such job
   ArchivistActor historian = {}, archivist = {};  // the same
   Clock clock;                                    // for what is recorded

@@ -615,11 +615,11 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   // After a restart, the intake sends NextStep when this settlement may ask its bank.
   if (start == Start::fresh) self->send(self, NextStep{});
   return {
-      [=](const AwaitSettlement& wish) -> caf::result<SettlementFound> {
+      [=](const AwaitSettlement& request) -> caf::result<SettlementFound> {
         auto& s = self->state;
         auto promise = self->make_response_promise<SettlementFound>();
         s.waiters.emplace(++s.next_waiter, promise);
-        self->delayed_send(self, wish.patience, PatienceOver{s.next_waiter});
+        self->delayed_send(self, request.patience, PatienceOver{s.next_waiter});
         return promise;
       },
       [=](const NextStep& due) {

@@ -4,14 +4,14 @@
 
 namespace settled {
 
-void find_account(const Desk& desk, const RequesterPtr& requester, AccountId id,
+void find_account(const FrontContext& context, const RequesterPtr& requester, AccountId id,
                   const std::function<void(const Account&)>& then, const char* field) {
-  desk.ask<AccountPage>(&FrontActors::reader, ReadAccount{id}, requester,
-                        [then, field](Requester& asker, const AccountPage& found) {
-                          if (found.accounts.empty() || !sees(asker.viewer, found.accounts.front()))
-                            return asker.decline({Errc::not_found, field, say_account("no_such_account")});
-                          then(found.accounts.front());
-                        });
+  context.ask<AccountPage>(&FrontActors::reader, ReadAccount{id}, requester,
+                           [then, field](Requester& asker, const AccountPage& found) {
+                             if (found.accounts.empty() || !sees(asker.viewer, found.accounts.front()))
+                               return asker.decline({Errc::not_found, field, say_account("no_such_account")});
+                             then(found.accounts.front());
+                           });
 }
 
 }  // namespace settled

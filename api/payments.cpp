@@ -11,7 +11,7 @@ namespace {
 using Moment = std::chrono::steady_clock::time_point;
 
 /// Waits until this settlement of a payment has ended, and then for the one that follows it.
-void follow_leg(const Desk& desk, const RequesterPtr& requester, SettlementId leg, Moment until,
+void follow_leg(const FrontContext& context, const RequesterPtr& requester, SettlementId leg, Moment until,
                 const std::function<void(const PaymentView*)>& then) {
   using namespace std::chrono;
   const auto go_on = [=](const PaymentPage& found) {
@@ -20,16 +20,16 @@ void follow_leg(const Desk& desk, const RequesterPtr& requester, SettlementId le
     const SettlementId last = refund ? refund->last.id : last_leg(payment.legs).id;
     const bool ended = refund ? has_ended(refund->outcome()) : payment_ended(payment);
     if (last != leg && !ended && steady_clock::now() < until)
-      return follow_leg(desk, requester, last, until, then);
+      return follow_leg(context, requester, last, until, then);
     then(&payment);
   };
-  desk.await(leg, std::max(milliseconds(0), duration_cast<milliseconds>(until - steady_clock::now())),
-             [=](const SettlementPtr*) {
-               const auto& state = desk.self->state;
-               desk.self->request(state.actors.reader, state.limits.answer_max, ReadPayment{leg})
-                   .then([=](const PaymentPage& found) { guarded(requester, [&] { go_on(found); }); },
-                         [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
-             });
+  context.await(leg, std::max(milliseconds(0), duration_cast<milliseconds>(until - steady_clock::now())),
+                [=](const SettlementPtr*) {
+                  const auto& state = context.self->state;
+                  context.self->request(state.actors.reader, state.limits.answer_max, ReadPayment{leg})
+                      .then([=](const PaymentPage& found) { guarded(requester, [&] { go_on(found); }); },
+                            [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
+                });
 }
 
 PaymentView after_cancellation(const Viewer& viewer, PaymentView payment, const ActionAnswered& answered) {
@@ -62,8 +62,9 @@ NewSettlement new_payment(const Client& client, SettlementOrder order, std::stri
       [of = std::string(refund_of)](const SettlementOrder& o) { return payment_digest(o, of); });
 }
 
-void find_payment(const Desk& desk, const RequesterPtr& requester, SettlementId id, const WithPayment& then) {
-  desk.ask<PaymentPage>(
+void find_payment(const FrontContext& context, const RequesterPtr& requester, SettlementId id,
+                  const WithPayment& then) {
+  context.ask<PaymentPage>(
       &FrontActors::reader, ReadPayment{id}, requester, [then](Requester& asker, const PaymentPage& found) {
         if (found.payments.empty() || !owns(asker.viewer, found.payments.front().legs.at(0)))
           return asker.decline(not_found(say_payment("no_such_payment"), say_payment("id_of_a_payment")));
@@ -71,39 +72,39 @@ void find_payment(const Desk& desk, const RequesterPtr& requester, SettlementId 
       });
 }
 
-void await_payment(const Desk& desk, const RequesterPtr& requester, SettlementId id,
+void await_payment(const FrontContext& context, const RequesterPtr& requester, SettlementId id,
                    std::chrono::milliseconds patience, const std::function<void(const PaymentView*)>& then) {
-  follow_leg(desk, requester, id, std::chrono::steady_clock::now() + patience, then);
+  follow_leg(context, requester, id, std::chrono::steady_clock::now() + patience, then);
 }
 
-void cancel_payment(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
-                    const WithPayment& then) {
-  find_payment(desk, requester, wish.id, [=](const PaymentView& payment) {
-    auto of_leg = wish;
-    if (!refund_in(payment.legs, wish.id)) of_leg.id = last_leg(payment.legs).id;
-    desk.ask<ActionAnswered>(&FrontActors::intake, std::move(of_leg), requester,
-                             [=](Requester& asker, const ActionAnswered& answered) {
-                               const auto now = after_cancellation(asker.viewer, payment, answered);
-                               answered.refusal.code == Errc::ok
-                                   ? then(now)
-                                   : asker.decline(in_words_of_payments(now, wish.id, answered));
-                             });
+void cancel_payment(const FrontContext& context, const RequesterPtr& requester,
+                    const CancelSettlement& request, const WithPayment& then) {
+  find_payment(context, requester, request.id, [=](const PaymentView& payment) {
+    auto of_leg = request;
+    if (!refund_in(payment.legs, request.id)) of_leg.id = last_leg(payment.legs).id;
+    context.ask<ActionAnswered>(&FrontActors::intake, std::move(of_leg), requester,
+                                [=](Requester& asker, const ActionAnswered& answered) {
+                                  const auto now = after_cancellation(asker.viewer, payment, answered);
+                                  answered.refusal.code == Errc::ok
+                                      ? then(now)
+                                      : asker.decline(in_words_of_payments(now, request.id, answered));
+                                });
   });
 }
 
-void refund_payment(const Desk& desk, const RequesterPtr& requester, const Caller& caller, SettlementId id,
-                    const NewSettlement& refund,
+void refund_payment(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
+                    SettlementId id, const NewSettlement& refund,
                     const std::function<void(SettlementId, const Submission&)>& then) {
-  find_payment(desk, requester, id, [=](const PaymentView& payment) {
+  find_payment(context, requester, id, [=](const PaymentView& payment) {
     SubmitSettlements question{caller, {refund}};
     SettlementOrder& order = question.orders[0].order;
     // The ledger refuses the refund of a refund.
     order.parent = refund_in(payment.legs, id) ? id : refundable_leg(payment.legs).id;
     if (payment.legs.at(0).order.flow == Flow::operator_collection) order.flow = Flow::refund_collection;
-    desk.ask<Submissions>(&FrontActors::intake, std::move(question), requester,
-                          [then, first = payment.legs.at(0).id](Requester&, const Submissions& answer) {
-                            then(first, answer.results.at(0));
-                          });
+    context.ask<Submissions>(&FrontActors::intake, std::move(question), requester,
+                             [then, first = payment.legs.at(0).id](Requester&, const Submissions& answer) {
+                               then(first, answer.results.at(0));
+                             });
   });
 }
 

@@ -10,14 +10,14 @@ namespace settled {
 namespace {
 
 /// One after the other, from the last: those before it have had their turn earlier.
-void cancel_slices(const Desk& desk, const RequesterPtr& requester, CancelSettlement wish,
+void cancel_slices(const FrontContext& context, const RequesterPtr& requester, CancelSettlement request,
                    std::vector<SettlementId> slices, const std::function<void()>& then) {
   if (slices.empty()) return then();
-  wish.id = slices.back();
+  request.id = slices.back();
   slices.pop_back();
-  desk.ask<ActionAnswered>(&FrontActors::intake, wish, requester, [=](Requester&, const ActionAnswered&) {
-    cancel_slices(desk, requester, wish, slices, then);
-  });
+  context.ask<ActionAnswered>(
+      &FrontActors::intake, request, requester,
+      [=](Requester&, const ActionAnswered&) { cancel_slices(context, requester, request, slices, then); });
 }
 
 }  // namespace
@@ -45,67 +45,69 @@ NewSettlement new_payout(const Viewer& viewer, SettlementOrder order, std::strin
   return with_digest(std::move(key), std::move(order), trace_id, &payout_digest);
 }
 
-void find_payout(const Desk& desk, const RequesterPtr& requester, Uuid id, const WithPayout& then) {
-  desk.ask<PayoutPage>(&FrontActors::payouts, ListPayouts{id, requester->viewer.owner}, requester,
-                       [=](Requester& asker, const PayoutPage& found) {
-                         !id || found.payouts.empty() ? asker.decline(not_found(say_payout("no_such_payout")))
-                                                      : then(found.payouts.front());
-                       });
+void find_payout(const FrontContext& context, const RequesterPtr& requester, Uuid id,
+                 const WithPayout& then) {
+  context.ask<PayoutPage>(&FrontActors::payouts, ListPayouts{id, requester->viewer.owner}, requester,
+                          [=](Requester& asker, const PayoutPage& found) {
+                            !id || found.payouts.empty()
+                                ? asker.decline(not_found(say_payout("no_such_payout")))
+                                : then(found.payouts.front());
+                          });
 }
 
-void await_payout(const Desk& desk, const RequesterPtr& requester, SettlementId slice,
+void await_payout(const FrontContext& context, const RequesterPtr& requester, SettlementId slice,
                   std::chrono::steady_clock::time_point until,
                   const std::function<void(const PayoutView*)>& then) {
   using namespace std::chrono;
   const auto go_on = [=](const PayoutView& payout) {
     const SliceView* open = open_slice_of(payout);
     if (open && open->settlement().id != slice && steady_clock::now() < until)
-      return await_payout(desk, requester, open->settlement().id, until, then);
+      return await_payout(context, requester, open->settlement().id, until, then);
     then(&payout);
   };
-  desk.await(
+  context.await(
       slice, std::max(milliseconds(0), duration_cast<milliseconds>(until - steady_clock::now())),
       [=](const SettlementPtr*) {
-        const auto& state = desk.self->state;
-        desk.self->request(state.actors.payouts, state.limits.answer_max, ListPayouts{slice.uuid})
+        const auto& state = context.self->state;
+        context.self->request(state.actors.payouts, state.limits.answer_max, ListPayouts{slice.uuid})
             .then([=](const PayoutPage& found) { guarded(requester, [&] { go_on(found.payouts.at(0)); }); },
                   [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
       });
 }
 
-void cancel_payout(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
-                   const WithPayout& then) {
+void cancel_payout(const FrontContext& context, const RequesterPtr& requester,
+                   const CancelSettlement& request, const WithPayout& then) {
   const auto answer = [=](const PayoutView& now) {
     if (std::ranges::count(now, "cancelled", &SliceView::status) > 0) return then(now);
     requester->decline({open_slice_of(now) ? Errc::illegal_transition : Errc::already_resolved, "path:id",
                         say_payout("payout_has_left", now.front().settlement().order.payout.id.text()),
                         say_payout("recall_instead")});
   };
-  find_payout(desk, requester, wish.id.uuid, [=](const PayoutView& payout) {
+  find_payout(context, requester, request.id.uuid, [=](const PayoutView& payout) {
     std::vector<SettlementId> open;
     for (const SliceView& slice : payout)
       if (!final_status(slice.settlement().status)) open.push_back(slice.settlement().id);
-    cancel_slices(desk, requester, wish, std::move(open),
-                  [=] { find_payout(desk, requester, wish.id.uuid, answer); });
+    cancel_slices(context, requester, request, std::move(open),
+                  [=] { find_payout(context, requester, request.id.uuid, answer); });
   });
 }
 
-void dismiss_dead_letter(const Desk& desk, const RequesterPtr& requester, CancelSettlement wish,
+void dismiss_dead_letter(const FrontContext& context, const RequesterPtr& requester, CancelSettlement request,
                          const WithPayout& then) {
-  wish.dismisses = true;
-  find_payout(desk, requester, wish.id.uuid, [=](const PayoutView&) {
-    desk.ask<ActionAnswered>(
-        &FrontActors::intake, wish, requester, [=](Requester& asker, const ActionAnswered& answer) {
+  request.dismisses = true;
+  find_payout(context, requester, request.id.uuid, [=](const PayoutView&) {
+    context.ask<ActionAnswered>(
+        &FrontActors::intake, request, requester, [=](Requester& asker, const ActionAnswered& answer) {
           answer.refusal.code != Errc::ok ? asker.decline(answer.refusal)
-                                          : find_payout(desk, requester, wish.id.uuid, then);
+                                          : find_payout(context, requester, request.id.uuid, then);
         });
   });
 }
 
-void replay_dead_letter(const Desk& desk, const RequesterPtr& requester, const Replay& replay,
+void replay_dead_letter(const FrontContext& context, const RequesterPtr& requester, const Replay& replay,
                         const WithPayout& then) {
   const SettlementId id = replay.dead_letter;
-  find_payout(desk, requester, id.uuid, [=](const PayoutView& payout) {
+  find_payout(context, requester, id.uuid, [=](const PayoutView& payout) {
     auto order = std::ranges::find(payout, id, [](const SliceView& one) { return one.settlement().id; })
                      ->settlement()
                      .order;
@@ -117,11 +119,11 @@ void replay_dead_letter(const Desk& desk, const RequesterPtr& requester, const R
     SubmitSettlements again{
         replay.caller,
         {new_payout(requester->viewer, std::move(order), "replay " + id.text(), replay.trace_id)}};
-    desk.ask<Submissions>(
+    context.ask<Submissions>(
         &FrontActors::intake, std::move(again), requester, [=](Requester& asker, const Submissions& answer) {
           const Submission& result = answer.results.at(0);
           result.kind == Submission::Kind::refused ? asker.decline(result.refusal)
-                                                   : find_payout(desk, requester, id.uuid, then);
+                                                   : find_payout(context, requester, id.uuid, then);
         });
   });
 }

@@ -5,7 +5,7 @@
 
 namespace settled {
 
-struct RefundWish {
+struct RefundRequest {
   std::shared_ptr<const Client> client;
   SettlementId payment;
   std::optional<std::string> amount;  // as it was written. Nothing: all that is left
@@ -15,6 +15,6 @@ struct RefundWish {
 
 /// `then` gets the id of the payment's first settlement, and the ledger's answer. The same key at the
 /// payment's own route is the same refund.
-void order_refund(const Desk& desk, const RequesterPtr& requester, const RefundWish& wish,
+void order_refund(const FrontContext& context, const RequesterPtr& requester, const RefundRequest& request,
                   const std::function<void(SettlementId, const Submission&)>& then);
 }  // namespace settled

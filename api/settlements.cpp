@@ -31,9 +31,9 @@ Result<NewSettlement> new_order(const Client& client, OrderIn in, std::string ke
   return fresh;
 }
 
-void find_settlement_if(Concerns concerns, Text otherwise, const Desk& desk, const RequesterPtr& requester,
-                        SettlementId id, const WithSettlement& then) {
-  desk.ask<SettlementFound>(
+void find_settlement_if(Concerns concerns, Text otherwise, const FrontContext& context,
+                        const RequesterPtr& requester, SettlementId id, const WithSettlement& then) {
+  context.ask<SettlementFound>(
       &FrontActors::reader, ReadSettlement{id}, requester,
       [concerns, then, otherwise = std::move(otherwise)](Requester& asker, const SettlementFound& found) {
         if (!found.found || !concerns(asker.viewer, found.settlement))
@@ -42,21 +42,22 @@ void find_settlement_if(Concerns concerns, Text otherwise, const Desk& desk, con
       });
 }
 
-void find_settlement(const Desk& desk, const RequesterPtr& requester, SettlementId id,
+void find_settlement(const FrontContext& context, const RequesterPtr& requester, SettlementId id,
                      const WithSettlement& then) {
-  find_settlement_if(sees, say_account("no_such_settlement"), desk, requester, id, then);
+  find_settlement_if(sees, say_account("no_such_settlement"), context, requester, id, then);
 }
 
-void await_settlement(const Desk& desk, const RequesterPtr& requester, const SettlementPtr& recorded,
-                      std::chrono::milliseconds patience, const WithSettlement& then) {
+void await_settlement(const FrontContext& context, const RequesterPtr& requester,
+                      const SettlementPtr& recorded, std::chrono::milliseconds patience,
+                      const WithSettlement& then) {
   if (final_status(recorded->status)) return then(recorded, {});
   const auto answer = [=](const Settlement& s, const Aftermath& after) {
     guarded(requester, [&] { then(s, after); });
   };
-  desk.await(recorded->id, patience, [=](const SettlementPtr* now) {
+  context.await(recorded->id, patience, [=](const SettlementPtr* now) {
     if (now) return answer(*now, {});
-    const auto& state = desk.self->state;
-    desk.self->request(state.actors.reader, state.limits.answer_max, ReadSettlement{recorded->id})
+    const auto& state = context.self->state;
+    context.self->request(state.actors.reader, state.limits.answer_max, ReadSettlement{recorded->id})
         .then(
             [=](const SettlementFound& found) {
               answer(found.found ? found.settlement : recorded, found.after);
@@ -65,23 +66,24 @@ void await_settlement(const Desk& desk, const RequesterPtr& requester, const Set
   });
 }
 
-void cancel_unchecked(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
-                      const WithSettlement& then) {
-  desk.ask<ActionAnswered>(
-      &FrontActors::intake, wish, requester, [then](Requester& asker, const ActionAnswered& answered) {
+void cancel_unchecked(const FrontContext& context, const RequesterPtr& requester,
+                      const CancelSettlement& request, const WithSettlement& then) {
+  context.ask<ActionAnswered>(
+      &FrontActors::intake, request, requester, [then](Requester& asker, const ActionAnswered& answered) {
         answered.refusal.code == Errc::ok ? then(answered.settlement, {}) : asker.decline(answered.refusal);
       });
 }
 
-void cancel_settlement(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
-                       const WithSettlement& then) {
-  const auto cancel = [=](auto&&...) { cancel_unchecked(desk, requester, wish, then); };
+void cancel_settlement(const FrontContext& context, const RequesterPtr& requester,
+                       const CancelSettlement& request, const WithSettlement& then) {
+  const auto cancel = [=](auto&&...) { cancel_unchecked(context, requester, request, then); };
   if (requester->viewer.of_the_house()) return cancel();
-  find_settlement_if(is_payer, say_request("not_paid_by_your_bank"), desk, requester, wish.id, cancel);
+  find_settlement_if(is_payer, say_request("not_paid_by_your_bank"), context, requester, request.id, cancel);
 }
 
-void retry_settlement(const Desk& desk, const RequesterPtr& requester, const Caller& caller, SettlementId id,
-                      const std::string& trace_id, const std::function<void(const Submission&)>& then) {
+void retry_settlement(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
+                      SettlementId id, const std::string& trace_id,
+                      const std::function<void(const Submission&)>& then) {
   const auto send_again = [=](const Settlement& ended, const Aftermath&) {
     if (auto refusal = cannot_retry(ended)) return requester->decline(std::move(*refusal));
     OrderIn in{.order = ended.order};
@@ -90,10 +92,10 @@ void retry_settlement(const Desk& desk, const RequesterPtr& requester, const Cal
     SubmitSettlements again{.caller = caller,
                             .orders = {{"retry-" + id.text(), digest, std::move(in.order), trace_id}}};
     again.orders.front().earlier_try = id;
-    desk.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
-                          [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
+    context.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
+                             [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
   };
-  find_settlement_if(is_payer, say_account("no_such_settlement"), desk, requester, id, send_again);
+  find_settlement_if(is_payer, say_account("no_such_settlement"), context, requester, id, send_again);
 }
 
 }  // namespace settled

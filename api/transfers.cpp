@@ -12,8 +12,8 @@ bool is_sender(const Viewer& viewer, const Settlement& s) {
   return is_transfer(s.order) && (viewer.of_the_house() || viewer.owner == s.order.owner);
 }
 
-void find_by_own_id(const Desk& desk, const RequesterPtr& requester, const ListSettlements& question,
-                    const std::string& caller, const WithTransfer& then) {
+void find_by_own_id(const FrontContext& context, const RequesterPtr& requester,
+                    const ListSettlements& question, const std::string& caller, const WithTransfer& then) {
   const auto choose = [=](Requester& asker, const SettlementPage& page) {
     const bool among_several = !question.caller.empty();
     if (page.settlements.empty())
@@ -22,9 +22,9 @@ void find_by_own_id(const Desk& desk, const RequesterPtr& requester, const ListS
     if (!page.next || among_several) return then(page.settlements.front());
     auto own = question;
     own.caller = caller;
-    find_by_own_id(desk, requester, own, caller, then);
+    find_by_own_id(context, requester, own, caller, then);
   };
-  desk.search<SettlementPage>(question, requester, choose, Text());
+  context.search<SettlementPage>(question, requester, choose, Text());
 }
 }  // namespace
 
@@ -35,26 +35,26 @@ NewSettlement new_transfer(const Client& client, SettlementOrder order, std::str
   return with_digest(std::move(key), std::move(order), trace_id, digest_of);
 }
 
-void find_transfer(const Desk& desk, const RequesterPtr& requester, const std::string& caller, const Uuid& id,
-                   const WithTransfer& then) {
-  desk.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{{id}}, requester,
-                            [=](Requester& asker, const SettlementFound& found) {
-                              const Settlement& s = found.settlement;
-                              if (found.found && owns(asker.viewer, s) &&
-                                  (stays_inside(s.order) || s.order.flow == Flow::to_another_house))
-                                return then(s);
-                              ListSettlements question{.obligation_id = to_string(id), .limit = 1};
-                              only_transfers_of(asker.viewer, question);
-                              std::erase(question.flows,
-                                         Flow::refund);  // it has the transfer_id of its transfer
-                              find_by_own_id(desk, requester, question, caller, then);
-                            });
+void find_transfer(const FrontContext& context, const RequesterPtr& requester, const std::string& caller,
+                   const Uuid& id, const WithTransfer& then) {
+  context.ask<SettlementFound>(&FrontActors::reader, ReadSettlement{{id}}, requester,
+                               [=](Requester& asker, const SettlementFound& found) {
+                                 const Settlement& s = found.settlement;
+                                 if (found.found && owns(asker.viewer, s) &&
+                                     (stays_inside(s.order) || s.order.flow == Flow::to_another_house))
+                                   return then(s);
+                                 ListSettlements question{.obligation_id = to_string(id), .limit = 1};
+                                 only_transfers_of(asker.viewer, question);
+                                 std::erase(question.flows,
+                                            Flow::refund);  // it has the transfer_id of its transfer
+                                 find_by_own_id(context, requester, question, caller, then);
+                               });
 }
 
-void cancel_transfer(const Desk& desk, const RequesterPtr& requester, const CancelSettlement& wish,
-                     const WithTransfer& then) {
-  find_settlement_if(is_sender, say_account("no_transfer"), desk, requester, wish.id, [=](auto&&...) {
-    cancel_unchecked(desk, requester, wish, [then](const Settlement& s, const Aftermath&) { then(s); });
+void cancel_transfer(const FrontContext& context, const RequesterPtr& requester,
+                     const CancelSettlement& request, const WithTransfer& then) {
+  find_settlement_if(is_sender, say_account("no_transfer"), context, requester, request.id, [=](auto&&...) {
+    cancel_unchecked(context, requester, request, [then](const Settlement& s, const Aftermath&) { then(s); });
   });
 }
 

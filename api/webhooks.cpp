@@ -29,27 +29,29 @@ std::string origin_of(const Webhook& webhook) {
   return webhook.url.substr(0, webhook.url.find_first_of("/?", std::string_view("https://").size()));
 }
 
-void note_webhook(const Desk& desk, const Caller& caller, const char* kind, const Webhook& changed) {
+void note_webhook(const FrontContext& context, const Caller& caller, const char* kind,
+                  const Webhook& changed) {
   const auto payload = JsonObject{}
                            .text("webhook", changed.id.text())
                            .text("participant", changed.participant)
                            .text("origin", origin_of(changed))
                            .text("state", changed.state)
                            .done();
-  caf::anon_send(desk.self->state.actors.ledger,
+  caf::anon_send(context.self->state.actors.ledger,
                  NoteEvent{.kind = kind, .payload = payload, .caller = caller});
 }
 
-void change_webhook(const Desk& desk, const RequesterPtr& requester, const Caller& caller, const char* kind,
-                    ChangeWebhook change, const std::function<void(const WebhookPage&)>& then) {
+void change_webhook(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
+                    const char* kind, ChangeWebhook change,
+                    const std::function<void(const WebhookPage&)>& then) {
   change.key = caller.key;
-  desk.ask<WebhookPage>(&FrontActors::webhooks, std::move(change), requester,
-                        [=](Requester& asker, const WebhookPage& changed) {
-                          if (changed.refusal.code != Errc::ok) return asker.decline(changed.refusal);
-                          // The change is durable. Its client must get the secret, whatever becomes of the
-                          // note.
-                          note_webhook(desk, caller, kind, changed.webhooks.at(0));
-                          then(changed);
-                        });
+  context.ask<WebhookPage>(&FrontActors::webhooks, std::move(change), requester,
+                           [=](Requester& asker, const WebhookPage& changed) {
+                             if (changed.refusal.code != Errc::ok) return asker.decline(changed.refusal);
+                             // The change is durable. Its client must get the secret, whatever becomes of the
+                             // note.
+                             note_webhook(context, caller, kind, changed.webhooks.at(0));
+                             then(changed);
+                           });
 }
 }  // namespace settled

@@ -1,6 +1,6 @@
 // Who may have webhooks, and which events a participant gets.
 #pragma once
-#include "api/front/desk.hpp"
+#include "api/front/front_context.hpp"
 
 namespace settled {
 
@@ -16,8 +16,10 @@ std::optional<Refusal> cannot_change_webhooks(const Client& client);
 std::string origin_of(const Webhook& webhook);
 
 /// Records who has changed it, as an event of this kind.
-void note_webhook(const Desk& desk, const Caller& caller, const char* kind, const Webhook& changed);
+void note_webhook(const FrontContext& context, const Caller& caller, const char* kind,
+                  const Webhook& changed);
 /// Also notes it.
-void change_webhook(const Desk& desk, const RequesterPtr& requester, const Caller& caller, const char* kind,
-                    ChangeWebhook change, const std::function<void(const WebhookPage&)>& then);
+void change_webhook(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
+                    const char* kind, ChangeWebhook change,
+                    const std::function<void(const WebhookPage&)>& then);
 }  // namespace settled

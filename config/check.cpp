@@ -1,9 +1,9 @@
 // What must hold between values, and how problems are printed.
 #include "config/address.hpp"
 #include "config/cluster.hpp"
-#include "config/front_door.hpp"
 #include "config/load.hpp"
 #include "config/schema.hpp"
+#include "config/sign_in.hpp"
 #include "security/tls.hpp"
 #include "telemetry/failpoint.hpp"
 #include "text/encoding/hex.hpp"

@@ -82,9 +82,9 @@ std::string warning_of_cluster(const ClusterConfig& cluster) try {
 }
 
 bool needs_synchronous_standby(const Config& config) {
-  const Replication wish = config.cluster.replication;
-  return wish == Replication::synchronous ||
-         (wish == Replication::by_environment && config.cluster.enabled() &&
+  const Replication request = config.cluster.replication;
+  return request == Replication::synchronous ||
+         (request == Replication::by_environment && config.cluster.enabled() &&
           has_production_rules(config.environment));
 }
 

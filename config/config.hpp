@@ -59,7 +59,7 @@ struct ServerConfig {
   TlsFiles tls;
   /// Addresses or networks. If there are any, the port refuses all other machines.
   std::vector<std::string> trusted_proxies;
-  /// The sites whose pages may call the API, as they were written (config/front_door.hpp).
+  /// The sites whose pages may call the API, as they were written (config/sign_in.hpp).
   std::vector<std::string> cors_allowed_origins;
 };
 
@@ -375,7 +375,7 @@ struct Config {
   HsmSettings hsm;
 
   /// What references are read with, also those that come later in records.
-  std::shared_ptr<SecretKeeper> secrets;
+  std::shared_ptr<SecretCache> secrets;
   std::map<std::string, std::string> variables;
 };
 

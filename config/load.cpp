@@ -7,7 +7,7 @@
 #include "config/sources/dot_env.hpp"
 #include "config/sources/flags.hpp"
 #include "config/warnings.hpp"
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 #include "text/closest_name.hpp"
 
 #include <toml++/toml.h>
@@ -414,7 +414,7 @@ class Loader {
   std::vector<std::string> path_warnings_;
 };
 
-/// A pipe can be read only once, so the keeper cannot follow it.
+/// A pipe can be read only once, so the cache cannot follow it.
 std::optional<Secret> secret_in_pipe(const std::string& reference) {
   const auto file = reference.substr(reference.find(':') + 1);
   if (std::error_code none; !reference.starts_with("file:") || !std::filesystem::is_other(file, none))
@@ -446,8 +446,8 @@ LoadedConfig load_config(int argc, const char* const* argv, const char* const* e
   found.vault.may_use_http =
       !has_production_rules(found.environment) || is_this_machine(host_in(found.vault.address));
   const auto secrets = out.config.secrets =
-      make_secret_keeper(ask == AskVault::yes ? found.vault : VaultSettings{},
-                         has_production_rules(found.environment) ? "" : found.storage.data_dir);
+      make_secret_cache(ask == AskVault::yes ? found.vault : VaultSettings{},
+                        has_production_rules(found.environment) ? "" : found.storage.data_dir);
 
   read(out, [&](const std::string& reference) {
     if (auto once = secret_in_pipe(reference)) return std::move(*once);

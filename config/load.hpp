@@ -3,7 +3,7 @@
 #pragma once
 #include "config/config.hpp"
 #include "config/connectors/connector_schema.hpp"
-#include "config/init_wish.hpp"
+#include "config/init_options.hpp"
 
 #include <iosfwd>
 #include <string>
@@ -31,7 +31,7 @@ struct LoadedConfig {
   Command command = Command::run;
   Config config;
   std::string file;  // the configuration that was read; empty: none
-  InitWish init;     // of the command init
+  InitOptions init;  // of the command init
   std::vector<ConfigEntry> entries;
   std::vector<std::string> problems;  // if there is one, the program must not start
   std::vector<std::string> warnings;  // with `strict`, they are problems instead

@@ -1,6 +1,6 @@
 #include "config/setting.hpp"
 
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 #include "security/signing/signer.hpp"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 #include "config/address.hpp"
 #include "config/cluster.hpp"
 #include "config/database_tls.hpp"
-#include "config/front_door.hpp"
 #include "config/schema.hpp"
+#include "config/sign_in.hpp"
 #include "config/sources/collector.hpp"
 
 namespace settled {

@@ -15,8 +15,8 @@
 
 namespace settled {
 
-class FileTray;  // connectors/bank_files/file_tray.hpp
-class Records;   // domain/records/record.hpp
+class FileQueue;  // connectors/bank_files/file_queue.hpp
+class Records;    // domain/records/record.hpp
 
 /// A setting that turns out to be wrong while its connector is made.
 struct WrongSetting : SecurityError {
@@ -36,8 +36,8 @@ struct ConnectorContext {
   /// Our address for call-backs, as far as this process knows it: only the sandbox can reach it. Empty while
   /// the port is closed. No function: there is no such address.
   std::function<std::string()> callback_url = {};
-  const Signers* signers = nullptr;     // valid while the connector is made
-  std::shared_ptr<FileTray> tray = {};  // if it takes files; the same for all its versions
+  const Signers* signers = nullptr;       // valid while the connector is made
+  std::shared_ptr<FileQueue> queue = {};  // if it takes files; the same for all its versions
   /// As they are now. Valid until the thread asks again.
   std::function<std::shared_ptr<const Records>()> records = {};
 };

@@ -19,9 +19,9 @@ Problem refusal_of(const Route& route, Refusal refusal) {
   return declined(std::move(refusal), route.doubt());
 }
 
-bool refused(Ticket& ticket, const Refusal& refusal) {
+bool refused(PendingRequest& asker, const Refusal& refusal) {
   if (refusal.code == Errc::ok) return false;
-  ticket.refuse(refusal_of(ticket.route, refusal));
+  asker.refuse(refusal_of(asker.route, refusal));
   return true;
 }
 
@@ -32,28 +32,28 @@ Problem nothing_here(Text detail) {
   return problem;
 }
 
-void answer_bytes(Ticket& ticket, const std::string& name, std::string bytes) {
+void answer_bytes(PendingRequest& asker, const std::string& name, std::string bytes) {
   Response response;
   response.content_type = "application/octet-stream";
   response.headers.emplace_back("Content-Disposition", "attachment; filename=\"" + name + '"');
   response.body = std::move(bytes);
-  ticket.answer(std::move(response));
+  asker.answer(std::move(response));
 }
 
-bool failed_at_once(Ticket& ticket, const Settlement& s, const std::string& id) {
+bool failed_at_once(PendingRequest& asker, const Settlement& s, const std::string& id) {
   if (s.opened_as != Status::FAILED) return false;
   const Refusal why{errc_from(s.failure_code).value_or(Errc::internal), "/amount",
-                    verbatim(detail_in(ticket.lang, s, s.failure_detail))};
+                    verbatim(detail_in(asker.lang, s, s.failure_detail))};
   Problem problem = problem_of(why, MoneyState::none);
   problem.existing_id = id;
-  ticket.refuse(problem);
+  asker.refuse(problem);
   return true;
 }
 
-bool refused_or_failed(Ticket& ticket, const Submission& submission) {
-  const auto seen = as_seen(ticket.viewer, submission.settlement);
-  if (submission.kind != Submission::Kind::refused) return failed_at_once(ticket, seen, seen->id.text());
-  ticket.refuse(problem_of(submission));
+bool refused_or_failed(PendingRequest& asker, const Submission& submission) {
+  const auto seen = as_seen(asker.viewer, submission.settlement);
+  if (submission.kind != Submission::Kind::refused) return failed_at_once(asker, seen, seen->id.text());
+  asker.refuse(problem_of(submission));
   return true;
 }
 

@@ -97,7 +97,8 @@ void ReportPage::heading(const Text& text) { html_ += "<h2>" + markup_escaped(te
 void ReportPage::paragraph(const Text& text) { html_ += "<p>" + markup_escaped(text.in(lang_)) + "</p>\n"; }
 void ReportPage::table(const ReportTable& table) { html_ += html_of(table, lang_); }
 
-void answer_report(Ticket& ticket, const ReportForm& form, const std::string& file_name, std::string body) {
+void answer_report(PendingRequest& asker, const ReportForm& form, const std::string& file_name,
+                   std::string body) {
   Response response;
   response.headers.emplace_back("Content-Language", to_string(form.lang));
   if (form.format == ReportForm::Format::csv) {
@@ -109,7 +110,7 @@ void answer_report(Ticket& ticket, const ReportForm& form, const std::string& fi
     response.headers.emplace_back("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'");
   }
   response.body = std::move(body);
-  ticket.answer(std::move(response));
+  asker.answer(std::move(response));
 }
 
 }  // namespace settled

@@ -1,7 +1,7 @@
 // A report as a file for spreadsheets, or as a page to print.
 #pragma once
 #include "http/call.hpp"
-#include "http/ticket.hpp"
+#include "http/pending_request.hpp"
 
 namespace settled {
 
@@ -40,6 +40,7 @@ class ReportPage {
 };
 
 /// REQUIRES: the format is that of `body`, and not JSON. `file_name` is without its extension.
-void answer_report(Ticket& ticket, const ReportForm& form, const std::string& file_name, std::string body);
+void answer_report(PendingRequest& asker, const ReportForm& form, const std::string& file_name,
+                   std::string body);
 
 }  // namespace settled

@@ -19,17 +19,17 @@
 
 namespace settled {
 
-struct Call;       // http/call.hpp
-struct NewOrders;  // http/ticket.hpp
-class Desk;        // api/front/desk.hpp
-class Ticket;      // http/ticket.hpp
-class Rates;       // api/access/rates.hpp
-struct GateRules;  // http/front/gate.hpp
-using TicketPtr = std::shared_ptr<Ticket>;
+struct Call;           // http/call.hpp
+struct NewOrders;      // http/pending_request.hpp
+class FrontContext;    // api/front/front_context.hpp
+class PendingRequest;  // http/pending_request.hpp
+class Rates;           // api/access/rates.hpp
+struct GateRules;      // http/front/gate.hpp
+using PendingPtr = std::shared_ptr<PendingRequest>;
 
 /// What the front actor does for a request that was read: it asks an actor and answers the client.
-/// http/desk.hpp makes the usual ones.
-using Task = std::function<void(Desk, const TicketPtr&)>;
+/// http/tasks.hpp makes the usual ones.
+using Task = std::function<void(FrontContext, const PendingPtr&)>;
 
 /// What is known without an actor.
 struct FrontStatus {

@@ -11,11 +11,11 @@ std::string server_sent_event(const EventView& event) {
   return text;
 }
 
-std::shared_ptr<EventStream> open_event_stream(Ticket& ticket, const StreamSignals& signals) {
+std::shared_ptr<EventStream> open_event_stream(PendingRequest& asker, const StreamSignals& signals) {
   Response head;
   head.content_type = "text/event-stream";
   head.body = "retry: 2000\n\n";
-  return std::make_shared<EventStream>(ticket.stream(std::move(head), {signals.drained, signals.closed}));
+  return std::make_shared<EventStream>(asker.stream(std::move(head), {signals.drained, signals.closed}));
 }
 
 }  // namespace settled

@@ -1,7 +1,7 @@
 // Streams as server-sent events (text/event-stream).
 #pragma once
 #include "api/front/streams.hpp"
-#include "http/ticket.hpp"
+#include "http/pending_request.hpp"
 
 namespace settled {
 
@@ -21,6 +21,6 @@ class EventStream final : public EventSink {
 };
 
 /// Answers the request with the head of a stream.
-std::shared_ptr<EventStream> open_event_stream(Ticket& ticket, const StreamSignals& signals);
+std::shared_ptr<EventStream> open_event_stream(PendingRequest& asker, const StreamSignals& signals);
 
 }  // namespace settled

@@ -45,9 +45,9 @@ RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch&
     if (request.kind == funding_type.name) return accounts.approve_funding(request, proposal, batch);
     if (request.kind == account_terms_type.name) return accounts.approve_terms(request, proposal, batch);
     if (request.kind == break_closing_type.name)
-      return break_desk.approve_closing(request, proposal, std::move(known), batch);
+      return break_operations.approve_closing(request, proposal, std::move(known), batch);
   }
-  return rule_desk.decide_record(request, batch);
+  return rule_operations.decide_record(request, batch);
 }
 
 IncidentFound LedgerBook::report_connector(const ReportConnector& report, LedgerBatch& batch) {

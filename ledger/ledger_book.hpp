@@ -12,13 +12,13 @@
 // discards the book.
 #pragma once
 #include "ledger/checks/restore_check.hpp"
-#include "ledger/operations/account_desk.hpp"
-#include "ledger/operations/fact_desk.hpp"
-#include "ledger/operations/netting_desk.hpp"
+#include "ledger/operations/account_operations.hpp"
+#include "ledger/operations/fact_operations.hpp"
+#include "ledger/operations/netting_operations.hpp"
 #include "ledger/operations/order_opener.hpp"
 #include "ledger/operations/order_queue.hpp"
-#include "ledger/operations/rule_desk.hpp"
-#include "ledger/operations/statement_desk.hpp"
+#include "ledger/operations/rule_operations.hpp"
+#include "ledger/operations/statement_operations.hpp"
 #include "ledger/operations/two_people.hpp"
 
 namespace settled {
@@ -48,7 +48,7 @@ class LedgerBook {
   RestoreCheck restore{settings_, core_};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_, screener_};
-  WayChooser ways{settings_, core_, records_, rules_};
+  RouteChooser ways{settings_, core_, records_, rules_};
   const Slicer slicer{settings_, core_, records_, rules_, funds_};
   const PlanFacts facts{settings_, core_, records_, open_, funds_, ways, slicer};
 
@@ -58,14 +58,16 @@ class LedgerBook {
                      on_behalf, risk_check, restore, facts, steps};
   OrderQueue queue{settings_, core_, records_, open_, risk_, screener_, funds_, restore, steps};
   FactBook fact_book{settings_, core_, breaks_, steps};
-  BreakDesk break_desk{settings_,  core_,     records_, open_, breaks_,  transit_,
-                       incidents_, screener_, funds_,   steps, fact_book};
-  FactDesk fact_desk{settings_, core_, breaks_, steps, fact_book, break_desk};
-  TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_desk};
-  StatementDesk statements{settings_, core_, records_, breaks_, funds_, steps, fact_book, break_desk};
-  NettingDesk netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
-  AccountDesk accounts{settings_, core_, records_, open_, breaks_, funds_, sums_};
-  RuleDesk rule_desk{settings_, core_, records_, rules_, participants_, risk_, ways, open_, actions_, steps};
+  BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,
+                                   incidents_, screener_, funds_,   steps, fact_book};
+  FactOperations fact_operations{settings_, core_, breaks_, steps, fact_book, break_operations};
+  TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_operations};
+  StatementOperations statements{settings_, core_, records_,  breaks_,
+                                 funds_,    steps, fact_book, break_operations};
+  NettingOperations netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
+  AccountOperations accounts{settings_, core_, records_, open_, breaks_, funds_, sums_};
+  RuleOperations rule_operations{settings_, core_, records_, rules_,   participants_,
+                                 risk_,     ways,  open_,    actions_, steps};
 
   /// An approved funding, credit line, tier or closing of a break is carried out at once.
   /// REQUIRES: a funding's account has none with its reference; `known` is of the break that is closed.

@@ -2,7 +2,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "domain/rails/routing.hpp"
-#include "domain/wallets/way.hpp"
+#include "domain/wallets/payment_route.hpp"
 #include "ledger/commit/ledger_store.hpp"
 
 #include <functional>

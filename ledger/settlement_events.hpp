@@ -11,7 +11,7 @@ namespace settled {
 
 /// "settlement.completed".
 std::string event_kind(Status status);
-/// The way of a payment over operators, with its reasons (domain/wallets/way.hpp).
+/// The way of a payment over operators, with its reasons (domain/wallets/payment_route.hpp).
 inline constexpr std::string_view routed_event = "settlement.routed";
 /// The rules against fraud that have fired: `explained` in domain/rules/risk.hpp.
 inline constexpr std::string_view assessed_event = "settlement.assessed";

@@ -52,7 +52,7 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<ReadRecords>::with<RecordsFound>, caf::replies_to<ChangeRecord>::with<RecordsFound>,
     caf::replies_to<DecideRecord>::with<RecordsFound>, caf::replies_to<ReportConnector>::with<IncidentFound>,
     caf::replies_to<ChangeIncident>::with<IncidentFound>, caf::replies_to<NoteEvent>::with<EventNoted>,
-    caf::replies_to<PlanWays>::with<WaysFound>, caf::replies_to<PreviewOrder>::with<OrderPreview>,
+    caf::replies_to<PlanRoutes>::with<RoutesFound>, caf::replies_to<PreviewOrder>::with<OrderPreview>,
     caf::replies_to<TryOrders>::with<OrdersTried>, caf::replies_to<RecordNotice>::with<RecordsFound>,
     caf::replies_to<ReadInFlight>::with<InFlight>, caf::replies_to<ProveByStatement>::with<ActionAnswered>,
     caf::replies_to<TellFacts>::with<ActionAnswered>, caf::replies_to<FundByStatement>::with<Count>,

@@ -1,4 +1,4 @@
-// Messages about files of payments. The API sends them to actors/bulk/bulk_desk. An actor of
+// Messages about files of payments. The API sends them to actors/bulk/bulk_supervisor. An actor of
 // actors/bulk/bulk_reader checks a new file, and an actor of actors/bulk/bulk_job pays an approved one.
 // storage/bulk/pg_bulk has the jobs and their rows.
 #pragma once
@@ -24,7 +24,7 @@ struct BulkView {
   BulkJob job;
   BulkCounts counts;
   Money available;  // on the account that pays
-  /// Above this sum, the person who has uploaded the file cannot approve it. Set by the desk.
+  /// Above this sum, the person who has uploaded the file cannot approve it. Set by the supervisor.
   std::int64_t alone_max = 0;
   /// Only in the answer to BeginBulk, and only if a wallet pays.
   std::optional<std::int16_t> payer_tier = {};
@@ -63,7 +63,7 @@ struct ChangeBulk {
   bool allow_repeat = false;  // to approve: what other files have paid is due once more
   /// The files that `allow_repeat` is meant for: those that the person has seen. Nothing: any.
   std::optional<std::vector<BulkId>> repeat_of = {};
-  std::int64_t alone_max = 0;  // see BulkView; set by the desk
+  std::int64_t alone_max = 0;  // see BulkView; set by the supervisor
   Text note = {};              // why the program itself pauses the job
 };
 
@@ -114,13 +114,13 @@ struct FollowBulk {
   BulkId job;
   std::function<bool(const BulkView*)> tell;
 };
-/// Job to desk: how far it has come.
+/// Job to supervisor: how far it has come.
 struct BulkMoved {
   BulkView now;
 };
 
-/// actors/bulk/bulk_desk: takes files of payments, and has the approved ones paid.
-using BulkDeskActor = caf::typed_actor<
+/// actors/bulk/bulk_supervisor: takes files of payments, and has the approved ones paid.
+using BulkSupervisorActor = caf::typed_actor<
     caf::replies_to<UploadBulk>::with<BulkFound>, caf::replies_to<ChangeBulk>::with<BulkFound>,
     caf::replies_to<RerunBulk>::with<BulkFound>, caf::replies_to<ReadBulk>::with<BulkFound>,
     caf::replies_to<ListBulks>::with<BulkPage>, caf::replies_to<ReadBulkItems>::with<BulkItemPage>,

@@ -12,8 +12,8 @@ namespace settled {
 /// Finds everything that is wrong with a change, before it is proposed. It reads the secrets, and calls no
 /// bank.
 struct CheckConnectorChange {
-  enum class Wish : std::uint8_t { add, replace, remove };
-  Wish wish = Wish::add;
+  enum class Kind : std::uint8_t { add, replace, remove };
+  Kind kind = Kind::add;
   std::string name;
   std::string value = {};  // of its record
 };
@@ -25,7 +25,7 @@ struct ResetCircuit {
   std::string name;  // empty: all
   std::string reason;
 };
-struct YardAnswer {
+struct ManagerAnswer {
   std::vector<Refusal> refusals;  // empty: it was done
 };
 
@@ -36,11 +36,11 @@ struct ConnectorDocument {
   Refusal refusal = {};
 };
 
-/// runtime/rails/rail_yard: starts, replaces and drains the rails.
-using RailYardActor = caf::typed_actor<caf::replies_to<CheckConnectorChange>::with<YardAnswer>,
-                                       caf::replies_to<FollowRecords>::with<YardAnswer>,
-                                       caf::replies_to<ResetCircuit>::with<YardAnswer>,
-                                       caf::replies_to<ReadConnectorTypes>::with<ConnectorDocument>>;
+/// runtime/rails/connector_manager: starts, replaces and drains the rails.
+using ConnectorManagerActor = caf::typed_actor<caf::replies_to<CheckConnectorChange>::with<ManagerAnswer>,
+                                               caf::replies_to<FollowRecords>::with<ManagerAnswer>,
+                                               caf::replies_to<ResetCircuit>::with<ManagerAnswer>,
+                                               caf::replies_to<ReadConnectorTypes>::with<ConnectorDocument>>;
 
 /// The answer is the report. Empty members are chosen to fit the connector.
 struct CertifyConnector {

@@ -1,5 +1,5 @@
 // The daily report of payments. The API asks storage/read/pg_reader for one. Each night, actors/scheduler
-// asks storage/check/pg_keeper to keep the report of the day that has ended.
+// asks storage/check/pg_books_checker to keep the report of the day that has ended.
 #pragma once
 #include "domain/money.hpp"
 #include "messages/local.hpp"

@@ -35,8 +35,8 @@ struct ReportDifferences {
 };
 
 /// Records what banks have said about payments, and books what follows from all their facts. Sent by a
-/// courier, or by the reconciler without new facts, to actors/intake/intake, which passes it on to the ledger
-/// writer. Answered with ActionAnswered: a part for each.
+/// file sender, or by the reconciler without new facts, to actors/intake/intake, which passes it on to the
+/// ledger writer. Answered with ActionAnswered: a part for each.
 struct TellFacts {
   std::vector<ToldFacts> payments;  // each settlement once
 };

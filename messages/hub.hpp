@@ -1,5 +1,5 @@
-// Messages about settlements of a payment scheme's hub. The API asks actors/hub/hub_desk, which knows the
-// actor of each settlement. storage/hub/pg_hub keeps what they learn.
+// Messages about settlements of a payment scheme's hub. The API asks actors/hub/hub_supervisor, which knows
+// the actor of each settlement. storage/hub/pg_hub keeps what they learn.
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/hub/hub_settlement.hpp"
@@ -73,9 +73,9 @@ struct KeepHubStep {
 using HubSettlementActor = caf::typed_actor<caf::replies_to<SubmitHubNotice>::with<HubNoticeAnswered>,
                                             caf::replies_to<ReadHubCase>::with<HubCasesFound>>;
 
-/// actors/hub/hub_desk: finds or starts the actor of a settlement, and looks for new ones at the hub.
-using HubDeskActor = HubSettlementActor::extend<caf::replies_to<ListHubCases>::with<HubCasesFound>,
-                                                caf::replies_to<ReadHealth>::with<HealthReport>>;
+/// actors/hub/hub_supervisor: finds or starts the actor of a settlement, and looks for new ones at the hub.
+using HubSupervisorActor = HubSettlementActor::extend<caf::replies_to<ListHubCases>::with<HubCasesFound>,
+                                                      caf::replies_to<ReadHealth>::with<HealthReport>>;
 
 /// storage/hub/pg_hub: keeps what is known of the hub's settlements.
 using HubBooksActor = caf::typed_actor<

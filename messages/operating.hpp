@@ -323,7 +323,7 @@ struct InvariantView {
   std::int64_t violations = 0;
   std::string example;  // one violation: the subject, the expected value and the found one
 };
-/// Checks all rules of the ledger, which takes a while. Answered by storage/check/pg_keeper with
+/// Checks all rules of the ledger, which takes a while. Answered by storage/check/pg_books_checker with
 /// InvariantReport. The error `database_away` is no sign of a wrong ledger: without the database no process
 /// can write to it.
 struct CheckInvariants {
@@ -345,22 +345,23 @@ struct InvariantReport {
   bool stale = false;   // three checks should have run since the last one
 };
 
-/// Moves holds that ended before `before` to the archive. Answered by storage/check/pg_keeper with Count.
+/// Moves holds that ended before `before` to the archive. Answered by storage/check/pg_books_checker with
+/// Count.
 struct ArchiveFinished {
   Micros before = 0;
 };
 /// Asks for ended settlements that the bank may see differently: all that two people resolved since `since`,
 /// and up to 200 others that were rolled back after a send since then. Whatever their age, also those that
 /// still need a verdict: up to 2,000 that a customer may still approve, and up to 200 that two people
-/// resolved. Answered by storage/check/pg_keeper with WatchEnded.
+/// resolved. Answered by storage/check/pg_books_checker with WatchEnded.
 struct ReadEnded {
   Micros since = 0;
 };
-/// Records the run of a job. Sent by actors/scheduler to storage/check/pg_keeper. Answered with Count.
+/// Records the run of a job. Sent by actors/scheduler to storage/check/pg_books_checker. Answered with Count.
 struct KeepJob {
   JobView job;
 };
-/// Asks for the recorded runs of all jobs. Answered by storage/check/pg_keeper with JobsReport.
+/// Asks for the recorded runs of all jobs. Answered by storage/check/pg_books_checker with JobsReport.
 struct ReadKeptJobs {};
 
 /// The work lists in the database.
@@ -376,7 +377,7 @@ enum class RecordKind : std::uint8_t {
 std::string_view to_string(RecordKind kind);
 /// Asks for a page of a work list, newest first. `state` and `subject` are filters, unless they are empty.
 /// The subject is a settlement, or with `by_account` an account.
-struct ListRecords {  // answer: RecordPage, by storage/read/pg_reader
+struct ListWorkItems {  // answer: WorkItemPage, by storage/read/pg_reader
   RecordKind kind = RecordKind::fund_locks;
   std::string state;
   Uuid subject;
@@ -387,12 +388,12 @@ struct ListRecords {  // answer: RecordPage, by storage/read/pg_reader
 };
 /// How many items match, and how much money they are about, by currency.
 struct SumRecords {  // answer: GroupSums, by storage/read/pg_reader
-  ListRecords list;
+  ListWorkItems list;
 };
 /// The fundings that were booked while the ledger ran outside production. Answered with GroupSums.
 struct SumPlayMoney {};
 /// Each item is a JSON object.
-struct RecordPage {
+struct WorkItemPage {
   std::vector<std::string> items;
   Uuid next;
 };

@@ -56,18 +56,18 @@ struct ReadPaymentTimeline {  // answer: EventPage
 
 /// The choices of the way of the last payments, the newest first. With `payment`: all choices for this one
 /// and what followed it, the oldest first.
-struct ReadWays {  // answer: WaysFound
+struct ReadRoutes {  // answer: RoutesFound
   int limit = 1'000;
   SettlementId payment = {};
 };
 /// Asks ledger/commit/ledger_writer which ways these payments would take now. Nothing is recorded.
-struct PlanWays {  // answer: WaysFound, without ids
+struct PlanRoutes {  // answer: RoutesFound, without ids
   std::vector<SettlementOrder> payments;
 };
-struct WaysFound {
+struct RoutesFound {
   struct Choice {
     SettlementId settlement;
-    std::string choice;  // JSON: way_choice_from reads it
+    std::string choice;  // JSON: route_choice_from reads it
   };
   std::vector<Choice> choices;
 };

@@ -16,7 +16,7 @@ using ReaderActor = caf::typed_actor<
     caf::replies_to<ReadSettlement>::with<SettlementFound>,
     caf::replies_to<ListSettlements>::with<SettlementPage>, caf::replies_to<ReadTimeline>::with<EventPage>,
     caf::replies_to<ReadAccount>::with<AccountPage>, caf::replies_to<ListAccounts>::with<AccountPage>,
-    caf::replies_to<ReadEntries>::with<EntryPage>, caf::replies_to<ListRecords>::with<RecordPage>,
+    caf::replies_to<ReadEntries>::with<EntryPage>, caf::replies_to<ListWorkItems>::with<WorkItemPage>,
     caf::replies_to<ReadEvents>::with<EventPage>, caf::replies_to<ReadLastEvent>::with<EventsCommitted>,
     caf::replies_to<ReadMoneyAtBanks>::with<MoneyAtBanks>,
     caf::replies_to<ReadPaymentToAsk>::with<SettlementFound>,
@@ -25,7 +25,7 @@ using ReaderActor = caf::typed_actor<
     caf::replies_to<ReadShift>::with<ShiftReport>, caf::replies_to<ReadDay>::with<DayReport>,
     caf::replies_to<ReadStatement>::with<StatementFound>, caf::replies_to<ReadPayment>::with<PaymentPage>,
     caf::replies_to<ListPayments>::with<PaymentPage>, caf::replies_to<ListRefunds>::with<RefundPage>,
-    caf::replies_to<ReadPaymentTimeline>::with<EventPage>, caf::replies_to<ReadWays>::with<WaysFound>,
+    caf::replies_to<ReadPaymentTimeline>::with<EventPage>, caf::replies_to<ReadRoutes>::with<RoutesFound>,
     caf::replies_to<ListActivity>::with<ActivityPage>, caf::replies_to<ReadOverview>::with<Overview>,
     caf::replies_to<ReadBalances>::with<BalanceCourse>, caf::replies_to<ListAudit>::with<EventPage>,
     caf::replies_to<ReadLiquidity>::with<LiquidityFound>, caf::replies_to<SumPlayMoney>::with<GroupSums>>;

@@ -21,7 +21,7 @@ struct ImportStatement {
   std::string mapping = {};   // the name of a record; empty: that of the account's bank, if there is one
   SheetMapping choices = {};  // they replace those of the mapping
   bool read_by_bank = false;  // the account's bank reads it for us
-  /// Of a file that a courier has brought: it may be about accounts at this bank only.
+  /// Of a file that a file sender has brought: it may be about accounts at this bank only.
   std::string of_bank = {};
   std::string fetched_from = {};  // the connector that makes it evidence; may be empty
 };

@@ -1,4 +1,4 @@
-// Questions about webhooks, to storage/webhooks/pg_webhook_desk.
+// Questions about webhooks, to storage/webhooks/pg_webhook_store.
 #pragma once
 #include "domain/access/theft.hpp"
 #include "domain/webhooks/webhook.hpp"
@@ -84,7 +84,7 @@ struct ClientEventPage {
   Refusal refusal = {};
 };
 
-using WebhookDeskActor = caf::typed_actor<
+using WebhookStoreActor = caf::typed_actor<
     caf::replies_to<ChangeWebhook>::with<WebhookPage>, caf::replies_to<ListWebhooks>::with<WebhookPage>,
     caf::replies_to<EndWebhooksOfKeys>::with<WebhookPage>,
     caf::replies_to<ListDeliveries>::with<DeliveryPage>, caf::replies_to<QueueTestEvent>::with<DeliveryPage>,

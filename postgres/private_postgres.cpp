@@ -42,7 +42,7 @@ void PrivatePostgres::start() {
   if (stage_ != Stage::idle) fail("the private PostgreSQL was started already");
   stage_ = Stage::starting;
   stopping_ = false;
-  keeper_ = std::thread([this] { keep(); });
+  watcher_ = std::thread([this] { keep(); });
   changed_.wait(lock, [this] { return stage_ != Stage::starting; });
   if (stage_ == Stage::up) return;
   auto why = failure_;
@@ -60,7 +60,7 @@ void PrivatePostgres::stop() {
     stopping_ = true;
   }
   changed_.notify_all();
-  if (keeper_.joinable()) keeper_.join();
+  if (watcher_.joinable()) watcher_.join();
   std::lock_guard lock(mutex_);
   stage_ = Stage::idle;
 }

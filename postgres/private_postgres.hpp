@@ -1,9 +1,9 @@
 // Runs a PostgreSQL server of our own. The cluster is made once, in the data folder. The server is our child
 // process, listens on a unix socket, and stops when we stop.
 //
-// The keeper thread forks the server and watches it as long as we run, because the kernel's "your parent
-// died" signal follows the thread that forked. If the server ends unexpectedly, the keeper starts it again,
-// as often as needed, and reports it. After a crash, the keeper waits for leftover processes, and PostgreSQL
+// The watcher thread forks the server and watches it as long as we run, because the kernel's "your parent
+// died" signal follows the thread that forked. If the server ends unexpectedly, the watcher starts it again,
+// as often as needed, and reports it. After a crash, the watcher waits for leftover processes, and PostgreSQL
 // recovers the data. A cluster is never deleted.
 #pragma once
 #include "postgres/postgres_cluster.hpp"
@@ -46,7 +46,7 @@ struct PrivatePostgresError : std::runtime_error {
 
 class PrivatePostgres {
  public:
-  /// Called on the keeper thread when the server has ended, could not be started again, or is up again. Must
+  /// Called on the watcher thread when the server has ended, could not be started again, or is up again. Must
   /// not call stop().
   using OnState = std::function<void(bool up, const std::string& why)>;
 
@@ -58,7 +58,7 @@ class PrivatePostgres {
 
   /// Blocks until the server answers and has the database `settled`. Throws PrivatePostgresError.
   void start();
-  /// Stops the server and the keeper. May be called from any thread. If start() is still waiting, it throws.
+  /// Stops the server and the watcher. May be called from any thread. If start() is still waiting, it throws.
   void stop();
   /// "postgresql:///settled?host=%2F…&user=settled", for libpq, psql and pqxx.
   std::string database_url() const;
@@ -105,7 +105,7 @@ class PrivatePostgres {
   bool stopping_ = false;
   std::string failure_;
   std::mutex stop_mutex_;
-  std::thread keeper_;
+  std::thread watcher_;
 };
 
 }  // namespace settled

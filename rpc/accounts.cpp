@@ -42,8 +42,8 @@ Task get_balances(AccountKind kind, Call& call, const Request& sent) {
   if (!request.cursor().empty() && !question.after)
     call.errors.push_back(not_allowed("/cursor", request.cursor(), say_request("next_cursor")));
   only_own(call.viewer, question);
-  return [question](const Desk& desk, const CallPtr& asker) {
-    desk.search<AccountPage>(question, asker, answer_balances, Text());
+  return [question](const FrontContext& context, const CallPtr& asker) {
+    context.search<AccountPage>(question, asker, answer_balances, Text());
   };
 }
 
@@ -81,13 +81,13 @@ Task get_vostro(Call& call, const Request& sent) { return get_balances(AccountKi
 Task reconcile(Call& call, const Request& sent) {
   pb::ReconcileRequest request;
   if (!call.read(sent, request)) return {};
-  const Reconcile wish{call.client().acting, AccountId::from(request.account_id()).value_or(AccountId{}),
-                       request.fetch()};
-  if (!request.account_id().empty() && !wish.account)
+  const Reconcile asked{call.client().acting, AccountId::from(request.account_id()).value_or(AccountId{}),
+                        request.fetch()};
+  if (!request.account_id().empty() && !asked.account)
     call.errors.push_back(not_allowed("/account_id", request.account_id(), say_request("account_id")));
-  return [wish](const Desk& desk, const CallPtr& asker) {
-    desk.ask<ReportsFound>(&FrontActors::reconciler, wish, asker, answer_reports,
-                           &FrontLimits::statement_max);
+  return [asked](const FrontContext& context, const CallPtr& asker) {
+    context.ask<ReportsFound>(&FrontActors::reconciler, asked, asker, answer_reports,
+                              &FrontLimits::statement_max);
   };
 }
 }  // namespace settled::rpc

@@ -10,12 +10,12 @@ std::string_view metadata(const Request& sent, std::string_view name) {
   return value ? std::string_view(*value) : std::string_view();
 }
 
-Call::Call(Head said, Responder way_back, const Door& door)
+Call::Call(Head said, Responder way_back, const SharedFront& shared)
     : Requester(said.who.client ? Viewer(*said.who.client, said.lang) : Viewer(said.lang)),
       head(std::move(said)),
       responder(std::move(way_back)),
-      pending_(door.pending),
-      on_request_(door.on_request) {
+      pending_(shared.pending),
+      on_request_(shared.on_request) {
   pending_->fetch_add(1);
 }
 

@@ -1,8 +1,8 @@
 // One call on its way through the front actor, and the methods that it can ask for.
 #pragma once
 #include "api/access/admission.hpp"
-#include "api/front/desk.hpp"
-#include "api/front/door.hpp"
+#include "api/front/front_context.hpp"
+#include "api/front/shared_front.hpp"
 #include "port/exchange.hpp"
 #include "rpc/wire.hpp"
 
@@ -10,7 +10,7 @@ namespace settled::rpc {
 
 class Call;
 using CallPtr = std::shared_ptr<Call>;
-using Task = std::function<void(const Desk&, const CallPtr&)>;
+using Task = std::function<void(const FrontContext&, const CallPtr&)>;
 
 struct Method {
   std::string_view path;  // "/settlement.SettlementService/…"
@@ -40,13 +40,13 @@ struct Head {
 
 class Call final : public Requester, public std::enable_shared_from_this<Call> {
  public:
-  Call(Head said, Responder way_back, const Door& door);
+  Call(Head said, Responder way_back, const SharedFront& shared);
   /// Without an answer, the client learns that the outcome is unknown: the front actor has failed.
   ~Call() override;
 
-  void begin(const Desk& desk) override { task(desk, shared_from_this()); }
-  void recorded(const Desk& desk, const Submissions& results) override {
-    on_recorded(desk, shared_from_this(), results);
+  void begin(const FrontContext& context) override { task(context, shared_from_this()); }
+  void recorded(const FrontContext& context, const Submissions& results) override {
+    on_recorded(context, shared_from_this(), results);
   }
   void decline(Refusal refusal) override;
   void fail(NoAnswer why) override { refuse(problem_of(why, head.method.doubt)); }
@@ -65,7 +65,7 @@ class Call final : public Requester, public std::enable_shared_from_this<Call> {
   std::vector<Refusal> errors;
   Task task;
   std::size_t orders = 0;  // that its task hands to the intake
-  std::function<void(const Desk&, const CallPtr&, const Submissions&)> on_recorded;
+  std::function<void(const FrontContext&, const CallPtr&, const Submissions&)> on_recorded;
 
  private:
   const std::shared_ptr<std::atomic<std::size_t>> pending_;

@@ -43,8 +43,8 @@ Task stream_events(Call& call, const Request& sent) {
     call.errors.push_back(not_allowed("/after", request.after(), say_account("event_form")));
   if (wanted.kind.size() > kinds_max)
     call.errors.push_back(not_allowed("/kind", wanted.kind, say_order("at_most_bytes", kinds_max)));
-  return [wanted](const Desk& desk, const CallPtr& asker) {
-    follow_events(desk, asker, wanted, [asker](const StreamSignals& signals) {
+  return [wanted](const FrontContext& context, const CallPtr& asker) {
+    follow_events(context, asker, wanted, [asker](const StreamSignals& signals) {
       asker->seen(200);
       return std::make_shared<EventStream>(*asker, signals);
     });

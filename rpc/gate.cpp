@@ -32,49 +32,49 @@ std::string_view presented_key(const Request& request) {
   return same_ignoring_case(text.substr(0, scheme.size()), scheme) ? text.substr(scheme.size()) : "";
 }
 
-Result<CheckedToken> holder_of(std::string_view text, const Door& door, Micros now) {
+Result<CheckedToken> holder_of(std::string_view text, const SharedFront& shared, Micros now) {
   const auto key = digest_of_key(text);
-  auto client = client_of(*door.keys, text.empty() ? std::nullopt : std::optional(key), now);
+  auto client = client_of(*shared.keys, text.empty() ? std::nullopt : std::optional(key), now);
   if (client) return CheckedToken{{key}, std::move(*client)};
   if (!looks_like_token(text)) return std::move(client.refusal());
-  auto token = check_token(text, door.tokens, *door.keys, now);
+  auto token = check_token(text, shared.tokens, *shared.keys, now);
   if (token && token->grant) return only_for_checkout();
   return token;
 }
 
 /// Notes the client in the head.
-std::optional<Problem> stopped(Head& head, const Request& request, Door& door) {
+std::optional<Problem> stopped(Head& head, const Request& request, SharedFront& shared) {
   const MoneyState doubt = head.method.doubt;
   const auto key = presented_key(request);
-  auto who = holder_of(key, door, head.now);
+  auto who = holder_of(key, shared, head.now);
   if (!who && !key.empty() && who.refusal().code == Errc::unauthorized)
-    if (const auto rate = door.rates.of_failure(head.address, head.received_at); !rate.count.allowed)
+    if (const auto rate = shared.rates.of_failure(head.address, head.received_at); !rate.count.allowed)
       return rate.problem(doubt);
   if (!who) return declined(who.refusal(), doubt);
   head.who = std::move(*who);
   if (auto refusal = not_admitted(*head.who.client, head.method.needs, false))
     return declined(std::move(*refusal), doubt);
 
-  const auto rate = door.rates.of_client(head.who.client->id, head.received_at);
+  const auto rate = shared.rates.of_client(head.who.client->id, head.received_at);
   if (rate.count.rate != RateLimits::unless_set) {
     head.answer_metadata = {{"ratelimit-policy", rate.policy_field()}, {"ratelimit", rate.limit_field()}};
   }
   if (!rate.count.allowed) return rate.problem(doubt);
   const auto share = head.who.client->only_owner();
-  if (auto closed = door.closed_to(doubt, share)) return closed;
-  return doubt == MoneyState::doubt ? door.no_turn(share) : std::nullopt;
+  if (auto closed = shared.closed_to(doubt, share)) return closed;
+  return doubt == MoneyState::doubt ? shared.backlog_full(share) : std::nullopt;
 }
 
 class ReadinessProbe final : public Requester, public std::enable_shared_from_this<ReadinessProbe> {
  public:
   explicit ReadinessProbe(std::function<void(bool)> tell) : Requester(Viewer()), tell_(std::move(tell)) {}
-  void begin(const Desk& desk) override {
-    desk.ask<HealthReport>(
+  void begin(const FrontContext& context) override {
+    context.ask<HealthReport>(
         &FrontActors::health, ReadHealth{}, shared_from_this(),
         [](ReadinessProbe& probe, const HealthReport& report) { probe.tell_(report.ready); },
         &FrontLimits::health_max);
   }
-  void recorded(const Desk&, const Submissions&) override {}
+  void recorded(const FrontContext&, const Submissions&) override {}
   void decline(Refusal) override { tell_(false); }
   void fail(NoAnswer) override { tell_(false); }
 
@@ -88,9 +88,9 @@ const Method* method_at(std::string_view path) {
   return at == methods.end() ? nullptr : at;
 }
 
-std::string share_of(const Request& request, const Door& door) {
+std::string share_of(const Request& request, const SharedFront& shared) {
   const auto key = presented_key(request);
-  return door.share_of(digest_of_key(key), key);
+  return shared.share_of(digest_of_key(key), key);
 }
 
 bool may_change(const Request& request) { return method_at(request.path)->doubt != MoneyState::none; }
@@ -99,11 +99,11 @@ Response answer_without_owner(const Request& request, bool sent) {
   return answer_of(without_owner(sent, method_at(request.path)->doubt), lang_of(request), "");
 }
 
-void ask_readiness(const Door& door, const std::function<void(bool)>& tell) {
-  caf::anon_send(door.actor, RequesterPtr(std::make_shared<ReadinessProbe>(tell)));
+void ask_readiness(const SharedFront& shared, const std::function<void(bool)>& tell) {
+  caf::anon_send(shared.actor, RequesterPtr(std::make_shared<ReadinessProbe>(tell)));
 }
 
-void take_call(const Request& request, const Responder& responder, Door& door) {
+void take_call(const Request& request, const Responder& responder, SharedFront& shared) {
   const Method* known = method_at(request.path);
   if (!known) {  // from a node of a newer version
     responder(answer_of(problem_of(NoAnswer::away, MoneyState::untouched), lang_of(request), ""));
@@ -118,17 +118,17 @@ void take_call(const Request& request, const Responder& responder, Door& door) {
             .traceparent = std::string(traceparent),
             .trace_id = trace_id ? std::move(*trace_id) : make_trace_id(),
             .received_at = std::chrono::steady_clock::now(),
-            .now = door.now()};
-  const auto problem = stopped(head, request, door);
-  const auto call = std::make_shared<Call>(std::move(head), responder, door);
+            .now = shared.now()};
+  const auto problem = stopped(head, request, shared);
+  const auto call = std::make_shared<Call>(std::move(head), responder, shared);
   if (problem) return call->refuse(*problem);
   guarded(call, [&] {
     call->task = method.read(*call, request);
     if (!call->errors.empty())
       return call->refuse(problem_of(
           call->errors, method.doubt == MoneyState::none ? MoneyState::none : MoneyState::untouched));
-    door.let_in(*call, call->viewer.owner, call->orders);
-    caf::anon_send(door.actor, RequesterPtr(call));
+    shared.let_in(*call, call->viewer.owner, call->orders);
+    caf::anon_send(shared.actor, RequesterPtr(call));
   });
 }
 }  // namespace settled::rpc

@@ -140,8 +140,8 @@ class Orders {
 
   Task submit() {
     call_.orders = question_.orders.size();
-    return [question = std::move(question_)](const Desk& desk, const CallPtr& call) mutable {
-      gather(desk.self, call, question);
+    return [question = std::move(question_)](const FrontContext& context, const CallPtr& call) mutable {
+      gather(context.self, call, question);
     };
   }
 
@@ -151,7 +151,7 @@ class Orders {
   SubmitSettlements question_;
 };
 
-void answer_one(std::chrono::seconds patience, const Desk& desk, const CallPtr& call,
+void answer_one(std::chrono::seconds patience, const FrontContext& context, const CallPtr& call,
                 const Submissions& all) {
   const Submission& result = all.results.at(0);
   if (result.kind == Submission::Kind::refused) return call->refuse(problem_of(result));
@@ -163,12 +163,12 @@ void answer_one(std::chrono::seconds patience, const Desk& desk, const CallPtr& 
     call->answer(response);
   };
   patience.count() == 0 ? answer(result.settlement, {})
-                        : await_settlement(desk, call, result.settlement, patience, answer);
+                        : await_settlement(context, call, result.settlement, patience, answer);
 }
 
 /// `malformed` has the errors of each order. One without any has the next of the results.
-void answer_batch(const std::vector<std::vector<Refusal>>& malformed, const Desk&, const CallPtr& call,
-                  const Submissions& all) {
+void answer_batch(const std::vector<std::vector<Refusal>>& malformed, const FrontContext&,
+                  const CallPtr& call, const Submissions& all) {
   google::protobuf::Arena arena;
   auto& response = *google::protobuf::Arena::CreateMessage<pb::SettlementBatchResponse>(&arena);
   for (std::size_t i = 0, next = 0; i < malformed.size(); ++i) {
@@ -235,9 +235,9 @@ Task get_status(Call& call, const Request& sent) {
   pb::SettlementStatusRequest request;
   if (!call.read(sent, request)) return {};
   // An id that cannot exist does not exist.
-  return [id = SettlementId::from(request.settlement_id()).value_or(SettlementId{})](const Desk& desk,
-                                                                                     const CallPtr& asker) {
-    find_settlement(desk, asker, id, [asker](const Settlement& found, const Aftermath&) {
+  return [id = SettlementId::from(request.settlement_id()).value_or(SettlementId{})](
+             const FrontContext& context, const CallPtr& asker) {
+    find_settlement(context, asker, id, [asker](const Settlement& found, const Aftermath&) {
       pb::Settlement response;
       put_settlement(found, asker->viewer, response);
       asker->answer(response);

@@ -22,5 +22,5 @@ class SharedValue {
   Value value_{};
 };
 
-using Words = SharedValue<std::string>;
+using SharedText = SharedValue<std::string>;
 }  // namespace settled

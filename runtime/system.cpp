@@ -50,7 +50,7 @@ FrontActors System::Impl::start_as_owner() {
   hub = start_hub();
   return with_concerns({intake_actor, ledger, reader, start_health(), scheduler_actor, searcher,
                         start_bank_watch(), hub, start_bulk(), start_supervisor(), reconciler_actor,
-                        statement_reader, start_rail_yard(), start_exchange_log(), start_certifier(),
+                        statement_reader, start_connector_manager(), start_exchange_log(), start_certifier(),
                         start_payout_reader(), start_webhooks(), start_nats(), start_cluster_desk()});
 }
 
@@ -78,8 +78,8 @@ void System::Impl::stop() {
     self->send_exit(*slot, caf::exit_reason::user_shutdown);
     self->wait_for(*slot);
   }
-  if (yard) yard->close();
-  yard.reset();
+  if (manager) manager->close();
+  manager.reset();
   http_client.reset();  // completes all calls in progress; nothing waits for them any more
 
   ledger = nullptr;

@@ -18,7 +18,7 @@
 #include "runtime/policy.hpp"
 #include "runtime/process/port_certificate.hpp"
 #include "runtime/process/process.hpp"
-#include "runtime/rails/rail_yard.hpp"
+#include "runtime/rails/connector_manager.hpp"
 #include "runtime/supervision/actor_clock.hpp"
 #include "runtime/supervision/actor_tree.hpp"
 #include "runtime/supervision/supervisor.hpp"
@@ -86,7 +86,7 @@ struct System::Impl {
   std::atomic<Micros> ids_from{0};
   const Ids ids = system_ids(0, [this] { return std::max(clock(), ids_from.load()); });
   LastProof proof{clock, steady};  // that we own the ledger
-  Words ledger_trouble;
+  SharedText ledger_trouble;
   BooksGuard books{process.books_seen,
                    {.on_sends_stopped = [this](bool stopped) { metrics.sends_stopped(stopped); },
                     .on_lost =
@@ -94,7 +94,7 @@ struct System::Impl {
                           if (!node) process.end_process(EX_UNAVAILABLE);
                         }}};
   ConnectorHolds holds;
-  RailBoard board{[this](const std::string& connector) { return !holds.why_held(connector).empty(); }};
+  ConnectorHealth board{[this](const std::string& connector) { return !holds.why_held(connector).empty(); }};
   TimeZones time_zones;
   Published<Records> records{Records()};  // as the ledger writer has them
   std::atomic<bool> ending{false};
@@ -116,16 +116,16 @@ struct System::Impl {
   ReaderActor reader, searcher, health_reader;
   IntakeActor intake_actor;
   SchedulerActor scheduler_actor;
-  HubDeskActor hub;  // null: no hub is configured
+  HubSupervisorActor hub;  // null: no hub is configured
   ReconcilerActor reconciler_actor;
   StatementReaderActor statement_reader;
   caf::actor bulk_slot;
   std::atomic<bool> webhooks_changed{false};  // or the records, which have their participants
 
-  RailDirectory rails;
-  /// Held by the courier that reads an inbox: connectors may share one.
+  ConnectorRegistry rails;
+  /// Held by the file sender that reads an inbox: connectors may share one.
   std::shared_ptr<std::mutex> shared_inbox = std::make_shared<std::mutex>();
-  std::shared_ptr<RailYard> yard;
+  std::shared_ptr<ConnectorManager> manager;
   const std::shared_ptr<ExchangeQueue> exchanges = std::make_shared<ExchangeQueue>();
 
   /// Takes the ledger over, and starts all actors.
@@ -182,15 +182,15 @@ struct System::Impl {
   void let_in_flight_end();
 
   // What people see and change of connectors.
-  RailYardActor start_rail_yard();
+  ConnectorManagerActor start_connector_manager();
   ExchangeLogActor start_exchange_log();
   CertifierActor start_certifier();
-  void log_exchange(const CallRecord& call, const RailMaker::Secrets& secrets);
+  void log_exchange(const CallRecord& call, const ConnectorFactory::Secrets& secrets);
   void show_setups_in_metrics();
   std::vector<HealthItem> health_of_setups() const;
 
   // Files of payments.
-  BulkDeskActor start_bulk();
+  BulkSupervisorActor start_bulk();
   /// From now on, no row of a file is sent.
   void stop_bulk();
   BulkFacts bulk_facts(Currency currency);
@@ -201,12 +201,12 @@ struct System::Impl {
 
   /// Null: it takes none, or cannot be used now.
   std::shared_ptr<const FileChannel> channel_of(const std::string& connector) const;
-  std::shared_ptr<FileTray> tray_of(const std::string& connector) const;
-  caf::actor start_courier(const std::string& connector);
+  std::shared_ptr<FileQueue> queue_of(const std::string& connector) const;
+  caf::actor start_file_sender(const std::string& connector);
   PayoutReaderActor start_payout_reader();
 
   /// The desk and the sender.
-  WebhookDeskActor start_webhooks();
+  WebhookStoreActor start_webhooks();
   /// Null without NATS_URL.
   NatsBridgeActor start_nats();
 
@@ -228,7 +228,7 @@ struct System::Impl {
   /// Adds the actor of concerns, which asks the others.
   FrontActors with_concerns(FrontActors others);
   BankWatchActor start_bank_watch();
-  HubDeskActor start_hub();
+  HubSupervisorActor start_hub();
   void open_port(FrontActors asked);
   /// Gives a request to the front of its protocol.
   void take(Request request, Responder responder);

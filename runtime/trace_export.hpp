@@ -12,7 +12,7 @@
 #include "connectors/http_client.hpp"
 #include "domain/clock.hpp"
 #include "domain/settlements/settlement.hpp"
-#include "http/ticket.hpp"
+#include "http/pending_request.hpp"
 
 #include <chrono>
 #include <condition_variable>

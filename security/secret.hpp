@@ -29,7 +29,7 @@ struct SecretVersion {
   Micros valid_until = 0;  // unless its source confirms it again; 0: for ever
 };
 
-/// The newest version of one secret. security/secrets/secret_keeper.hpp renews it.
+/// The newest version of one secret. security/secrets/secret_cache.hpp renews it.
 class SecretCell {
  public:
   SecretVersion get() const {

@@ -158,15 +158,15 @@ void keep(JobSelf self) {
 void change(JobSelf self, BulkStep step, const Text& note = {}) {
   auto& state = self->state;
   state.changing = true;
-  ChangeBulk wish{.job = state.job.id, .step = step, .caller = {}, .note = note};
-  self->request(state.settings.store, caf::infinite, std::move(wish))
+  ChangeBulk request{.job = state.job.id, .step = step, .caller = {}, .note = note};
+  self->request(state.settings.store, caf::infinite, std::move(request))
       .then(
           [self](const BulkFound& changed) {
             auto& s = self->state;
             s.changing = false;
             if (changed.found) {
               s.job = changed.found->job;
-              self->send(s.desk, BulkMoved{*changed.found});
+              self->send(s.supervisor, BulkMoved{*changed.found});
             }
             s.held = !changed.found || s.job.state != BulkState::RUNNING;
             go_on(self);
@@ -205,7 +205,7 @@ void look(JobSelf self) {
             const bool moved = std::exchange(s.seen, counts) != counts;
             s.pause = moved ? std::chrono::nanoseconds(0) : 2 * s.pause;
             look_again();
-            if (moved) self->send(s.desk, BulkMoved{*now.found});
+            if (moved) self->send(s.supervisor, BulkMoved{*now.found});
             take_counts(s, counts);
             s.open += s.opened - opened_before;  // the store may not have seen these
             if (all_sent(s) && counts.open == 0 && s.trouble.empty() && !s.held)
@@ -249,14 +249,15 @@ void begin(JobSelf self, BulkId job) {
             self->send(self, LookAtBulk{});
             go_on(self);
           },
-          // The desk tries again.
+          // The supervisor tries again.
           [=](const caf::error& why) { self->quit(why); });
 }
 }  // namespace
 
-BulkJobActor::behavior_type bulk_job(JobSelf self, BulkJobSettings settings, BulkDeskActor desk, BulkId job) {
+BulkJobActor::behavior_type bulk_job(JobSelf self, BulkJobSettings settings, BulkSupervisorActor supervisor,
+                                     BulkId job) {
   self->state.settings = std::move(settings);
-  self->state.desk = std::move(desk);
+  self->state.supervisor = std::move(supervisor);
   begin(self, job);
   return {
       [=](const EndBulkJob&) {

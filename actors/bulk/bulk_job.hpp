@@ -1,6 +1,6 @@
 // BULK JOB: has the rows of one approved file paid, portion by portion.
 //
-// Spawned by   actors/bulk/bulk_desk, one for each job that is approved or running, and again after a
+// Spawned by   actors/bulk/bulk_supervisor, one for each job that is approved or running, and again after a
 //              restart.
 // Remembers    nothing that the store does not have, but for the portions in progress. It can end at
 //              any moment: a row that is sent again has the same key, and gets the settlement that it
@@ -10,7 +10,7 @@
 //              their way. If an error stops the job, a portion waits for the end of the one before.
 // Pauses       the job if the account has no money left, and if its policy says that errors stop it.
 // Ends         when each row has ended, or when the job does not run any more.
-// On failure   the desk starts it again.
+// On failure   the supervisor starts it again.
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
@@ -25,7 +25,7 @@
 
 namespace settled {
 
-/// Desk to job: it was paused or stopped. Portions that the intake has already are still recorded.
+/// Supervisor to job: it was paused or stopped. Portions that the intake has already are still recorded.
 struct EndBulkJob {};
 /// Job to itself: go on after a pause.
 struct GoOnWithBulk {};
@@ -55,7 +55,7 @@ struct BulkJobSettings {
 
 struct BulkJobState {
   BulkJobSettings settings;
-  BulkDeskActor desk;
+  BulkSupervisorActor supervisor;
   BulkJob job;
   std::deque<std::vector<BulkRow>> ready;  // portions that can be sent, in the order of the file
   std::deque<KeepBulkPortion> to_keep;     // portions that were sent
@@ -72,6 +72,6 @@ struct BulkJobState {
   static inline const char* name = "bulk_job";
 };
 BulkJobActor::behavior_type bulk_job(BulkJobActor::stateful_pointer<BulkJobState> self,
-                                     BulkJobSettings settings, BulkDeskActor desk, BulkId job);
+                                     BulkJobSettings settings, BulkSupervisorActor supervisor, BulkId job);
 
 }  // namespace settled

@@ -1,8 +1,8 @@
 // BULK READER: stores one file of payments with its job, finds everything that is wrong with it, and stores
 // its rows.
 //
-// Spawned by   actors/bulk/bulk_desk, one for each file, and again for a stored file whose check has not
-// ended. Detached,
+// Spawned by   actors/bulk/bulk_supervisor, one for each file, and again for a stored file whose check has
+// not ended. Detached,
 //              because it reads from the disk for seconds.
 // Remembers    a portion of the rows. The file is read in pieces. A check that begins again reads from the
 // first
@@ -11,7 +11,7 @@
 // Also reads   the rows of an earlier job that have provably paid nothing, to send them again. They are
 //              checked as those of any file.
 // On failure   it ends with the error. If a request waits for it, what it has stored is deleted. Otherwise
-// the desk
+// the supervisor
 //              starts another reader, `checks_max` in all.
 #pragma once
 #include "domain/clock.hpp"
@@ -30,7 +30,7 @@
 
 namespace settled {
 
-/// Desk to reader: check the stored file of this job. Answer: BulkFound, when the check has begun.
+/// Supervisor to reader: check the stored file of this job. Answer: BulkFound, when the check has begun.
 struct CheckAgain {};
 
 /// It takes one message.

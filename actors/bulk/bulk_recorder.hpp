@@ -17,7 +17,7 @@
 
 namespace settled {
 
-/// Desk to recorder. Answered with EventNoted when the chain has all events that were stored before.
+/// Supervisor to recorder. Answered with EventNoted when the chain has all events that were stored before.
 struct RecordBulkEvents {};
 /// Recorder to itself: read the store.
 struct LookForBulkEvents {};

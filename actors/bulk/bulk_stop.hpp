@@ -1,13 +1,13 @@
 // BULK STOP: cancels the payments of a stopped file that have not left.
 //
-// Spawned by   actors/bulk/bulk_desk, one for each stopped job that has open payments or a portion on its way
-// to
+// Spawned by   actors/bulk/bulk_supervisor, one for each stopped job that has open payments or a portion on
+// its way to
 //              the ledger, and again after a restart.
 // Remembers    only who waits for it. The ledger decides for each payment whether it can be cancelled.
 // Repeats      its round, because a portion may arrive after the stop, and because a payment that cannot be
 //              cancelled now may be later: after a quarantine, or when it waits for another operator.
 // Ends         when each payment of the job has ended.
-// On failure   the desk starts it again.
+// On failure   the supervisor starts it again.
 #pragma once
 #include "actors/bulk/bulk_job.hpp"
 
@@ -19,7 +19,8 @@
 
 namespace settled {
 
-/// Desk to stop. Answered with BulkCancelled when the ledger has decided once about each payment of the job.
+/// Supervisor to stop. Answered with BulkCancelled when the ledger has decided once about each payment of the
+/// job.
 struct AwaitBulkCancels {};
 struct BulkCancelled {};
 /// Stop to itself: the next round.

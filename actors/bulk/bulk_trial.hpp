@@ -1,6 +1,6 @@
 // BULK TRIAL: asks the ledger whether its rules would refuse a row of a stored file now.
 //
-// Spawned by   actors/bulk/bulk_desk, for one approval of a file that is to be paid as a whole or not at all.
+// Spawned by   actors/bulk/bulk_supervisor, for one approval of a file that is paid whole or not at all.
 // Remembers    what the rows before have added to the ledger's counters. Nothing is recorded.
 // Ends         with its answer, which is an error if the store or the ledger writer has failed.
 #pragma once
@@ -14,7 +14,7 @@
 
 namespace settled {
 
-/// Desk to trial. Answered with BulkTried.
+/// Supervisor to trial. Answered with BulkTried.
 struct TryBulk {
   BulkJob job;
 };

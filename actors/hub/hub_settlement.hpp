@@ -1,7 +1,7 @@
 // HUB SETTLEMENT: takes the notices about one settlement of the hub, and closes it there when enough
 // participants have settled.
 //
-// Spawned by   actors/hub/hub_desk, one for each settlement that is open or asked for.
+// Spawned by   actors/hub/hub_supervisor, one for each settlement that is open or asked for.
 // Remembers    nothing that storage/hub/pg_hub does not have. It loads that first.
 // Judges       a notice by what the hub says. If the hub does not answer, the notice is kept as unverified,
 //              and is judged when the hub answers.
@@ -10,7 +10,9 @@
 //              is not taken twice, whatever has crashed.
 // Reminds      before the cut-off for notices, and at the cut-off: an event names the missing participants.
 // Events       are kept by the books with each change (domain/hub/hub_events.hpp). It only wakes the
-// recorder. Ends         if the hub has no such settlement. On failure   the desk starts it again.
+//              recorder.
+// Ends         if the hub has no such settlement.
+// On failure   the supervisor starts it again.
 #pragma once
 #include "connectors/hub.hpp"
 #include "domain/backoff.hpp"

@@ -69,7 +69,7 @@ caf::result<ActionAnswered> ask_ledger(IntakeSelf self, const Request& request, 
 caf::result<ActionAnswered> approve(IntakeSelf self, const ApproveAction& request) {
   return ask_ledger(self, request, [=](const ActionAnswered& answer) {
     if (answer.action.kind == ActionKind::recall) {
-      // Its courier would keep it out of the next file, too. This does not wait for that file.
+      // Its file sender would keep it out of the next file, too. This does not wait for that file.
       if (const auto context = context_of(self->state, answer.settlement); context && !context->quarantined())
         context->withdraw(answer.settlement, refusal_of(Stop::recalled));
       return;

@@ -536,16 +536,16 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
         begin_inquiries(self);
         return promise;
       },
-      [=](const AwaitRail& wish) -> caf::result<RailAnswer> {
+      [=](const AwaitRail& request) -> caf::result<RailAnswer> {
         auto& s = self->state;
         auto promise = self->make_response_promise<RailAnswer>();
-        const Settlement& one = wish.settlement;
-        auto& queue = wish.to_ask ? s.doubts : s.line;
+        const Settlement& one = request.settlement;
+        auto& queue = request.to_ask ? s.doubts : s.line;
         // Replaces an earlier request of the same settlement: nothing waits for that one any more.
         const auto place = place_of(one);
         s.aside.erase(place);
-        if (!wish.to_ask && !s.suspects.suspected(one)) s.breaker.try_another(now(s));
-        queue.insert_or_assign(place, CircuitBreakerState::Waiter{wish.settlement, promise});
+        if (!request.to_ask && !s.suspects.suspected(one)) s.breaker.try_another(now(s));
+        queue.insert_or_assign(place, CircuitBreakerState::Waiter{request.settlement, promise});
         go_on(self);
         return promise;
       },

@@ -52,11 +52,11 @@ struct CircuitBreakerSettings {
   std::function<BreakerState()> last_state = [] { return BreakerState::CLOSED; };
 };
 
-/// From the rail yard: the connector has other settings.
+/// From the connector manager: the connector has other settings.
 struct ChangeBreaker {
   CircuitBreakerSettings settings;
 };
-/// From the rail yard: forget all failures.
+/// From the connector manager: forget all failures.
 struct ResetBreaker {};
 
 /// The breaker sends this to itself, to check again whether the bank is back or sends are allowed again.

@@ -26,8 +26,8 @@ void note_banks(Self self) {
 FrontActor::behavior_type front_actor(Self self, const FrontActorSettings& settings) {
   self->state.limits = settings.limits;
   self->state.stream_shares = Shares(settings.limits.streams_max);
-  self->state.turn = settings.turn;
-  self->state.turn->waits_since(std::nullopt);  // the orders of an actor that has failed
+  self->state.backlog = settings.backlog;
+  self->state.backlog->waits_since(std::nullopt);  // the orders of an actor that has failed
   self->state.keys = settings.keys;
   self->state.feed = std::make_unique<EventFeed>(
       [self](std::uint64_t reader, std::int64_t after, int limit, bool with_banks) {

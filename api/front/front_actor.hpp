@@ -48,16 +48,16 @@ struct FrontActors {
   SchedulerActor scheduler;
   ReaderActor searcher;  // a reader of its own for lists: what names one thing does not wait for a search
   BankWatchActor banks = {};
-  HubDeskActor hub = {};  // null: no hub is configured
-  BulkDeskActor bulk = {};
+  HubSupervisorActor hub = {};  // null: no hub is configured
+  BulkSupervisorActor bulk = {};
   SupervisorActor supervisor = {};
   ReconcilerActor reconciler = {};
   StatementReaderActor statements = {};
-  RailYardActor rail_yard = {};
+  ConnectorManagerActor connector_manager = {};
   ExchangeLogActor exchanges = {};
   CertifierActor certifier = {};
   PayoutReaderActor payouts = {};
-  WebhookDeskActor webhooks = {};
+  WebhookStoreActor webhooks = {};
   NatsBridgeActor nats = {};  // null: NATS is not configured
   ClusterActor cluster = {};  // null: this process is in none
   ConcernsActor concerns = {};
@@ -77,17 +77,17 @@ struct FrontLimits {
   /// Health must answer while everything else hangs.
   std::chrono::milliseconds health_max{1'000};
   /// Requests under way. Beyond: 503 at once.
-  std::size_t tickets_max = 20'000;
+  std::size_t pending_max = 20'000;
   /// Questions about orders that are at the intake at a time: one is being written, one waits behind it.
   std::size_t submissions_max = 2;
   /// Orders in one such question, unless a single call has more.
   std::size_t gathered_max = 1'000;
   /// Orders that are gathered and wait for their turn. When the oldest has waited so long, new ones are told
   /// at once to come again: more would only wait longer, and many of them for nothing.
-  std::chrono::milliseconds turn_max{1'000};
+  std::chrono::milliseconds backlog_max{1'000};
   /// The same when so many wait: half a second's work. That the oldest one waits long shows too late how many
   /// stand behind it.
-  std::size_t turn_orders_max = 12'000;
+  std::size_t backlog_orders_max = 12'000;
   /// Receipts that are answered again from memory, of single orders.
   std::size_t replays_max = 10'000;
   /// Event streams that are open or asked for. The other connections are left to orders.
@@ -133,7 +133,7 @@ struct FrontState {
   std::shared_ptr<const KeyRing> keys;
   std::unique_ptr<EventFeed> feed;
   std::deque<GatheredOrders> gathered;
-  std::shared_ptr<Turn> turn;  // of the oldest of these
+  std::shared_ptr<Backlog> backlog;  // of the oldest of these
   ShareTurns gathered_turns;
   bool handing = false;                               // a HandGathered is on its way
   std::deque<std::shared_ptr<GatheredOrders>> asked;  // at the intake, the oldest first
@@ -142,7 +142,8 @@ struct FrontState {
   std::unordered_map<std::uint64_t, std::shared_ptr<void>> stream_places;   // of the open ones, by reader
   Shares stream_shares;
   SearchQueue searches;
-  std::unordered_map<std::uint64_t, std::function<void(const SettlementPtr*)>> waits;  // see Desk::await
+  std::unordered_map<std::uint64_t, std::function<void(const SettlementPtr*)>>
+      waits;  // see FrontContext::await
   std::uint64_t last_wait = 0;
   bool waits_ended = false;
   /// How many call-backs are under way.
@@ -158,7 +159,7 @@ using OnSlowestStream = std::function<void(std::optional<std::int64_t>)>;
 
 struct FrontActorSettings {
   FrontLimits limits;
-  std::shared_ptr<Turn> turn;
+  std::shared_ptr<Backlog> backlog;
   std::shared_ptr<const KeyRing> keys;
   OnSlowestStream on_slowest_stream;
 };

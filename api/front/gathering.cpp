@@ -5,7 +5,7 @@
 namespace settled {
 namespace {
 /// Each request gets its own part of the answer.
-void distribute(Desk::Self self, GatheredOrders& asked, Submissions& all) {
+void distribute(FrontContext::Self self, GatheredOrders& asked, Submissions& all) {
   auto next = all.results.begin();
   for (auto& [requester, orders] : asked.calls) {
     Submissions own;
@@ -19,13 +19,13 @@ void distribute(Desk::Self self, GatheredOrders& asked, Submissions& all) {
 }
 
 void tell_turn(FrontState& state) {
-  state.turn->waits_since(state.gathered.empty() ? std::nullopt
-                                                 : std::optional(state.gathered.front().since));
+  state.backlog->waits_since(state.gathered.empty() ? std::nullopt
+                                                    : std::optional(state.gathered.front().since));
 }
 }  // namespace
 
 // Self-clocking: an idle service hands a call on at once, a busy one gathers while it writes.
-void hand_gathered(Desk::Self self) {
+void hand_gathered(FrontContext::Self self) {
   auto& state = self->state;
   state.handing = false;
   while (!state.gathered.empty() && state.asked.size() < state.limits.submissions_max) {
@@ -58,7 +58,7 @@ void hand_gathered(Desk::Self self) {
   tell_turn(state);
 }
 
-void gather(Desk::Self self, const RequesterPtr& requester, SubmitSettlements& asked) {
+void gather(FrontContext::Self self, const RequesterPtr& requester, SubmitSettlements& asked) {
   failpoint("after_parse");
   auto& state = self->state;
   const auto count = asked.orders.size();
@@ -81,7 +81,7 @@ void gather(Desk::Self self, const RequesterPtr& requester, SubmitSettlements& a
   if (!std::exchange(state.handing, true)) self->send(self, HandGathered{});
 }
 
-void give_up_waiting(Desk::Self self) {
+void give_up_waiting(FrontContext::Self self) {
   auto& state = self->state;
   const auto limit = std::chrono::steady_clock::now() - state.limits.answer_max;
   std::vector<RequesterPtr> late;

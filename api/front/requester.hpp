@@ -2,7 +2,7 @@
 // answers in its protocol.
 #pragma once
 #include "api/access/viewer.hpp"
-#include "api/front/turn.hpp"
+#include "api/front/backlog.hpp"
 #include "messages/settling.hpp"
 
 #include <chrono>
@@ -11,7 +11,7 @@
 
 namespace settled {
 
-class Desk;
+class FrontContext;
 
 /// A client waits for the end of its payment at most so long.
 inline constexpr std::chrono::seconds patience_max{60};
@@ -33,15 +33,15 @@ class Requester {
   Requester& operator=(const Requester&) = delete;
 
   /// The front actor calls it, on its own thread.
-  virtual void begin(const Desk& desk) = 0;
-  /// The answer to Desk::submit: a result for each order.
-  virtual void recorded(const Desk& desk, const Submissions& answer) = 0;
+  virtual void begin(const FrontContext& context) = 0;
+  /// The answer to FrontContext::submit: a result for each order.
+  virtual void recorded(const FrontContext& context, const Submissions& answer) = 0;
   virtual void decline(Refusal refusal) = 0;
   virtual void fail(NoAnswer why) = 0;
 
   const Viewer viewer;
-  std::shared_ptr<Turn::Place> place;  // where its orders wait; given up when they are handed on
-  Shares::Place of_share;              // among the waiting requests
+  std::shared_ptr<Backlog::Place> place;  // where its orders wait; given up when they are handed on
+  Shares::Place of_share;                 // among the waiting requests
 };
 using RequesterPtr = std::shared_ptr<Requester>;
 

@@ -7,13 +7,13 @@
 
 namespace settled {
 
-std::shared_ptr<void> take_stream_place(const Desk& desk, Requester& requester) {
-  const auto& streams = desk.self->state.streams;
-  if (*streams >= desk.self->state.limits.streams_max) {
+std::shared_ptr<void> take_stream_place(const FrontContext& context, Requester& requester) {
+  const auto& streams = context.self->state.streams;
+  if (*streams >= context.self->state.limits.streams_max) {
     requester.decline({Errc::overloaded, "", say_account("no_stream_left")});
     return nullptr;
   }
-  const Shares& shares = desk.self->state.stream_shares;
+  const Shares& shares = context.self->state.stream_shares;
   if (!shares.has_room(requester.viewer.owner)) {
     requester.decline({Errc::overloaded, "", say_request("share_of_streams")});
     return nullptr;
@@ -23,30 +23,30 @@ std::shared_ptr<void> take_stream_place(const Desk& desk, Requester& requester) 
   return {streams.get(), [streams, of_share = shares.take(requester.viewer.owner)](void*) { --*streams; }};
 }
 
-StreamSignals keep_stream_place(const Desk& desk, std::shared_ptr<void> place) {
-  auto& state = desk.self->state;
+StreamSignals keep_stream_place(const FrontContext& context, std::shared_ptr<void> place) {
+  auto& state = context.self->state;
   const auto reader = ++state.last_reader;
   state.stream_places.emplace(reader, std::move(place));
-  const auto signal = [front = caf::actor_cast<FrontActor>(desk.self), reader](bool closed) {
+  const auto signal = [front = caf::actor_cast<FrontActor>(context.self), reader](bool closed) {
     return [=] { caf::anon_send(front, FeedSignal{reader, closed}); };
   };
   return {reader, signal(false), signal(true)};
 }
 
-std::function<bool()> while_allowed(const Desk& desk, const Credential& shown, Scope scope,
+std::function<bool()> while_allowed(const FrontContext& context, const Credential& shown, Scope scope,
                                     const Viewer& viewer) {
-  return [keys = desk.self->state.keys, shown, scope, bank = viewer.bank] {
+  return [keys = context.self->state.keys, shown, scope, bank = viewer.bank] {
     const Micros now = wall_time();
     const auto client = keys->find(shown.key, now).client;
     return now < shown.ends_at && client && client->scopes.has(scope) && client->bank == bank;
   };
 }
 
-void follow_events(const Desk& desk, const RequesterPtr& requester, const EventsWanted& wanted,
+void follow_events(const FrontContext& context, const RequesterPtr& requester, const EventsWanted& wanted,
                    const std::function<std::shared_ptr<EventSink>(const StreamSignals&)>& open) {
-  const auto place = take_stream_place(desk, *requester);
+  const auto place = take_stream_place(context, *requester);
   if (!place) return;
-  desk.ask<EventsCommitted>(
+  context.ask<EventsCommitted>(
       &FrontActors::reader, ReadLastEvent{0}, requester,
       [=](Requester& asker, const EventsCommitted& newest) {
         const auto last = newest.last_seq;
@@ -56,10 +56,10 @@ void follow_events(const Desk& desk, const RequesterPtr& requester, const Events
           return asker.decline({Errc::invalid_value, wanted.after_from,
                                 say_account("event_to_come", event_id(0, *wanted.after), event_id(0, last)),
                                 say_account("events_up_to", event_id(0, last))});
-        const auto signals = keep_stream_place(desk, place);
-        desk.self->state.feed->open(signals.reader, open(signals), wanted.after.value_or(last), last,
-                                    wanted.kind, parties_of(asker.viewer),
-                                    while_allowed(desk, wanted.shown, Scope::events_read, asker.viewer));
+        const auto signals = keep_stream_place(context, place);
+        context.self->state.feed->open(
+            signals.reader, open(signals), wanted.after.value_or(last), last, wanted.kind,
+            parties_of(asker.viewer), while_allowed(context, wanted.shown, Scope::events_read, asker.viewer));
       });
 }
 

@@ -35,9 +35,9 @@ std::string variable(const char* name) {
   return value ? value : "";
 }
 
-std::vector<FirstPerson> people_of(const InitWish& wish) {
+std::vector<FirstPerson> people_of(const InitOptions& request) {
   std::vector<FirstPerson> people;
-  for (const auto& given : wish.people) {
+  for (const auto& given : request.people) {
     const auto equals = given.find('=');
     people.push_back(
         {given.substr(0, equals), equals == std::string::npos ? given : given.substr(equals + 1)});
@@ -87,15 +87,15 @@ void check_database(const std::string& url) {
 
 class Installer {
  public:
-  explicit Installer(const InitWish& wish) : wish_(wish), people_(people_of(wish)) {
+  explicit Installer(const InitOptions& request) : wish_(request), people_(people_of(request)) {
     const bool root = ::geteuid() == 0;
-    auto file = wish.config_file.empty() ? variable("SETTLED_CONFIG") : wish.config_file;
+    auto file = request.config_file.empty() ? variable("SETTLED_CONFIG") : request.config_file;
     if (file.empty()) file = root ? system_config_file : "settled.toml";
     config_file_ = whole(file);
     folder_ = config_file_.parent_path();
     of_system_ = config_file_ == system_config_file;
     data_dir_ = whole(flag("--data-dir", of_system_ ? system_data_folder : (folder_ / "data").c_str()));
-    const auto user = wish.user.empty() && of_system_ ? system_user : wish.user;
+    const auto user = request.user.empty() && of_system_ ? system_user : request.user;
     if (!user.empty() && !(user_ = unix_user(user)))
       throw StartFailure(EX_USAGE, "there is no user " + user + ". Make it (useradd --system " + user +
                                        "), or name another one with --user.");
@@ -260,7 +260,7 @@ class Installer {
               << '\n';
   }
 
-  const InitWish& wish_;
+  const InitOptions& wish_;
   const std::vector<FirstPerson> people_;
   const fs::path keys_folder_ = whole(wish_.keys_folder);
   fs::path config_file_, folder_, data_dir_;
@@ -270,7 +270,7 @@ class Installer {
 };
 }  // namespace
 
-int init_installation(const InitWish& wish) {
+int init_installation(const InitOptions& request) {
   // It takes seconds. An interruption would leave half an installation, which the next init would refuse.
   for (const int signal : {SIGINT, SIGHUP, SIGPIPE}) std::signal(signal, SIG_IGN);
   const auto failed = [](const std::exception& why, int code) {
@@ -278,7 +278,7 @@ int init_installation(const InitWish& wish) {
     return code;
   };
   try {
-    Installer(wish).run();
+    Installer(request).run();
     return 0;
   } catch (const StartFailure& failure) {
     return failed(failure, failure.code);

@@ -53,7 +53,7 @@ void add_nats(CLI::App& app, Line& line);
 void add_listen(CLI::App& app, Line& line);
 void add_merchant(CLI::App& app, Line& line);
 void add_bank_files(CLI::App& app, Line& line);
-void add_desk(CLI::App& app, Line& line);            // find, report
+void add_status(CLI::App& app, Line& line);          // find, report
 void add_hub(CLI::App& app, Line& line);             // hub
 void add_bulk(CLI::App& app, Line& line);            // bulk
 void add_statements(CLI::App& app, Line& line);      // statement

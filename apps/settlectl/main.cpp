@@ -397,7 +397,7 @@ int run_line(int argc, const char* const* argv, const Context* inherited) {
   add_actors(app, line);
   add_cluster(app, line);
   add_office(app, line);
-  add_desk(app, line);
+  add_status(app, line);
   add_statements(app, line);
   add_reconciliation(app, line);
   add_hub(app, line);

@@ -2,7 +2,7 @@
 
 #include "config/address.hpp"
 #include "domain/records/record_fields.hpp"
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"

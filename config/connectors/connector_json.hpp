@@ -5,12 +5,12 @@
 
 namespace settled {
 
-class SecretKeeper;
+class SecretCache;
 
 /// Where the references of a record lead.
 struct RecordSources {
   const Variables& variables;
-  SecretKeeper& secrets;
+  SecretCache& secrets;
 };
 
 /// Reads the value of a record, with its secrets. A wrong setting is added to `problems` and keeps its

@@ -39,34 +39,37 @@ constexpr const char* examples =
     "Settings also come from settled.toml and from the environment; flags win. Exit codes: 0 done, 64 wrong\n"
     "command line, 78 wrong configuration.";
 
-CLI::App* add_init(CLI::App& app, InitWish& wish) {
+CLI::App* add_init(CLI::App& app, InitOptions& request) {
   auto* init = app.add_subcommand(
       "init", "make a production installation: configuration, secrets, database, the first two people");
   init->fallthrough();
-  init->add_option("--person", wish.people, "one of the first two people, as NAME or NAME=Full Name; twice")
+  init->add_option("--person", request.people,
+                   "one of the first two people, as NAME or NAME=Full Name; twice")
       ->type_name("NAME");
-  init->add_option("--host", wish.host, "the address to listen on (default 0.0.0.0: all)")
+  init->add_option("--host", request.host, "the address to listen on (default 0.0.0.0: all)")
       ->type_name("ADDRESS");
-  auto* certificate =
-      init->add_option("--tls-certificate", wish.certificate, "the port's certificate with its chain, as PEM")
-          ->type_name("FILE");
+  auto* certificate = init->add_option("--tls-certificate", request.certificate,
+                                       "the port's certificate with its chain, as PEM")
+                          ->type_name("FILE");
   certificate->needs(
-      init->add_option("--tls-key", wish.key, "its key")->type_name("FILE")->needs(certificate));
-  init->add_option("--name", wish.names,
+      init->add_option("--tls-key", request.key, "its key")->type_name("FILE")->needs(certificate));
+  init->add_option("--name", request.names,
                    "without --tls-certificate: a name or address in the certificate that is made (default: "
                    "this machine's name)")
       ->type_name("HOST")
       ->excludes(certificate);
-  init->add_option("--daily-max", wish.daily_max,
+  init->add_option("--daily-max", request.daily_max,
                    "what one person may fund, and pay in a participant's name, in a day (default: nothing)")
       ->type_name("XOF=AMOUNT");
-  init->add_option("--controls", wish.controls,
+  init->add_option("--controls", request.controls,
                    "the level of controls; 1 is for programs that level 2 stops (default 2)")
       ->check(CLI::Range(1, 2))
       ->type_name("LEVEL");
-  init->add_option("--user", wish.user, "who runs the service (default: settled for /etc/settled, else you)")
+  init->add_option("--user", request.user,
+                   "who runs the service (default: settled for /etc/settled, else you)")
       ->type_name("NAME");
-  init->add_option("--keys-to", wish.keys_folder, "the folder for the two people's keys (default: this one)")
+  init->add_option("--keys-to", request.keys_folder,
+                   "the folder for the two people's keys (default: this one)")
       ->type_name("DIR");
   init->footer(
       "It also takes --config (default for root: /etc/settled/settled.toml), --data-dir (default for that "

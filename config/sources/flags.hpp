@@ -9,7 +9,7 @@ namespace settled {
 
 struct Flags {
   Command command = Command::run;
-  InitWish init;
+  InitOptions init;
   std::string config_file;
   std::map<std::string, std::string> values;  // "--http-port" -> "8086", as written
   std::string text;                           // help, version, or what is wrong

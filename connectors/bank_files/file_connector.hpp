@@ -1,8 +1,8 @@
 // A bank that takes files: a format, a transport, and what the bank promises. The connector only puts
-// payments into its tray, and answers from there. Its courier (connectors/bank_files/courier.hpp) does the
-// rest.
+// payments into its queue, and answers from there. Its file sender (connectors/bank_files/file_sender.hpp)
+// does the rest.
 #pragma once
-#include "connectors/bank_files/file_tray.hpp"
+#include "connectors/bank_files/file_queue.hpp"
 #include "connectors/transports/file_transport.hpp"
 #include "formats/payments/payment_format.hpp"
 
@@ -18,11 +18,11 @@ struct FileRules {
   std::string poll_hours = {}, calendar = {};
 };
 
-/// One version of a connector's settings, ready for its courier.
+/// One version of a connector's settings, ready for its file sender.
 struct FileChannel {
   std::string connector, bank, address;
   FileRules rules;
-  std::shared_ptr<FileTray> tray;
+  std::shared_ptr<FileQueue> queue;
   std::shared_ptr<const PaymentFormat> format;
   std::shared_ptr<FileTransport> transport;
   /// Each may be empty, and throws SecurityError. `verified` returns what the bank's signature covers.
@@ -40,14 +40,14 @@ class FileConnector final : public Connector {
   const FileChannel* files() const override { return &channel_; }
 
   void send(const SettlementPtr& payment, int, std::int64_t, Done done) override {
-    done(channel_.tray->take(payment));
+    done(channel_.queue->take(payment));
   }
-  void check(const SettlementPtr&, Done done) override { channel_.tray->check(std::move(done)); }
+  void check(const SettlementPtr&, Done done) override { channel_.queue->check(std::move(done)); }
   void inquire(const SettlementPtr& payment, Done done) override {
     if (payment->id)
-      channel_.tray->inquire(payment, std::move(done));
+      channel_.queue->inquire(payment, std::move(done));
     else
-      channel_.tray->check(std::move(done));
+      channel_.queue->check(std::move(done));
   }
 
  private:

@@ -50,7 +50,7 @@ std::shared_ptr<Connector> make_file_connector(const Own& own, std::shared_ptr<c
       .bank = own.payouts.bank,
       .address = line.user + ' ' + line.url + ' ' + line.outbox,
       .rules = own.rules,
-      .tray = std::move(context.tray),
+      .queue = std::move(context.queue),
       .format = std::move(format),
       .transport = line.is_sftp() ? sftp_transport(line) : https_transport(line, context.http),
       .on_call = std::move(context.on_call)};

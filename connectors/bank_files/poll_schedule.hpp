@@ -1,4 +1,4 @@
-// When a courier tries something again.
+// When a file sender tries something again.
 #pragma once
 #include "text/time.hpp"
 

@@ -92,7 +92,7 @@ void WebhookDispatcher::judge(Lane& lane, const WebhookReceiver::Progress& progr
     lane.down = true;
     lane.rests_until = std::max(lane.rests_until, now + (one_second << std::min(beyond, doublings_max)));
   }
-  // The receiver may have dropped letters.
+  // The receiver may have dropped calls.
   if (!std::ranges::all_of(progress.tried, &WebhookDelivery::succeeded)) lane.due_at = 0;
 
   const Micros since = answers ? 0 : webhook.failing_since == 0 ? now : webhook.failing_since;
@@ -124,24 +124,24 @@ void WebhookDispatcher::hand_over(Lane& lane, const std::vector<std::int64_t>& u
   std::transform(due.begin(), due.end(), events.begin(),
                  [](const WebhookDelivery& one) { return one.event; });
   const auto objects = store_->objects_of(events);
-  std::vector<WebhookReceiver::Letter> letters;
-  letters.reserve(due.size());
+  std::vector<WebhookReceiver::Delivery> calls;
+  calls.reserve(due.size());
   for (std::size_t i = 0; i < due.size(); ++i)
-    letters.push_back({std::move(due[i]), lane.audience.body_of(events[i], objects[i])});
-  lane.receiver->send(std::move(letters));
+    calls.push_back({std::move(due[i]), lane.audience.body_of(events[i], objects[i])});
+  lane.receiver->send(std::move(calls));
 }
 
 bool WebhookDispatcher::serve(Lane& lane) {
-  constexpr std::size_t letters_min = 64, letters_max = 1'024;
+  constexpr std::size_t calls_min = 64, calls_max = 1'024;
   const auto progress = lane.receiver->look();
   if (!progress.tried.empty()) {
     store_->record(lane.webhook.id, progress.tried);
     std::ranges::for_each(progress.tried, links_.on_tried);
     judge(lane, progress);
   }
-  // It gets a few times what it has taken since the last round. One that is down gets one letter after each
+  // It gets a few times what it has taken since the last round. One that is down gets one call after each
   // rest.
-  const std::size_t wanted = lane.down ? 1 : std::clamp(4 * progress.tried.size(), letters_min, letters_max);
+  const std::size_t wanted = lane.down ? 1 : std::clamp(4 * progress.tried.size(), calls_min, calls_max);
   if (links_.clock() >= std::max(lane.due_at, lane.rests_until) && progress.under_way.size() <= wanted / 2)
     hand_over(lane, progress.under_way, wanted - progress.under_way.size());
   return lane.has_backlog && !lane.down && !progress.tried.empty();

@@ -53,9 +53,9 @@ void WebhookReceiver::set(Address address) {
   progress_.not_before = 0;
 }
 
-void WebhookReceiver::send(std::vector<Letter> letters) {
+void WebhookReceiver::send(std::vector<Delivery> calls) {
   const std::lock_guard lock(mutex_);
-  std::move(letters.begin(), letters.end(), std::back_inserter(waiting_));
+  std::move(calls.begin(), calls.end(), std::back_inserter(waiting_));
   begin_calls();
 }
 
@@ -67,34 +67,34 @@ void WebhookReceiver::close() {
 WebhookReceiver::Progress WebhookReceiver::look() {
   const std::lock_guard lock(mutex_);
   Progress now{std::exchange(progress_.tried, {}), calling_, progress_.failures, progress_.not_before};
-  for (const Letter& one : waiting_) now.under_way.push_back(one.delivery.number);
+  for (const Delivery& one : waiting_) now.under_way.push_back(one.delivery.number);
   return now;
 }
 
-HttpRequest WebhookReceiver::request_for(Letter& letter, Micros now) const {
+HttpRequest WebhookReceiver::request_for(Delivery& call, Micros now) const {
   auto secrets = address_.secrets;
   if (now < address_.former_ends_at)
     secrets.insert(secrets.end(), address_.former_secrets.begin(), address_.former_secrets.end());
   HttpRequest request{.method = "POST",
                       .url = address_.url,
                       .headers = {"Content-Type: application/json", "User-Agent: settled"},
-                      .body = std::move(letter.body)};
+                      .body = std::move(call.body)};
   for (auto& [name, value] :
-       webhook_headers(letter.delivery.event.id.text(), now / one_second, request.body, secrets))
+       webhook_headers(call.delivery.event.id.text(), now / one_second, request.body, secrets))
     request.headers.push_back(name.append(": ").append(value));
   return request;
 }
 
 void WebhookReceiver::begin_calls() {
   while (!waiting_.empty() && calling_.size() < (line_.calls < webhook_calls_max ? at_once_ : 1)) {
-    Letter letter = std::move(waiting_.front());
+    Delivery call = std::move(waiting_.front());
     waiting_.pop_front();
     const Micros now = line_.clock();
-    auto request = request_for(letter, now);
-    calling_.push_back(letter.delivery.number);
+    auto request = request_for(call, now);
+    calling_.push_back(call.delivery.number);
     ++line_.calls;
     line_.http.perform(std::move(request),
-                       [self = shared_from_this(), delivery = std::move(letter.delivery),
+                       [self = shared_from_this(), delivery = std::move(call.delivery),
                         now](const HttpResponse& answer) { self->answered(delivery, now, answer); });
   }
 }

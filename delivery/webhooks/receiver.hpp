@@ -35,11 +35,11 @@ class WebhookReceiver : public std::enable_shared_from_this<WebhookReceiver> {
   /// Forgets its failures.
   void set(Address address);
 
-  struct Letter {
+  struct Delivery {
     WebhookDelivery delivery;
     std::string body;
   };
-  void send(std::vector<Letter> letters);
+  void send(std::vector<Delivery> calls);
   /// No further call begins. REQUIRES: it is called before the line goes.
   void close();
 
@@ -58,7 +58,7 @@ class WebhookReceiver : public std::enable_shared_from_this<WebhookReceiver> {
  private:
   // REQUIRES: the caller holds the lock.
   void begin_calls();
-  HttpRequest request_for(Letter& letter, Micros now) const;
+  HttpRequest request_for(Delivery& call, Micros now) const;
 
   void answered(WebhookDelivery delivery, Micros began_at, const HttpResponse& answer);
 
@@ -67,7 +67,7 @@ class WebhookReceiver : public std::enable_shared_from_this<WebhookReceiver> {
   ReceiverLine& line_;
   std::mutex mutex_;
   Address address_;
-  std::deque<Letter> waiting_;
+  std::deque<Delivery> waiting_;
   std::vector<std::int64_t> calling_;
   std::size_t at_once_ = at_once_min;  // grows with each success
   Progress progress_;

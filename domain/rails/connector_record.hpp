@@ -1,5 +1,5 @@
-// A connector as a record: {"type": "rest_bank", "settings": {…}}. The rail yard checks the settings before
-// they are proposed, because that needs their secrets (runtime/rails/rail_yard.hpp).
+// A connector as a record: {"type": "rest_bank", "settings": {…}}. The connector manager checks the settings
+// before they are proposed, because that needs their secrets (runtime/rails/connector_manager.hpp).
 #pragma once
 #include "domain/records/record.hpp"
 

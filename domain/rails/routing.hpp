@@ -33,7 +33,8 @@ struct RailRule {
   /// True: the payee's bank also has its vostro here. The order is a transfer in our ledger, and no message
   /// leaves.
   bool on_us = false;
-  /// True: `banks` are operators of wallets. The ledger chooses among such rails (domain/wallets/way.hpp).
+  /// True: `banks` are operators of wallets. The ledger chooses among such rails
+  /// (domain/wallets/payment_route.hpp).
   bool wallets = false;
   bool collects = true;    // with `wallets`: can it ask a customer for money?
   bool pays = true;        // with `wallets`: can it pay to a wallet?

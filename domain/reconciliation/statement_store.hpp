@@ -72,9 +72,9 @@ class StatementStore {
   /// Matches what is new or open, and returns the rest. Nothing: the account has never had a statement.
   virtual std::optional<Leftovers> match(const Account& account, const ReconciliationRule& rule) = 0;
   /// Each returns the match. Refusals: not_found, already_resolved, invalid_value.
-  virtual Result<MatchView> match_by_hand(const HandMatch& wish, const std::string& by) = 0;
+  virtual Result<MatchView> match_by_hand(const HandMatch& request, const std::string& by) = 0;
   /// Changes nothing. Returns it with the items of its suggestion.
-  virtual Result<HandMatch> try_match(const HandMatch& wish) = 0;
+  virtual Result<HandMatch> try_match(const HandMatch& request) = 0;
   virtual Result<MatchView> undo(std::int64_t match, const std::string& by) = 0;
 
   virtual std::vector<KnownBreak> breaks_of(AccountId account) = 0;

@@ -17,7 +17,7 @@
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/wallets/fees.hpp"
 #include "domain/wallets/operators.hpp"
-#include "domain/wallets/way.hpp"
+#include "domain/wallets/payment_route.hpp"
 #include "domain/written/number_plan.hpp"
 
 #include <array>

@@ -156,10 +156,10 @@ Admission judge_within(const SettlementOrder& order, const Rules& rules, const P
     return refuse({Errc::window_closed, "/currency", window.reason, say_window("kind_with_window")});
   a.next_cut_off = window.next_cut_off * one_second;
   a.value_date = to_string(window.value_date);
-  const auto wish =
+  const auto request =
       order.outside_window == Otherwise::by_policy ? policy.outside_window : order.outside_window;
   if (window.state != WindowState::open) {
-    if (wish == Otherwise::refuse)
+    if (request == Otherwise::refuse)
       return refuse(
           {Errc::window_closed, "/outside_window", window.reason, say_window("queue_instead", a.value_date)});
     a.waiting = Waiting::window;

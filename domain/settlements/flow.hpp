@@ -41,7 +41,7 @@ enum class OrderKind : std::uint8_t { settlement, transfer, refund, collection, 
 enum class Carrier : std::uint8_t {
   ledger,     // one commit settles it
   banks,      // in settlement windows, over the first connector that fits
-  operators,  // day and night; the ledger chooses operator and connector (domain/wallets/way.hpp)
+  operators,  // day and night; the ledger chooses operator and connector (domain/wallets/payment_route.hpp)
   treasury,   // in settlement windows; the ledger chooses our bank and account (ledger/checks/slicer.hpp)
 };
 

@@ -27,7 +27,7 @@ std::optional<Method> method_from(std::string_view text);
 
 /// What to do if an order cannot go at once: let it wait, or refuse it. `by_policy`: as configured.
 enum class Otherwise : std::uint8_t { by_policy, queue, refuse };
-std::string_view to_string(Otherwise wish);
+std::string_view to_string(Otherwise request);
 /// Reads "queue" or "refuse".
 std::optional<Otherwise> otherwise_from(std::string_view text);
 

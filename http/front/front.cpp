@@ -23,7 +23,7 @@ namespace settled {
 
 struct Front::Impl {
   FrontSettings settings;
-  Door door;
+  SharedFront shared;
   /// For an actor that is restarted.
   struct Known {
     std::mutex mutex;
@@ -116,7 +116,7 @@ std::optional<Problem> Front::Impl::without_its_key(Request& request) const {
   if (!request.client || std::chrono::steady_clock::now() - request.received_at < at_once)
     return std::nullopt;
   // A large file may take longer than its token lasts.
-  const auto found = door.keys->find(credential_of(request).key, settings.now());
+  const auto found = shared.keys->find(credential_of(request).key, settings.now());
   auto why = found.client ? not_admitted(*found.client, route_of(request).needs, route_of(request).by_person)
                           : Refusal{Errc::unauthorized, "header:X-API-Key", found.why_not};
   return why ? std::optional(problem_of(std::move(*why), MoneyState::untouched)) : std::nullopt;
@@ -134,7 +134,7 @@ std::optional<Response> Front::Impl::screen(Request& request) {
   // In a cluster, the client's node has done that.
   if (auto preflight = settings.pass_on ? std::nullopt : check_origin(request, settings.allowed_origins))
     return seen(request, std::move(*preflight));
-  const auto problem = pass_gate(request, settings.gate, *door.keys, settings.now());
+  const auto problem = pass_gate(request, settings.gate, *shared.keys, settings.now());
   if (request.client) request.share = share_of(*request.client, request.token.get());
   if (problem) return refused(request, *problem);
   const Route& asked = route_of(request);
@@ -142,9 +142,9 @@ std::optional<Response> Front::Impl::screen(Request& request) {
   request.is_probe = asked.is_probe();
   if (asked.about_health) return std::nullopt;
   if (auto too_many = throttle->count(request)) return seen(request, std::move(*too_many));
-  if (const auto closed = door.closed_to(asked.doubt(), request.share)) return refused(request, *closed);
+  if (const auto closed = shared.closed_to(asked.doubt(), request.share)) return refused(request, *closed);
   // By its head alone: to understand an order that has no place costs more than to refuse it.
-  if (const auto full = asked.read_orders ? door.no_turn(request.share) : std::nullopt;
+  if (const auto full = asked.read_orders ? shared.backlog_full(request.share) : std::nullopt;
       full && !has_a_receipt(request))
     return refused(request, *full);
   return std::nullopt;
@@ -153,7 +153,7 @@ std::optional<Response> Front::Impl::screen(Request& request) {
 /// The front that takes the request decides. This one finds its share, and keeps strangers from making it
 /// store large bodies.
 std::optional<Response> Front::Impl::screen_for_another(Request& request) {
-  request.share = door.share_of(key_of(request), presented_key(request).value_or(""));
+  request.share = shared.share_of(key_of(request), presented_key(request).value_or(""));
   if (auto preflight = check_origin(request, settings.allowed_origins))
     return seen(request, std::move(*preflight));
   const Route* route = match_route(request.method, request.path).route;
@@ -166,7 +166,7 @@ std::optional<Response> Front::Impl::screen_for_another(Request& request) {
   if (length ? std::strtoull(length->c_str(), nullptr, 10) <= most : !request.header("transfer-encoding"))
     return std::nullopt;
   Request head = request;
-  const auto problem = pass_gate(head, settings.gate, *door.keys, settings.now());
+  const auto problem = pass_gate(head, settings.gate, *shared.keys, settings.now());
   if (!problem) return std::nullopt;
   return refused(head,
                  settings.knows_all_keys() ? *problem : problem_of(NoAnswer::away, MoneyState::untouched));
@@ -179,8 +179,8 @@ void Front::Impl::handle(Request request, Responder responder) {
     return;
   }
   if (route.answer_at_once) {
-    if (auto response = route.answer_at_once(request, {door.draining, settings.metrics_text, settings.gate,
-                                                       *door.keys, door.rates, settings.now()})) {
+    if (auto response = route.answer_at_once(request, {shared.draining, settings.metrics_text, settings.gate,
+                                                       *shared.keys, shared.rates, settings.now()})) {
       responder(seen(request, std::move(*response)));
       return;
     }
@@ -212,35 +212,36 @@ void Front::Impl::handle(Request request, Responder responder) {
     orders->replays = replays;
   }
   // Since its head was seen; or its key was known, and memory has no answer.
-  if (const auto full = orders ? door.no_turn(request.share) : std::nullopt) {
+  if (const auto full = orders ? shared.backlog_full(request.share) : std::nullopt) {
     responder(refused(request, *full));
     return;
   }
-  auto ticket = std::make_shared<Ticket>(request, std::move(responder), door.pending, settings.on_request);
-  door.let_in(*ticket, request.share, orders ? orders->orders.orders.size() : 0);
-  ticket->orders = std::move(orders);
-  ticket->task = std::move(task);
-  caf::anon_send(door.actor, RequesterPtr(std::move(ticket)));
+  auto asker =
+      std::make_shared<PendingRequest>(request, std::move(responder), shared.pending, settings.on_request);
+  shared.let_in(*asker, request.share, orders ? orders->orders.orders.size() : 0);
+  asker->orders = std::move(orders);
+  asker->task = std::move(task);
+  caf::anon_send(shared.actor, RequesterPtr(std::move(asker)));
 }
 
 Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::make_unique<Impl>()) {
   impl_->settings = std::move(settings);
   impl_->pages.emplace(impl_->settings.pages_folder);
   impl_->replays = std::make_shared<Replays>(impl_->settings.front_limits.replays_max);
-  impl_->door.limits = impl_->settings.front_limits;
-  impl_->door.requests = Shares(impl_->door.limits.tickets_max);
-  impl_->door.orders = Shares(impl_->door.limits.turn_orders_max);
-  impl_->door.tokens = impl_->settings.gate.tokens;
-  impl_->door.on_request = impl_->settings.on_request;
-  impl_->door.now = impl_->settings.now;
-  impl_->door.keys = std::make_shared<KeyRing>(
+  impl_->shared.limits = impl_->settings.front_limits;
+  impl_->shared.requests = Shares(impl_->shared.limits.pending_max);
+  impl_->shared.orders = Shares(impl_->shared.limits.backlog_orders_max);
+  impl_->shared.tokens = impl_->settings.gate.tokens;
+  impl_->shared.on_request = impl_->settings.on_request;
+  impl_->shared.now = impl_->settings.now;
+  impl_->shared.keys = std::make_shared<KeyRing>(
       impl_->settings.gate.keys, impl_->settings.gate.first_clients_are_persons,
       impl_->settings.gate.tokens.names.issuer, impl_->settings.sign_in, impl_->settings.gate.of_keys);
   // If the port admits only some machines, those are its proxies.
-  impl_->throttle = std::make_unique<Throttle>(impl_->door.rates, impl_->settings.access.admits);
-  const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->door.turn, impl_->door.keys,
+  impl_->throttle = std::make_unique<Throttle>(impl_->shared.rates, impl_->settings.access.admits);
+  const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->shared.backlog, impl_->shared.keys,
                                     impl_->settings.on_slowest_stream};
-  impl_->door.actor =
+  impl_->shared.actor =
       caf::actor_cast<FrontActor>(impl_->settings.supervise([&system, of_actor, known = impl_->known] {
         const auto actor = system.spawn(front_actor, of_actor);
         const std::lock_guard lock(known->mutex);
@@ -251,7 +252,7 @@ Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::mak
 
 Front::~Front() { stop(std::chrono::milliseconds(0)); }
 
-CommitListener Front::listener() const { return impl_->door.actor; }
+CommitListener Front::listener() const { return impl_->shared.actor; }
 
 void Front::take(Request request, Responder responder) {
   auto refusal = impl_->screen(request);
@@ -269,7 +270,7 @@ void Front::connect(FrontActors actors) {
     const std::lock_guard lock(impl.known->mutex);
     impl.known->actors = actors;
   }
-  caf::anon_send(impl.door.actor, FrontConnected{std::move(actors)});
+  caf::anon_send(impl.shared.actor, FrontConnected{std::move(actors)});
 }
 
 void Front::start(FrontActors actors) {
@@ -307,22 +308,22 @@ void Front::start(FrontActors actors) {
 }
 
 void Front::know(const Records& records) {
-  impl_->door.keys->know(records);
-  impl_->door.rates.know(records);
+  impl_->shared.keys->know(records);
+  impl_->shared.rates.know(records);
   impl_->plans.set(number_plans(records));
 }
 std::uint16_t Front::port() const { return impl_->server ? impl_->server->port() : std::uint16_t{0}; }
-std::size_t Front::pending() const { return *impl_->door.pending; }
+std::size_t Front::pending() const { return *impl_->shared.pending; }
 
-Door& Front::door() { return impl_->door; }
-void Front::drain() { impl_->door.draining = true; }
+SharedFront& Front::shared() { return impl_->shared; }
+void Front::drain() { impl_->shared.draining = true; }
 
 void Front::stop(std::chrono::milliseconds grace) {
-  if (!impl_->door.actor) return;
+  if (!impl_->shared.actor) return;
   drain();
   if (impl_->server) impl_->server->stop(grace);
-  caf::anon_send_exit(impl_->door.actor, caf::exit_reason::user_shutdown);
-  impl_->door.actor = nullptr;
+  caf::anon_send_exit(impl_->shared.actor, caf::exit_reason::user_shutdown);
+  impl_->shared.actor = nullptr;
 }
 
 AnsweredBy who_answers(const Request& request) {

@@ -3,8 +3,8 @@
 #pragma once
 #include "api/front/front_actor.hpp"
 #include "http/front/gate.hpp"
+#include "http/pending_request.hpp"
 #include "http/routes.hpp"
-#include "http/ticket.hpp"
 #include "port/access.hpp"
 #include "port/limits.hpp"
 #include "text/time.hpp"
@@ -78,7 +78,7 @@ class Front {
   void know(const Records& records);
   std::uint16_t port() const;
   /// For another front. It lives as long as this one.
-  Door& door();
+  SharedFront& shared();
   /// From now on new work is refused as shutting_down; health still answers, not ready.
   void drain();
   /// Drains, answers what is in flight, closes, ends the actor.

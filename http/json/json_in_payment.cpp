@@ -162,8 +162,8 @@ std::vector<SettlementOrder> read_payments(const NumberPlans& plans, const JsonT
   return payments;
 }
 
-WayWeights read_weights(const JsonTree& tree, JsonFields& all, std::vector<Refusal>& errors) {
-  WayWeights weights{};
+RouteWeights read_weights(const JsonTree& tree, JsonFields& all, std::vector<Refusal>& errors) {
+  RouteWeights weights{};
   const auto at = all.find("weights", true);
   if (!at) return weights;
   if (tree[*at].kind != JsonKind::object) {
@@ -171,9 +171,9 @@ WayWeights read_weights(const JsonTree& tree, JsonFields& all, std::vector<Refus
     return weights;
   }
   const auto before = errors.size();
-  JsonFields fields(tree, *at, "/weights", {way_terms.begin(), way_terms.end()}, errors);
-  for (std::size_t i = 0; i < way_terms.size(); ++i)
-    weights[i] = read_whole(fields, way_terms[i], true, 0, way_weight_max).value_or(0);
+  JsonFields fields(tree, *at, "/weights", {route_terms.begin(), route_terms.end()}, errors);
+  for (std::size_t i = 0; i < route_terms.size(); ++i)
+    weights[i] = read_whole(fields, route_terms[i], true, 0, route_weight_max).value_or(0);
   const bool none = std::all_of(weights.begin(), weights.end(), [](int weight) { return weight == 0; });
   if (none && errors.size() == before)
     errors.push_back({Errc::invalid_value, "/weights", say_payment("no_weight"), say("at_least", 1)});

@@ -1,7 +1,7 @@
 // Payments over operators, as clients order them. Everything that is wrong with a body is told at once, by
 // field.
 #pragma once
-#include "domain/wallets/way.hpp"
+#include "domain/wallets/payment_route.hpp"
 #include "domain/written/number_plan.hpp"
 #include "http/json/json_in.hpp"
 
@@ -27,7 +27,7 @@ Parsed<SettlementOrder> parse_checkout(std::string& body, const SettlementOrder&
 /// How the last payments would have gone with other weights.
 struct WhatIf {
   int last = 1'000;
-  WayWeights weights = WayChoice{}.weights;
+  RouteWeights weights = RouteChoice{}.weights;
   std::vector<SettlementOrder> payments = {};  // in place of the last ones
 };
 inline constexpr int what_if_max = 10'000;

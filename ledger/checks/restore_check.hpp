@@ -15,7 +15,8 @@ class RestoreCheck {
   /// A payout may have left by any treasury account, and an order between banks by its own nostro.
   bool awaits_statements(const Settlement& s) const;
   /// True if a bank has shown the slice, another one of its payout, or a later try of these. `connector` is
-  /// empty if the payout is cut. A courier keeps a whole payout out of its files, so that needs no people.
+  /// empty if the payout is cut. A file sender keeps a whole payout out of its files, so that needs no
+  /// people.
   bool may_have_left(const Settlement& slice, const std::string& connector) const;
 
   AfterRestore known;

@@ -107,7 +107,7 @@ const Known* find_key(const std::string& key, std::unordered_map<std::string, Kn
 }
 }  // namespace
 
-PendingRequests Decider::decide_all() {
+QueuedRequests Decider::decide_all() {
   std::vector<const OpenSettlements*> with_orders;
   std::size_t orders = 0;
   for (const auto& request : batch_.requests)
@@ -118,10 +118,10 @@ PendingRequests Decider::decide_all() {
   batch_.rows.reserve(orders);
   batch_.opened.reserve(orders);
   find_known_keys(with_orders);
-  std::vector<std::unique_ptr<PendingRequest>*> waiting;
+  std::vector<std::unique_ptr<QueuedRequest>*> waiting;
   for (auto& request : batch_.requests)
     if (!request->decide(*this)) waiting.push_back(&request);
-  PendingRequests for_next_batch;
+  QueuedRequests for_next_batch;
   if (waiting.empty()) return for_next_batch;
   for (auto* request : waiting) for_next_batch.push_back(std::move(*request));
   std::erase(batch_.requests, nullptr);
@@ -305,7 +305,7 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
   if (!may_step(request.id)) return std::nullopt;
   if (auto moved = book_.steps.advance(request, batch_.rows)) {
     if (!request.warning.empty())
-      book_.break_desk.warn_of_failure({new_id_()}, moved->settlement, request.warning, batch_.rows);
+      book_.break_operations.warn_of_failure({new_id_()}, moved->settlement, request.warning, batch_.rows);
     return moved;
   }
   auto ended = store_.find(request.id);
@@ -314,9 +314,10 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
   const bool may_be_news =
       (said == Outcome::completed || said == Outcome::rejected) && (*ended)->status != Status::COMPLETED;
   auto past = may_be_news ? past_of(*ended) : PastPayment{{*ended}};
-  auto goes_back = book_.break_desk.compare_late_answer({new_id_()}, past, request.attempt,
-                                                        was_told(request.id), batch_.rows);
-  if (request.ends_watch && !goes_back->id) book_.break_desk.end_watch(*ended, request.attempt, batch_.rows);
+  auto goes_back = book_.break_operations.compare_late_answer({new_id_()}, past, request.attempt,
+                                                              was_told(request.id), batch_.rows);
+  if (request.ends_watch && !goes_back->id)
+    book_.break_operations.end_watch(*ended, request.attempt, batch_.rows);
   return SettlementFound{.found = true, .settlement = std::move(*ended), .next = std::move(goes_back)};
 }
 
@@ -331,7 +332,7 @@ std::optional<KeyRevoked> Decider::revoke_stolen_key(const RevokeStolenKey& requ
   if (!batch_.rows.opened.empty() || !batch_.rows.changed.empty()) return std::nullopt;
   const auto further = recorded(request.further_orders);
   if (!further) return std::nullopt;
-  return book_.rule_desk.revoke_stolen_key(request, *further, batch_.rows);
+  return book_.rule_operations.revoke_stolen_key(request, *further, batch_.rows);
 }
 
 std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) {
@@ -491,7 +492,7 @@ std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
   const AccountId to =
       request.book_to.empty() ? proposed : AccountId::from(request.book_to).value_or(AccountId{});
   if (!open || !s->id || !ends_by_compensation(open->kind, open->subject.difference.posting, to, s))
-    return book_.break_desk.close_break(request, batch_.rows, std::move(*known));
+    return book_.break_operations.close_break(request, batch_.rows, std::move(*known));
   if (!request.caller.person) return ActionAnswered{.refusal = not_a_person(request.caller)};
   if (known->undecided) return ActionAnswered{.refusal = *known->undecided};
   // The second person sees the action, and not the break.
@@ -535,7 +536,7 @@ std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& asked) {
     return !may_step(s->id) || !abandoned(recorded(s->id).value());
   });
   std::erase_if(request.debts, [&](const PayersDebt& debt) { return !recorded(debt.payment->id); });
-  return Count{book_.break_desk.escalate_unknowns(
+  return Count{book_.break_operations.escalate_unknowns(
       request, [&] { return BreakId{new_id_()}; }, batch_.rows)};
 }
 

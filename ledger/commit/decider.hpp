@@ -26,7 +26,7 @@ class Decider {
   LedgerBatch& rows() { return batch_.rows; }
 
   /// Decides all requests of the batch, in order. Returns those that have to wait for the next batch.
-  PendingRequests decide_all();
+  QueuedRequests decide_all();
   /// Looks up which idempotency keys of these requests the database has, with one statement for each client,
   /// and which of their obligations have a payment, with one statement for all.
   void find_known_keys(const std::vector<const OpenSettlements*>& requests);

@@ -262,7 +262,7 @@ std::optional<ActionAnswered> Decider::tell_facts(const TellFacts& request) {
     if (std::ranges::any_of(request.payments[i].facts, is_return) || undecided(past.history.facts) > 0)
       past.unnamed_credits = store_.unnamed_credits(s);
     answer.parts.push_back(
-        book_.fact_desk.take(request.payments[i], std::move(past), was_told(s->id), batch_.rows));
+        book_.fact_operations.take(request.payments[i], std::move(past), was_told(s->id), batch_.rows));
   }
   return answer;
 }

@@ -132,7 +132,7 @@ void answer(LedgerWriterState& state, const RequestBatch& batch) {
   for (const auto& request : batch.requests) request->answer();
 }
 
-void fail_all(PendingRequests& requests, const caf::error& why) {
+void fail_all(QueuedRequests& requests, const caf::error& why) {
   for (auto& request : requests) request->fail(why);
   requests.clear();
 }
@@ -190,23 +190,23 @@ bool write_orders(Self self, OpenSettlements& request, bool refused, Submissions
 /// Writes all of these requests but those that the database refuses by themselves. Only their clients get an
 /// error.
 /// REQUIRES: nothing is being written, and the ledger was loaded after the last failure.
-void write_all_but_refused(Self self, PendingRequests requests, bool refused) {
+void write_all_but_refused(Self self, QueuedRequests requests, bool refused) {
   std::optional<std::string> failure;
-  const auto together = [&](PendingRequests& part) {
+  const auto together = [&](QueuedRequests& part) {
     auto batch = std::make_unique<RequestBatch>(std::move(part));
     failure = write_now(self, batch, [&](RequestBatch& taken) { decide(self->state, taken); });
     if (!failure) answer(self->state, *batch);
     part = std::move(batch->requests);
     return !failure;
   };
-  const auto alone = [&](std::unique_ptr<PendingRequest>& request, bool refused_before) {
+  const auto alone = [&](std::unique_ptr<QueuedRequest>& request, bool refused_before) {
     if (request->orders && request->orders->items.size() > 1) {
       Submissions answers;
       const bool all = write_orders(self, *request->orders, refused_before, answers);
       dynamic_cast<WithAnswer<Submissions>&>(*request).answer_with(std::move(answers));
       return all;
     }
-    PendingRequests one;
+    QueuedRequests one;
     one.push_back(std::move(request));
     if (together(one)) return true;
     self->state.settings.on_refused(*failure);
@@ -219,7 +219,7 @@ void write_all_but_refused(Self self, PendingRequests requests, bool refused) {
 // The way of a batch.
 
 /// Puts the requests back to the head of the queue.
-void put_back(LedgerWriterState& state, PendingRequests requests) {
+void put_back(LedgerWriterState& state, QueuedRequests requests) {
   state.pending.insert(state.pending.begin(), std::make_move_iterator(requests.begin()),
                        std::make_move_iterator(requests.end()));
 }
@@ -244,11 +244,11 @@ void answer_all(Self self) {
   while (self->state.commits && !self->state.commits->empty()) answer_next(self);
 }
 
-std::size_t orders_and_steps(const std::unique_ptr<PendingRequest>& request) {
+std::size_t orders_and_steps(const std::unique_ptr<QueuedRequest>& request) {
   return request->orders ? request->orders->items.size() : 1;
 }
 
-PendingRequests::iterator next_batch_end(LedgerWriterState& state) {
+QueuedRequests::iterator next_batch_end(LedgerWriterState& state) {
   std::size_t size = 0;
   auto end = state.pending.begin();
   for (; end != state.pending.end() && size < state.settings.batch_max; ++end) size += orders_and_steps(*end);
@@ -258,7 +258,7 @@ PendingRequests::iterator next_batch_end(LedgerWriterState& state) {
 GroupCommit::Batch take_next_batch(LedgerWriterState& state) {
   const auto end = next_batch_end(state);
   auto batch = std::make_unique<RequestBatch>(
-      PendingRequests(std::make_move_iterator(state.pending.begin()), std::make_move_iterator(end)));
+      QueuedRequests(std::make_move_iterator(state.pending.begin()), std::make_move_iterator(end)));
   state.pending.erase(state.pending.begin(), end);
   return batch;
 }
@@ -381,24 +381,24 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::escalate_unknowns),
       operation(self, &Decider::close_break),
       operation(self, &LedgerBook::people, &TwoPeople::reject_action),
-      operation(self, &LedgerBook::break_desk, &BreakDesk::note_break),
+      operation(self, &LedgerBook::break_operations, &BreakOperations::note_break),
       operation(self, &Decider::prove),
       operation(self, &Decider::tell_facts),
       operation(self, &Decider::fund_by_statement),
-      operation(self, &LedgerBook::statements, &StatementDesk::report),
+      operation(self, &LedgerBook::statements, &StatementOperations::report),
       operation(self, &Decider::book_netting),
       operation(self, &Decider::open_account),
       operation(self, &Decider::fund),
-      operation(self, &LedgerBook::accounts, &AccountDesk::change_account),
-      operation(self, &LedgerBook::rule_desk, &RuleDesk::change_rules),
-      operation(self, &LedgerBook::rule_desk, &RuleDesk::change_record),
+      operation(self, &LedgerBook::accounts, &AccountOperations::change_account),
+      operation(self, &LedgerBook::rule_operations, &RuleOperations::change_rules),
+      operation(self, &LedgerBook::rule_operations, &RuleOperations::change_record),
       operation(self, &Decider::revoke_stolen_key),
       operation(self, &LedgerBook::queue, &OrderQueue::screen_again),
       operation(self, &Decider::decide_record),
       operation(self, &LedgerBook::on_behalf, &OnBehalf::record_notice),
       operation(self, &LedgerBook::report_connector),
       operation(self, &LedgerBook::change_incident),
-      operation(self, &LedgerBook::break_desk, &BreakDesk::note_event),
+      operation(self, &LedgerBook::break_operations, &BreakOperations::note_event),
       question<ReadMeans>(self, [](const auto& book, const auto&) { return book.netting.means(); }),
       question<ReadNettingWindow>(
           self,
@@ -411,8 +411,8 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
                             [](const auto& book, const auto& asked) { return book.records().read(asked); }),
       question<ReadOwnApprovals>(
           self, [](const auto& book, const auto& asked) { return book.people.own_approvals(asked); }),
-      question<PlanWays>(self,
-                         [](const auto& book, const auto& asked) { return book.ways.plan_ways(asked); }),
+      question<PlanRoutes>(self,
+                           [](const auto& book, const auto& asked) { return book.ways.plan_routes(asked); }),
       question<PreviewOrder>(
           self, [](const auto& book, const auto& asked) { return book.orders.preview(asked.order); }),
       question<ReadInFlight>(

@@ -73,7 +73,7 @@ struct LedgerWriterState {
   LedgerWriterSettings settings;
   std::unique_ptr<LedgerStore> store;
   std::shared_ptr<LedgerBook> book;      // null before the ledger is loaded
-  PendingRequests pending;               // not decided yet, the oldest first
+  QueuedRequests pending;                // not decided yet, the oldest first
   bool scheduled = false;                // a message to write them is on its way
   bool idle = false;                     // no commit since the last check of prove_every
   std::shared_ptr<GroupCommit> commits;  // decided and not answered yet; there whenever `book` is

@@ -14,7 +14,7 @@ namespace settled {
 
 /// Keeps the answer until it may be sent.
 template <class Answer>
-class WithAnswer : public PendingRequest {
+class WithAnswer : public QueuedRequest {
  public:
   explicit WithAnswer(caf::typed_response_promise<Answer> promise) : promise_(std::move(promise)) {}
   ~WithAnswer() override {

@@ -22,12 +22,12 @@ class Decider;
 
 /// One request and where its answer goes. Its client waits without a time limit, so it always gets an answer:
 /// at the latest an error, when the request is destroyed.
-class PendingRequest {
+class QueuedRequest {
  public:
-  PendingRequest() = default;
-  PendingRequest(const PendingRequest&) = delete;
-  PendingRequest& operator=(const PendingRequest&) = delete;
-  virtual ~PendingRequest() = default;
+  QueuedRequest() = default;
+  QueuedRequest(const QueuedRequest&) = delete;
+  QueuedRequest& operator=(const QueuedRequest&) = delete;
+  virtual ~QueuedRequest() = default;
 
   /// Keeps the answer for later. Returns false if the request has to wait for the next batch.
   virtual bool decide(Decider& decider) = 0;
@@ -43,7 +43,7 @@ class PendingRequest {
   /// may still be on their way to the database.
   bool decided_while_writing = false;
 };
-using PendingRequests = std::vector<std::unique_ptr<PendingRequest>>;
+using QueuedRequests = std::vector<std::unique_ptr<QueuedRequest>>;
 
 /// The idempotency key of an order. Refers to the text of its request.
 struct ClientKey {
@@ -57,11 +57,11 @@ struct ClientKeyHash {
 };
 
 struct RequestBatch {
-  explicit RequestBatch(PendingRequests taken = {}) : requests(std::move(taken)) {
+  explicit RequestBatch(QueuedRequests taken = {}) : requests(std::move(taken)) {
     if (!requests.empty()) oldest = requests.front()->since;
   }
 
-  PendingRequests requests;
+  QueuedRequests requests;
   LedgerBatch rows;  // of all decisions
 
   // What the decisions on later batches need until this one is durable.

@@ -2,8 +2,8 @@
 // flow has a file in this folder. A plan changes nothing in the ledger.
 #pragma once
 #include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/route_chooser.hpp"
 #include "ledger/checks/slicer.hpp"
-#include "ledger/checks/way_chooser.hpp"
 
 #include <span>
 
@@ -16,7 +16,7 @@ struct PlanFacts {
   const RecordBook& records;
   const OpenOrders& open;
   const FundsCheck& funds;
-  const WayChooser& ways;
+  const RouteChooser& ways;
   const Slicer& slicer;
 };
 

@@ -132,7 +132,7 @@ Objection no_way_on(const PlanFacts& facts, const Settlement& collection) {
 
 Objection over_an_operator(const PlanFacts& facts, Draft& draft) {
   Settlement& s = draft.s;
-  auto way = facts.ways.choose_way(s, draft.full_rails);
+  auto way = facts.ways.choose_route(s, draft.full_rails);
   if (!way) return std::move(way.refusal());
   draft.way = std::move(*way);
   // The account that can pay, if there are several.

@@ -4,7 +4,7 @@
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/statements/account_number.hpp"
-#include "ledger/operations/account_desk.hpp"
+#include "ledger/operations/account_operations.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/controls.hpp"
@@ -28,7 +28,7 @@ JsonObject& add_terms(JsonObject& json, const Account& a) {
 }
 }  // namespace
 
-std::optional<Refusal> AccountDesk::wrong_external_id(const Account& a) const {
+std::optional<Refusal> AccountOperations::wrong_external_id(const Account& a) const {
   if (a.external_id.empty()) return std::nullopt;
   if (!has_statements(a.kind))
     return Refusal{Errc::invalid_value, "/external_id", say_reconciliation("external_id_of_ours"),
@@ -42,7 +42,7 @@ std::optional<Refusal> AccountDesk::wrong_external_id(const Account& a) const {
   return std::nullopt;
 }
 
-Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
+Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
   const AccountRow* row = core_.accounts().find(request.id);
   const auto refuse = [](Errc code, std::string field, Text detail, Text allowed = {}) {
     return Refusal{code, std::move(field), std::move(detail), std::move(allowed)};
@@ -99,7 +99,7 @@ Result<Account> AccountDesk::changed(const ChangeAccount& request) const {
   return a;
 }
 
-AccountTerms AccountDesk::hold_back(Account& after, const Account& before) const {
+AccountTerms AccountOperations::hold_back(Account& after, const Account& before) const {
   AccountTerms terms;
   if (!settings_.two_people) return terms;
   if (after.floor < before.floor && after.floor != no_floor)
@@ -110,7 +110,7 @@ AccountTerms AccountDesk::hold_back(Account& after, const Account& before) const
   return terms;
 }
 
-void AccountDesk::record_change(const Account& after, const std::string& by, LedgerBatch& batch) {
+void AccountOperations::record_change(const Account& after, const std::string& by, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   JsonObject json, before;
   add_terms(json.text("by", by), after).raw("before", add_terms(before, *account(after.id)).done());
@@ -118,8 +118,8 @@ void AccountDesk::record_change(const Account& after, const std::string& by, Led
   core_.change_limits(after, now, batch);
 }
 
-AccountChanged AccountDesk::propose_terms(const Caller& caller, const Account& a, const AccountTerms& terms,
-                                          LedgerBatch& batch) {
+AccountChanged AccountOperations::propose_terms(const Caller& caller, const Account& a,
+                                                const AccountTerms& terms, LedgerBatch& batch) {
   const auto holder =
       a.kind == AccountKind::wallet ? a.phone.text() : std::string(to_string(a.kind)) + ' ' + a.bank;
   const ChangeRecord change{.caller = caller,
@@ -134,7 +134,7 @@ AccountChanged AccountDesk::propose_terms(const Caller& caller, const Account& a
           .shown = shown_text(*records.proposed(change.kind, change.name), records)};
 }
 
-AccountChanged AccountDesk::change_account(const ChangeAccount& request, LedgerBatch& batch) {
+AccountChanged AccountOperations::change_account(const ChangeAccount& request, LedgerBatch& batch) {
   auto after = changed(request);
   if (!after) return {.refusal = std::move(after.refusal())};
   const auto terms = hold_back(*after, *account(request.id));
@@ -148,8 +148,8 @@ AccountChanged AccountDesk::change_account(const ChangeAccount& request, LedgerB
                        : propose_terms(request.caller, *after, terms, batch);
 }
 
-RecordsFound AccountDesk::approve_terms(const DecideRecord& request, const Record& proposal,
-                                        LedgerBatch& batch) {
+RecordsFound AccountOperations::approve_terms(const DecideRecord& request, const Record& proposal,
+                                              LedgerBatch& batch) {
   const AccountId id = AccountId::from(proposal.name).value();
   const auto terms = account_terms_from(proposal, core_.accounts().at(id).currency);
   auto after = changed({.id = id,

@@ -1,6 +1,6 @@
 // The booking that ends a break about money.
 #include "domain/records/decisions.hpp"
-#include "ledger/operations/break_desk.hpp"
+#include "ledger/operations/break_operations.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/controls.hpp"
@@ -14,8 +14,8 @@
 
 namespace settled {
 
-Result<BreakDesk::Difference> BreakDesk::difference_in_transit(SettlementId first,
-                                                               const std::string& book_to) const {
+Result<BreakOperations::Difference> BreakOperations::difference_in_transit(SettlementId first,
+                                                                           const std::string& book_to) const {
   const SettlementId leg = transit_.leg_of(first);
   const Settlement& s = open_.at(leg);
   if (auto refusal = steps_.ends_blindly()) return std::move(*refusal);
@@ -39,8 +39,8 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_transit(SettlementId firs
   return found;
 }
 
-std::optional<Refusal> BreakDesk::barred(const Posting& posting, AccountId other,
-                                         const std::string& payer) const {
+std::optional<Refusal> BreakOperations::barred(const Posting& posting, AccountId other,
+                                               const std::string& payer) const {
   const Settlement s{
       .order = {.payer = {.name = payer}, .amount = {size_of(posting), core_.accounts().at(other).currency}},
       .debit_account = posting.account,
@@ -51,9 +51,9 @@ std::optional<Refusal> BreakDesk::barred(const Posting& posting, AccountId other
   return posting.amount > 0 ? funds_.beyond_receivers_tier(s, "/book_to") : std::nullopt;
 }
 
-Result<BreakDesk::Difference> BreakDesk::difference_of_statement(const OpenBreak& open,
-                                                                 const std::string& book_to,
-                                                                 const BreakFacts& known) const {
+Result<BreakOperations::Difference> BreakOperations::difference_of_statement(const OpenBreak& open,
+                                                                             const std::string& book_to,
+                                                                             const BreakFacts& known) const {
   if (book_to == to_nothing) return Difference{};
   const auto& proposed = open.subject.difference;
   const AccountRow& ours = core_.accounts().at(proposed.account);
@@ -86,9 +86,9 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_statement(const OpenBreak
   return found;
 }
 
-Result<BreakDesk::Difference> BreakDesk::difference_of_answer(const OpenBreak& open,
-                                                              const std::string& book_to,
-                                                              const PastPayment& past) const {
+Result<BreakOperations::Difference> BreakOperations::difference_of_answer(const OpenBreak& open,
+                                                                          const std::string& book_to,
+                                                                          const PastPayment& past) const {
   if (book_to != to_suspense && book_to != to_nothing)
     return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
                    verbatim("suspense, nothing")};
@@ -106,8 +106,9 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_answer(const OpenBreak& o
   return amount == 0 ? Difference{} : Difference{.posting = {outside->account, amount}};
 }
 
-Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, const std::string& book_to,
-                                                       const BreakFacts& known) const {
+Result<BreakOperations::Difference> BreakOperations::difference_of(const OpenBreak& open,
+                                                                   const std::string& book_to,
+                                                                   const BreakFacts& known) const {
   const auto by_kind = [&] {
     if (known.closed) return difference_in_suspense(open, book_to, known);
     if (open.subject.kind == BreakSubject::Kind::statement)
@@ -133,8 +134,8 @@ Result<BreakDesk::Difference> BreakDesk::difference_of(const OpenBreak& open, co
   return found;
 }
 
-std::string BreakDesk::closing_value(const OpenBreak& open, const std::string& book_to,
-                                     const Difference& difference, const Settlement& payment) const {
+std::string BreakOperations::closing_value(const OpenBreak& open, const std::string& book_to,
+                                           const Difference& difference, const Settlement& payment) const {
   auto words =
       difference.words.empty() ? facts_.in_words(difference.posting, difference.other) : difference.words;
   if (difference.fee > 0)
@@ -150,9 +151,9 @@ std::string BreakDesk::closing_value(const OpenBreak& open, const std::string& b
   return break_closing_value(open.kind, open.subject.settlement(), book_to, words, entries);
 }
 
-void BreakDesk::post_funding(const Posting& ours, AccountId beneficiary, const std::string& key,
-                             const std::string& reference, const std::string& value_date,
-                             LedgerBatch& batch) {
+void BreakOperations::post_funding(const Posting& ours, AccountId beneficiary, const std::string& key,
+                                   const std::string& reference, const std::string& value_date,
+                                   LedgerBatch& batch) {
   const Micros now = settings_.clock();
   const Money amount{ours.amount, core_.accounts().at(ours.account).currency};
   const JournalId journal{settings_.ids()};
@@ -174,8 +175,8 @@ void BreakDesk::post_funding(const Posting& ours, AccountId beneficiary, const s
                   .done());
 }
 
-void BreakDesk::close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
-                           const std::string& reason, BreakFacts& known, LedgerBatch& batch) {
+void BreakOperations::close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
+                                 const std::string& reason, BreakFacts& known, LedgerBatch& batch) {
   const SettlementPtr s = known.payment.settlement;
   if (difference.fee > 0)
     facts_.adjust({s->debit_account, difference.fee}, s->fee_account, adjustment_key("fee", s->id), batch);
@@ -209,7 +210,7 @@ void BreakDesk::close_with(const OpenBreak& open, const Difference& difference, 
                            batch);
 }
 
-ActionAnswered BreakDesk::close_break(const CloseBreak& request, LedgerBatch& batch, BreakFacts known) {
+ActionAnswered BreakOperations::close_break(const CloseBreak& request, LedgerBatch& batch, BreakFacts known) {
   const auto open = known.closed ? known.closed : breaks_.find(request.id);
   const bool names_account = AccountId::from(request.book_to).has_value();
   if (!open || (known.closed && !names_account)) return {.refusal = Breaks::not_open(request.id)};
@@ -238,8 +239,8 @@ ActionAnswered BreakDesk::close_break(const CloseBreak& request, LedgerBatch& ba
   return {};
 }
 
-RecordsFound BreakDesk::approve_closing(const DecideRecord& request, const Record& proposal, BreakFacts known,
-                                        LedgerBatch& batch) {
+RecordsFound BreakOperations::approve_closing(const DecideRecord& request, const Record& proposal,
+                                              BreakFacts known, LedgerBatch& batch) {
   const BreakId id = BreakId::from(proposal.name).value();
   const auto open = known.closed ? known.closed : breaks_.find(id);
   if (!open) return {.records = {}, .refusals = {Breaks::not_open(id)}};

@@ -1,7 +1,7 @@
 // The bookings of breaks that are facts of a payment, and the way out of suspense.
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/payer_charge.hpp"
-#include "ledger/operations/break_desk.hpp"
+#include "ledger/operations/break_operations.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/tries.hpp"
@@ -154,8 +154,9 @@ bool keeps_facts(const OpenBreak& open, const Settlement& payment) {
   return needs_facts(open) && open.kind != difference::amount_differs;
 }
 
-Result<BreakDesk::Difference> BreakDesk::by_the_facts(const OpenBreak& open, Difference difference,
-                                                      const PastPayment& past) const {
+Result<BreakOperations::Difference> BreakOperations::by_the_facts(const OpenBreak& open,
+                                                                  Difference difference,
+                                                                  const PastPayment& past) const {
   const Settlement& s = past.settlement;
   if (!s.id) return difference;
   const auto [account, amount] = difference.posting;
@@ -177,12 +178,12 @@ Result<BreakDesk::Difference> BreakDesk::by_the_facts(const OpenBreak& open, Dif
   return difference;
 }
 
-std::int64_t BreakDesk::unbooked_report(const PastPayment& past) {
+std::int64_t BreakOperations::unbooked_report(const PastPayment& past) {
   const auto open = past.position(Reliance::all).open(), shown = past.position(Reliance::lines_alone).open();
   return std::max<std::int64_t>(0, open - std::max<std::int64_t>(0, shown));
 }
 
-const UnnamedCredit* BreakDesk::credit_like_report(const PastPayment& past) {
+const UnnamedCredit* BreakOperations::credit_like_report(const PastPayment& past) {
   for (const PaymentFact& fact : past.history.facts)
     if (fact.kind == FactKind::returned && fact.channel == FactChannel::report && !fact.certain &&
         (is_owed(fact.amount, past) || ends_a_loss(fact.amount, past)) &&
@@ -193,7 +194,7 @@ const UnnamedCredit* BreakDesk::credit_like_report(const PastPayment& past) {
   return nullptr;
 }
 
-std::string BreakDesk::proposal_for_report(const PastPayment& past) const {
+std::string BreakOperations::proposal_for_report(const PastPayment& past) const {
   const auto* credit = credit_like_report(past);
   if (!credit) return facts_.in_words({}, {});
   if (ends_a_loss(credit->amount, past)) {
@@ -206,8 +207,8 @@ std::string BreakDesk::proposal_for_report(const PastPayment& past) const {
                           : facts_.in_words({past.settlement->debit_account, -credit->amount}, {}));
 }
 
-Result<BreakDesk::Difference> BreakDesk::difference_of_report(const std::string& book_to,
-                                                              const PastPayment& past) const {
+Result<BreakOperations::Difference> BreakOperations::difference_of_report(const std::string& book_to,
+                                                                          const PastPayment& past) const {
   const Settlement& s = past.settlement;
   if (book_to == to_nothing) {
     const auto* credit = credit_like_report(past);
@@ -234,8 +235,8 @@ Result<BreakDesk::Difference> BreakDesk::difference_of_report(const std::string&
                     .other = book_to == to_suspense ? AccountId{} : s.debit_account};
 }
 
-std::optional<Refusal> BreakDesk::beyond_what_is_owed(const Difference& difference,
-                                                      const PastPayment& past) const {
+std::optional<Refusal> BreakOperations::beyond_what_is_owed(const Difference& difference,
+                                                            const PastPayment& past) const {
   const Settlement& s = past.settlement;
   const auto amount = difference.posting.amount;
   if (!difference.other || difference.other != s.debit_account || !can_come_back(s)) return std::nullopt;
@@ -245,7 +246,7 @@ std::optional<Refusal> BreakDesk::beyond_what_is_owed(const Difference& differen
   return not_owed(s, owed, amount);
 }
 
-void BreakDesk::join_credit(const UnnamedCredit& credit, PastPayment& past, LedgerBatch& batch) {
+void BreakOperations::join_credit(const UnnamedCredit& credit, PastPayment& past, LedgerBatch& batch) {
   const PaymentFact line{.channel = FactChannel::statement, .amount = credit.amount, .bank_id = credit.line};
   if (ends_a_loss(credit.amount, past)) {
     recover_by_credit(credit, facts_, past, batch);
@@ -264,7 +265,7 @@ void BreakDesk::join_credit(const UnnamedCredit& credit, PastPayment& past, Ledg
   facts_.give_back(past, std::move(booking), "", batch);
 }
 
-void BreakDesk::decide_reports(const Difference& difference, PastPayment& past, LedgerBatch& batch) {
+void BreakOperations::decide_reports(const Difference& difference, PastPayment& past, LedgerBatch& batch) {
   if (const auto* credit = difference.posting.account ? nullptr : credit_like_report(past))
     join_credit(*credit, past, batch);
   // From now on they count only as far as people have booked them, or as statements show them.
@@ -279,8 +280,8 @@ void BreakDesk::decide_reports(const Difference& difference, PastPayment& past, 
     facts_.add(past, by_people(FactKind::returned, change), batch);
 }
 
-void BreakDesk::book_as_fact(const OpenBreak& open, const Difference& difference, const std::string& key,
-                             PastPayment& past, LedgerBatch& batch) {
+void BreakOperations::book_as_fact(const OpenBreak& open, const Difference& difference,
+                                   const std::string& key, PastPayment& past, LedgerBatch& batch) {
   const SettlementPtr s = past.settlement;
   const auto amount = difference.posting.amount;
   if (is_about_a_report(open)) decide_reports(difference, past, batch);
@@ -311,9 +312,9 @@ void BreakDesk::book_as_fact(const OpenBreak& open, const Difference& difference
   }
 }
 
-Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak& closed,
-                                                                const std::string& book_to,
-                                                                const BreakFacts& known) const {
+Result<BreakOperations::Difference> BreakOperations::difference_in_suspense(const OpenBreak& closed,
+                                                                            const std::string& book_to,
+                                                                            const BreakFacts& known) const {
   const Currency currency = closed.subject.amount.currency;
   auto amount = known.in_suspense;
   // A return or a compensation may have taken it out.
@@ -346,8 +347,8 @@ Result<BreakDesk::Difference> BreakDesk::difference_in_suspense(const OpenBreak&
   return Difference{.posting = {owner->id, -amount}, .is_funding = funds, .is_part = amount != whole};
 }
 
-void BreakDesk::give_to_owner(const OpenBreak& closed, const Difference& difference, PastPayment& past,
-                              LedgerBatch& batch) {
+void BreakOperations::give_to_owner(const OpenBreak& closed, const Difference& difference, PastPayment& past,
+                                    LedgerBatch& batch) {
   const auto [owner, posted] = difference.posting;
   const auto amount = -posted;
   const JournalId journal =

@@ -66,7 +66,7 @@ SettlementPtr SettlementSteps::try_elsewhere(const SettlementPtr& ended, LedgerB
   auto order = next_try_of(ended);
   Settlement probe;
   probe.order = order;
-  return facts_.ways.choose_way(probe) ? open_after(ended, std::move(order), batch) : SettlementPtr();
+  return facts_.ways.choose_route(probe) ? open_after(ended, std::move(order), batch) : SettlementPtr();
 }
 
 // It cannot fail: the money is in the transit account, and each franc there has one settlement that takes it

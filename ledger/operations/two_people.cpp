@@ -5,7 +5,7 @@
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/payer_charge.hpp"
-#include "ledger/operations/break_desk.hpp"
+#include "ledger/operations/break_operations.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -53,7 +53,7 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
                      say_try("payer_has_such_a_credit", s.id.text(), credit.line),
                      say_try("wait_for_its_return")};
   // The money of a report that waits for people may have reached the payer another way.
-  const auto waiting = std::min(undecided(past.history.facts), BreakDesk::unbooked_report(past));
+  const auto waiting = std::min(undecided(past.history.facts), BreakOperations::unbooked_report(past));
   const auto back = waiting > 0 ? waiting : now.came_back - now.surplus;
   if (!can_come_back(s) || back <= 0 || (waiting <= 0 && back == s.order.amount.minor && s.fee == 0))
     return std::nullopt;
@@ -320,8 +320,8 @@ SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s
   return row;
 }
 
-/// The connector's courier finds the approved action. If the payment has left, it asks the bank, and no money
-/// moves until it comes back. Otherwise it keeps the payment out of its files.
+/// The connector's file sender finds the approved action. If the payment has left, it asks the bank, and no
+/// money moves until it comes back. Otherwise it keeps the payment out of its files.
 ActionAnswered TwoPeople::recall(OperatorAction a, const std::string& approver, const SettlementPtr& s,
                                  LedgerBatch& batch) {
   // There is nothing to check but what `approve` has checked. From here on it cannot fail.
@@ -410,7 +410,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
     steps_.end_break(kind, s.id.uuid, a.approved_by, "booked by " + a.id.text() + ": " + a.reason, batch);
   steps_.open_successor(row, batch, true);
   past.settlement = row;
-  fact_desk_.settle(past, batch);
+  fact_operations_.settle(past, batch);
   return {.action = std::move(a), .settlement = past.settlement};
 }
 

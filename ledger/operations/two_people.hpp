@@ -2,7 +2,7 @@
 #pragma once
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/ledger_book_settings.hpp"
-#include "ledger/operations/fact_desk.hpp"
+#include "ledger/operations/fact_operations.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 #include "ledger/state/breaks.hpp"
 #include "ledger/state/ledger_core.hpp"
@@ -15,7 +15,7 @@ class TwoPeople {
  public:
   TwoPeople(const LedgerBookSettings& settings, LedgerCore& core, OpenOrders& open, PendingActions& actions,
             const Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, FactBook& facts,
-            FactDesk& fact_desk)
+            FactOperations& fact_operations)
       : settings_(settings),
         core_(core),
         open_(open),
@@ -24,7 +24,7 @@ class TwoPeople {
         funds_(funds),
         steps_(steps),
         facts_(facts),
-        fact_desk_(fact_desk) {}
+        fact_operations_(fact_operations) {}
 
   /// `past` is of the recorded settlement; it need not be in flight.
   ActionAnswered propose(ActionId id, const ProposeAction& request, const PastPayment& past,
@@ -91,7 +91,7 @@ class TwoPeople {
   const FundsCheck& funds_;
   SettlementSteps& steps_;
   FactBook& facts_;
-  FactDesk& fact_desk_;
+  FactOperations& fact_operations_;
 };
 
 }  // namespace settled

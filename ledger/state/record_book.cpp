@@ -99,14 +99,15 @@ void RecordBook::add(Record record, std::string_view event, LedgerCore& core, Le
   records_.add(std::move(record));
 }
 
-bool RecordBook::widens(const RecordType& type, const Record& wish, const Caller& caller) const {
-  if (type.is_a_limit) return type.widens(wish, records_);
+bool RecordBook::widens(const RecordType& type, const Record& asked, const Caller& caller) const {
+  if (type.is_a_limit) return type.widens(asked, records_);
   // A participant's admin gives away nothing but the participant's own rights, unless these need two people.
   const bool in_team = !caller.participant.empty();
-  const bool guarded = in_team && has_second_person(records_, caller.participant, wish.at);
-  return ((in_team ? guarded : two_people_) && !wish.removed() && type.widens &&
-          type.widens(wish, records_)) ||
-         ((in_team ? guarded : by_effect_) && type.widens_by_effect && type.widens_by_effect(wish, records_));
+  const bool guarded = in_team && has_second_person(records_, caller.participant, asked.at);
+  return ((in_team ? guarded : two_people_) && !asked.removed() && type.widens &&
+          type.widens(asked, records_)) ||
+         ((in_team ? guarded : by_effect_) && type.widens_by_effect &&
+          type.widens_by_effect(asked, records_));
 }
 
 RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerCore& core,
@@ -115,13 +116,13 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
   if (!type)
     return refused({Errc::not_found, "path:kind", say_decision("no_kind_of_record", excerpt(request.kind))});
   if (auto refusal = revoked_meanwhile(records_, request.caller)) return refused(std::move(*refusal));
-  const Record wish{.kind = request.kind,
-                    .name = request.name,
-                    .value = request.value,
-                    .changed_by = request.caller.client,
-                    .at = now};
+  const Record asked{.kind = request.kind,
+                     .name = request.name,
+                     .value = request.value,
+                     .changed_by = request.caller.client,
+                     .at = now};
   if (!request.caller.participant.empty())
-    if (auto refusal = not_for_own_team(request.caller, wish, records_)) return refused(std::move(*refusal));
+    if (auto refusal = not_for_own_team(request.caller, asked, records_)) return refused(std::move(*refusal));
   if (const auto versions = records_.history(request.kind, request.name);
       request.based_on && *request.based_on < std::ssize(versions)) {
     const Record& newest = versions.back();
@@ -133,7 +134,7 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
                     say_office("record_changed_meanwhile", newest.changed_by, newest.version),
                     say_office("record_read_again")});
   }
-  const bool widens = request.two_people || this->widens(*type, wish, request.caller);
+  const bool widens = request.two_people || this->widens(*type, asked, request.caller);
   if (!type->two_people && !widens)
     return change_alone(request, request.value.empty() ? type->removed_event : type->changed_event, now, core,
                         batch);

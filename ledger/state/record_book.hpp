@@ -34,7 +34,7 @@ class RecordBook {
 
  private:
   const RecordType* type(std::string_view name) const;
-  bool widens(const RecordType& type, const Record& wish, const Caller& caller) const;
+  bool widens(const RecordType& type, const Record& asked, const Caller& caller) const;
   RecordsFound new_version(const ChangeRecord& request, RecordState state, std::string_view event, Micros now,
                            LedgerCore& core, LedgerBatch& batch);
   /// A key that two people have made replaces an older one: that one ends after its overlap.

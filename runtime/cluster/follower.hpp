@@ -50,7 +50,7 @@ class Follower {
   Process& process_;
   const std::function<void(const Records&)> on_records_;
   const Clock steady_ = steady_clock();
-  Words installation_;
+  SharedText installation_;
   SharedValue<Seen> primary_seen_;
   std::atomic<Micros> keys_at_{0}, replica_at_{0};
   std::atomic<std::int64_t> lag_{0}, term_heard_{0}, term_compared_{0};

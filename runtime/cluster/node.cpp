@@ -178,13 +178,13 @@ Metrics::Cluster Node::figures() const {
   return now;
 }
 
-HandingOver Node::hand_over(const HandOver& wish) {
+HandingOver Node::hand_over(const HandOver& asked) {
   const auto state = lease_.state();
-  const NodeView* next = successor_among(state->cluster.nodes, wish.to);
+  const NodeView* next = successor_among(state->cluster.nodes, asked.to);
   if (!next)
     return {.refusal = {Errc::illegal_transition, "",
-                        wish.to.empty() ? say_cluster("cluster_no_standby")
-                                        : say_cluster("cluster_not_standby", wish.to),
+                        asked.to.empty() ? say_cluster("cluster_no_standby")
+                                         : say_cluster("cluster_not_standby", asked.to),
                         say_cluster("cluster_see_nodes")}};
   hand_over_to_.set(next->address);
   return {state->self.name, next->name};

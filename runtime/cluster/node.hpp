@@ -26,7 +26,7 @@ class Node {
   ClusterView view() const;
   Metrics::Cluster figures() const;
   /// Only begins it.
-  HandingOver hand_over(const HandOver& wish);
+  HandingOver hand_over(const HandOver& asked);
 
  private:
   class OrElseTheOwner;
@@ -52,7 +52,7 @@ class Node {
   const std::unique_ptr<System::Impl> reader_;
   SharedValue<std::shared_ptr<System::Impl>> owner_;  // once it has started
   LeaseWatch lease_;
-  Words hand_over_to_;
+  SharedText hand_over_to_;
   std::atomic<Micros> certificate_ends_at_{0};
   std::jthread terms_, certificates_, seals_;
 };

@@ -85,8 +85,8 @@ void Node::answer_open_requests(System::Impl& owner) {
   wait_for_none(&OwnerGate::open_transfers, 30s);
   gate_.close();
   mesh_.gate_changed();
-  caf::anon_send(owner.front->door().actor, EndWaits{});
-  wait_for_none(&OwnerGate::unanswered, owner.front->door().limits.answer_max);
+  caf::anon_send(owner.front->shared().actor, EndWaits{});
+  wait_for_none(&OwnerGate::unanswered, owner.front->shared().limits.answer_max);
   gate_.cut_ties();
 }
 }  // namespace settled

@@ -68,11 +68,11 @@ class BooksGuard {
   Told told_;
   std::int64_t era_ = 0;
   std::shared_ptr<RecordsSeen> records_seen_;
-  Words wrong_;        // how the ledger is wrong; empty: it is correct
-  Words unchecked_;    // why it cannot be checked; empty: it can
-  Words first_check_;  // why nothing is sent before the first check; empty: the check is over
-  Words quarantine_;   // the reason; empty: there is no quarantine
-  Words lost_;         // why the ledger is not ours any more; empty: it is
+  SharedText wrong_;        // how the ledger is wrong; empty: it is correct
+  SharedText unchecked_;    // why it cannot be checked; empty: it can
+  SharedText first_check_;  // why nothing is sent before the first check; empty: the check is over
+  SharedText quarantine_;   // the reason; empty: there is no quarantine
+  SharedText lost_;         // why the ledger is not ours any more; empty: it is
 };
 
 }  // namespace settled

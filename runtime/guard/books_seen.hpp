@@ -59,6 +59,6 @@ class BooksSeen {
   std::string installation_;  // guarded by it
   SharedValue<std::shared_ptr<HighWater>> high_water_;
   SharedValue<std::shared_ptr<RecordsSeen>> records_;
-  Words quarantine_;
+  SharedText quarantine_;
 };
 }  // namespace settled

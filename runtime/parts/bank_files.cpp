@@ -1,5 +1,5 @@
-// Banks that take files: their trays and their couriers.
-#include "actors/rails/courier_actor.hpp"
+// Banks that take files: their queues and their file senders.
+#include "actors/rails/file_sender_actor.hpp"
 #include "domain/bank.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "runtime/system_impl.hpp"
@@ -26,12 +26,12 @@ std::shared_ptr<const FileChannel> System::Impl::channel_of(const std::string& c
   return {rail->connector, rail->connector->files()};
 }
 
-std::shared_ptr<FileTray> System::Impl::tray_of(const std::string& connector) const {
+std::shared_ptr<FileQueue> System::Impl::queue_of(const std::string& connector) const {
   const auto before = channel_of(connector);
-  return before ? before->tray : std::make_shared<FileTray>(clock, steady);
+  return before ? before->queue : std::make_shared<FileQueue>(clock, steady);
 }
 
-caf::actor System::Impl::start_courier(const std::string& connector) {
+caf::actor System::Impl::start_file_sender(const std::string& connector) {
   const auto testing = [this, connector] {
     const auto rail = rails.find(connector);
     return !rail || rail->config.status == ConnectorStatus::testing;
@@ -44,11 +44,11 @@ caf::actor System::Impl::start_courier(const std::string& connector) {
     for (const auto all = rails.now(); const RailRule& rule : all->rules)
       if (auto other = rule.terms.takes_files && rule.connector != own.connector ? channel_of(rule.connector)
                                                                                  : nullptr;
-          other && other->tray && one_bank(other->bank, own.bank))
+          other && other->queue && one_bank(other->bank, own.bank))
         found.push_back(std::move(other));
     return found;
   };
-  const CourierSettings settings{
+  const FileSenderSettings settings{
       .channel = [=, this] { return channel_of(connector); },
       .open_store = [=, this] { return pg_bank_file_store(database_url, connector, process.cipher); },
       .links = {.clock = clock,
@@ -64,8 +64,8 @@ caf::actor System::Impl::start_courier(const std::string& connector) {
       .ledger = ledger,
       .intake = intake_actor,
       .reconciler = reconciler_actor};
-  return new_slot(ActorKind::courier, "courier:" + connector, [settings](caf::event_based_actor* self) {
-    return spawn_courier(self->system(), settings);
+  return new_slot(ActorKind::file_sender, "courier:" + connector, [settings](caf::event_based_actor* self) {
+    return spawn_file_sender(self->system(), settings);
   });
 }
 

@@ -4,7 +4,7 @@
 #include "domain/access/identity.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "runtime/system_impl.hpp"
-#include "storage/check/pg_keeper.hpp"
+#include "storage/check/pg_books_checker.hpp"
 #include "storage/installation.hpp"
 #include "storage/pg/pg_ownership.hpp"
 #include "storage/read/pg_reader.hpp"
@@ -140,19 +140,19 @@ ReaderActor System::Impl::start_reader(const char* name, const std::string& whos
 }
 
 void System::Impl::start_scheduler() {
-  const PgKeeperSettings keeping{.database_url = database_url,
-                                 .key = process.seal_key(),
-                                 .period_max = config.history.seal_every,
-                                 .seals = process.seals,
-                                 .seal_form = config.security.controls < 2 ? 1 : 2};
-  const auto keeper =
-      caf::actor_cast<KeeperActor>(supervised(ActorKind::keeper, [keeping](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_keeper, keeping));
+  const PgBooksCheckerSettings keeping{.database_url = database_url,
+                                       .key = process.seal_key(),
+                                       .period_max = config.history.seal_every,
+                                       .seals = process.seals,
+                                       .seal_form = config.security.controls < 2 ? 1 : 2};
+  const auto books_checker = caf::actor_cast<BooksCheckerActor>(
+      supervised(ActorKind::books_checker, [keeping](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_books_checker, keeping));
       }));
   auto settings = scheduler_settings(config);
   settings.intake = intake_actor;
   settings.ledger = ledger;
-  settings.keeper = keeper;
+  settings.books_checker = books_checker;
   settings.historian = start_archivist("history");
   settings.archivist = start_archivist("archive");
   settings.reconciler = reconciler_actor;

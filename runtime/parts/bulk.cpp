@@ -1,5 +1,5 @@
 // Files of payments: their store, and the desk that has them paid.
-#include "actors/bulk/bulk_desk.hpp"
+#include "actors/bulk/bulk_supervisor.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "runtime/system_impl.hpp"
 #include "security/digest.hpp"
@@ -45,7 +45,7 @@ BulkFacts System::Impl::bulk_facts(Currency currency) {
   return facts;
 }
 
-BulkDeskActor System::Impl::start_bulk() {
+BulkSupervisorActor System::Impl::start_bulk() {
   const auto start_store = [this](const char* name) {
     return caf::actor_cast<BulkStoreActor>(supervised(
         ActorKind::bulk_store,
@@ -61,7 +61,7 @@ BulkDeskActor System::Impl::start_bulk() {
                    return caf::actor_cast<caf::actor>(self->spawn(bulk_recorder, settings));
                  }));
   const bool production = has_production_rules(config.environment);
-  BulkDeskSettings settings{
+  BulkSupervisorSettings settings{
       .store = store,
       .answers = start_store("bulk_answers"),
       .recorder = recorder,
@@ -91,11 +91,11 @@ BulkDeskActor System::Impl::start_bulk() {
             log_error("bulk_job_restarts", {{"job", job.text()}, {"why", why}});
             actor_failed(ActorKind::bulk_job, "bulk_job", job.text() + ": " + why, given_up);
           }};
-  bulk_slot = supervised(ActorKind::bulk_desk, [settings](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(bulk_desk, settings));
+  bulk_slot = supervised(ActorKind::bulk_supervisor, [settings](caf::event_based_actor* self) {
+    return caf::actor_cast<caf::actor>(self->spawn(bulk_supervisor, settings));
   });
-  supervised_by(ActorKind::bulk_desk, ActorKind::bulk_job);
-  return caf::actor_cast<BulkDeskActor>(bulk_slot);
+  supervised_by(ActorKind::bulk_supervisor, ActorKind::bulk_job);
+  return caf::actor_cast<BulkSupervisorActor>(bulk_slot);
 }
 
 void System::Impl::stop_bulk() {

@@ -48,10 +48,10 @@ BankWatchActor System::Impl::start_bank_watch() {
       }));
 }
 
-RailYardActor System::Impl::start_rail_yard() {
-  return caf::actor_cast<RailYardActor>(
-      supervised(ActorKind::rail_yard, [owner = yard](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(spawn_rail_yard(self->system(), owner));
+ConnectorManagerActor System::Impl::start_connector_manager() {
+  return caf::actor_cast<ConnectorManagerActor>(
+      supervised(ActorKind::connector_manager, [owner = manager](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(spawn_connector_manager(self->system(), owner));
       }));
 }
 
@@ -81,7 +81,7 @@ CertifierActor System::Impl::start_certifier() {
       }));
 }
 
-void System::Impl::log_exchange(const CallRecord& call, const RailMaker::Secrets& secrets) {
+void System::Impl::log_exchange(const CallRecord& call, const ConnectorFactory::Secrets& secrets) {
   if (config.jobs.keep_exchanges.count() == 0 || !call.exchange) return;
   BankExchange one{
       .at = clock() - call.duration.count(),

@@ -44,7 +44,7 @@ ClusterActor System::Impl::start_cluster_desk() {
   if (!node) return {};
   const auto desk = [this]() -> ClusterActor::behavior_type {
     return {[this](const ReadCluster&) { return node->view(); },
-            [this](const HandOver& wish) { return node->hand_over(wish); }};
+            [this](const HandOver& request) { return node->hand_over(request); }};
   };
   const auto spawn = [desk](caf::event_based_actor* self) {
     return caf::actor_cast<caf::actor>(self->spawn(desk));

@@ -1,6 +1,6 @@
 // The hub of a payment scheme: its client, the actors of its settlements, and what they report.
-#include "actors/hub/hub_desk.hpp"
 #include "actors/hub/hub_recorder.hpp"
+#include "actors/hub/hub_supervisor.hpp"
 #include "config/load.hpp"
 #include "connectors/mojaloop_hub/mojaloop_hub.hpp"
 #include "runtime/system_impl.hpp"
@@ -22,7 +22,7 @@ std::string declared(const HubNotice& notice) {
 }
 }  // namespace
 
-HubDeskActor System::Impl::start_hub() {
+HubSupervisorActor System::Impl::start_hub() {
   if (config.hub.base_url.empty()) return {};
   const auto hub_books = caf::actor_cast<HubBooksWithEvents>(
       supervised(ActorKind::hub_books,
@@ -57,7 +57,7 @@ HubDeskActor System::Impl::start_hub() {
                           .token = config.hub.token,
                           .on_call = [this](const CallRecord& call) { tell_call(call); }},
       client_with(http_client, "", config.hub.ca_file));
-  const HubDeskSettings settings{
+  const HubSupervisorSettings settings{
       .context = std::make_shared<HubContext>(HubContext{
           .hub = client,
           .books = hub_books,
@@ -77,11 +77,11 @@ HubDeskActor System::Impl::start_hub() {
                          given_up);
           },
       .on_reachable = [this](bool answers) { metrics.hub_reachable(answers); }};
-  auto desk =
-      caf::actor_cast<HubDeskActor>(supervised(ActorKind::hub_desk, [settings](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(hub_desk, settings));
+  auto desk = caf::actor_cast<HubSupervisorActor>(
+      supervised(ActorKind::hub_supervisor, [settings](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(hub_supervisor, settings));
       }));
-  supervised_by(ActorKind::hub_desk, ActorKind::hub_settlement);
+  supervised_by(ActorKind::hub_supervisor, ActorKind::hub_settlement);
   return desk;
 }
 }  // namespace settled

@@ -1,7 +1,7 @@
 #include "config/address.hpp"
-#include "config/front_door.hpp"
 #include "config/load.hpp"
 #include "config/places.hpp"
+#include "config/sign_in.hpp"
 #include "rpc/gate.hpp"
 #include "runtime/cluster/node.hpp"
 #include "runtime/process/port_holder.hpp"
@@ -59,7 +59,7 @@ std::vector<ApiKey> configured_keys(const std::string& api_key, const std::strin
 }  // namespace
 
 void System::Impl::take(Request request, Responder responder) {
-  request.grpc ? rpc::take_call(request, responder, front->door())
+  request.grpc ? rpc::take_call(request, responder, front->shared())
                : front->take(std::move(request), std::move(responder));
 }
 
@@ -82,10 +82,10 @@ std::string System::Impl::open_grpc_port() {
       .address = port_address(server, server.grpc_port),
       .admits = access_to(server, nullptr).admits,
       .handle = std::bind_front(&Impl::take, this),
-      .share_of = [this](const Request& call) { return rpc::share_of(call, front->door()); },
+      .share_of = [this](const Request& call) { return rpc::share_of(call, front->shared()); },
       .ask_readiness =
           [this](const auto& tell) {
-            node ? tell(node->view().serves) : rpc::ask_readiness(front->door(), tell);
+            node ? tell(node->view().serves) : rpc::ask_readiness(front->shared(), tell);
           },
       .grace = port_grace};
   if (node) settings.handle = std::bind_front(&Node::pass_on, node);
@@ -150,7 +150,7 @@ void System::Impl::make_front() {
     settings.pass_on = std::bind_front(&Node::pass_on, node);
     settings.knows_all_keys = std::bind_front(&Node::knows_all_keys, node);
   }
-  metrics.queue_limit(settings.front_limits.tickets_max);
+  metrics.queue_limit(settings.front_limits.pending_max);
   front = std::make_shared<Front>(*actors, std::move(settings));
 }
 

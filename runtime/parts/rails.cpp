@@ -36,34 +36,34 @@ void System::Impl::start_rails() {
                          .unacknowledged_max = send_timeout_min,
                          .connections_per_host = 2'048,  // each connector has its own limit
                          .may_post = [this] { return proof.stands(); }});
-  const auto on_call = [this](const CallRecord& call, const RailMaker::Secrets& secrets) {
+  const auto on_call = [this](const CallRecord& call, const ConnectorFactory::Secrets& secrets) {
     if (!call.reference.starts_with(certification_prefix)) tell_call(call);
     log_exchange(call, secrets);
   };
-  yard = std::make_shared<RailYard>(
-      *actors,
-      RailYardSettings{.maker = {config, process.signers, http_client, on_call, own_callback_url(),
-                                 std::bind_front(&Impl::tray_of, this), [this] { return records.get(); }},
-                       .directory = rails,
-                       .board = board,
-                       .database = database_url,
-                       .ledger = ledger,
-                       .clock = clock,
-                       .steady = steady,
-                       .records = [this] { return connector_records(*records.get()); },
-                       .complete_breaker = std::bind_front(&Impl::complete_breaker, this),
-                       .context_for = std::bind_front(&Impl::context_for, this),
-                       .supervise = std::bind_front(&Impl::new_slot, this),
-                       .on_actor_stopped = [this](const std::string& name) { tree.remove(name); },
-                       .on_rail_started =
-                           [this](const Rail& rail) {
-                             if (rail.breaker)
-                               metrics.breaker(rail.name(), as_metric(board.breaker_of(rail.name())));
-                             // Payments may be parked because this name was gone.
-                             if (intake_actor) caf::anon_send(intake_actor, RetryParked{});
-                           },
-                       .start_courier = std::bind_front(&Impl::start_courier, this)});
-  yard->start();
+  manager = std::make_shared<ConnectorManager>(
+      *actors, ConnectorManagerSettings{
+                   .maker = {config, process.signers, http_client, on_call, own_callback_url(),
+                             std::bind_front(&Impl::queue_of, this), [this] { return records.get(); }},
+                   .directory = rails,
+                   .board = board,
+                   .database = database_url,
+                   .ledger = ledger,
+                   .clock = clock,
+                   .steady = steady,
+                   .records = [this] { return connector_records(*records.get()); },
+                   .complete_breaker = std::bind_front(&Impl::complete_breaker, this),
+                   .context_for = std::bind_front(&Impl::context_for, this),
+                   .supervise = std::bind_front(&Impl::new_slot, this),
+                   .on_actor_stopped = [this](const std::string& name) { tree.remove(name); },
+                   .on_rail_started =
+                       [this](const Rail& rail) {
+                         if (rail.breaker)
+                           metrics.breaker(rail.name(), as_metric(board.breaker_of(rail.name())));
+                         // Payments may be parked because this name was gone.
+                         if (intake_actor) caf::anon_send(intake_actor, RetryParked{});
+                       },
+                   .start_file_sender = std::bind_front(&Impl::start_file_sender, this)});
+  manager->start();
 }
 
 void System::Impl::hold_rails_after_restore() {
@@ -136,7 +136,7 @@ SettlementContext System::Impl::context_for(const std::string& connector) {
           .withdraw =
               [this, connector](const SettlementPtr& s, const Refusal& why) {
                 const auto channel = channel_of(connector);
-                return channel && channel->tray->withdraw(s, why);
+                return channel && channel->queue->withdraw(s, why);
               }};
 }
 

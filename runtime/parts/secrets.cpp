@@ -13,7 +13,7 @@ struct LookAtSecrets {};
 
 namespace {
 struct SecretWatch {
-  std::shared_ptr<SecretKeeper> secrets;
+  std::shared_ptr<SecretCache> secrets;
   std::chrono::seconds refresh;
   std::vector<std::pair<DatabaseUrl, DatabaseConfig>> databases;
   std::function<std::string(const DatabaseConfig&)> current_url;

@@ -7,7 +7,7 @@
 #include "runtime/clock.hpp"
 #include "runtime/system_impl.hpp"
 #include "storage/webhooks/pg_delivery_store.hpp"
-#include "storage/webhooks/pg_webhook_desk.hpp"
+#include "storage/webhooks/pg_webhook_store.hpp"
 
 namespace settled {
 namespace {
@@ -23,7 +23,7 @@ std::optional<EventAudience> audience_of(const Records& records, const std::stri
 }
 }  // namespace
 
-WebhookDeskActor System::Impl::start_webhooks() {
+WebhookStoreActor System::Impl::start_webhooks() {
   const bool only_public = has_production_rules(config.environment);
   const DispatcherLinks links{
       .clock = clock,
@@ -43,7 +43,7 @@ WebhookDeskActor System::Impl::start_webhooks() {
   };
   supervised(ActorKind::webhooks, sender, "webhook_sender");
 
-  const WebhookDeskSettings settings{
+  const WebhookStoreSettings settings{
       .database = database_url,
       .own_key = process.secret_key,
       .hub_policy = config.hub.policy,
@@ -51,8 +51,8 @@ WebhookDeskActor System::Impl::start_webhooks() {
       .check_url = [only_public](const std::string& url) { return check_receiver_url(url, only_public); },
       .on_change = [this] { webhooks_changed = true; }};
   const auto desk = [settings](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(spawn_webhook_desk(self->system(), settings));
+    return caf::actor_cast<caf::actor>(spawn_webhook_store(self->system(), settings));
   };
-  return caf::actor_cast<WebhookDeskActor>(supervised(ActorKind::webhooks, desk, "webhook_desk"));
+  return caf::actor_cast<WebhookStoreActor>(supervised(ActorKind::webhooks, desk, "webhook_desk"));
 }
 }  // namespace settled

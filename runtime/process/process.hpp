@@ -62,8 +62,8 @@ struct Process {
   std::string api_key, approver_key, secret_key;
   SharedSignIn sign_in;
   std::shared_ptr<IdentityProvider> identity_provider;  // null: there is none
-  Words own_url;                                        // of our port, once it is open
-  Words secrets_trouble, grpc_trouble;
+  SharedText own_url;                                   // of our port, once it is open
+  SharedText secrets_trouble, grpc_trouble;
   std::atomic<bool> ending{false};
   std::atomic<int> exit_code{0};
 

@@ -33,7 +33,7 @@ SandboxChild::~SandboxChild() { stop(); }
 
 void SandboxChild::start() {
   std::filesystem::create_directories(settings_.data_dir);
-  keeper_ = std::thread([this] { keep(); });
+  thread_ = std::thread([this] { keep(); });
   std::unique_lock lock(mutex_);
   changed_.wait(lock, [this] { return !url_.empty() || !failure_.empty(); });
   if (!failure_.empty()) throw std::runtime_error("the sandbox did not start: " + failure_);
@@ -45,7 +45,7 @@ void SandboxChild::stop() {
     stopping_ = true;
   }
   changed_.notify_all();
-  if (keeper_.joinable()) keeper_.join();
+  if (thread_.joinable()) thread_.join();
 }
 
 std::string SandboxChild::url() const {

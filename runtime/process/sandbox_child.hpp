@@ -41,7 +41,7 @@ class SandboxChild {
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   bool stopping_ = false;
-  std::thread keeper_;  // starts the child; the kernel's signal "your parent died" follows this thread
+  std::thread thread_;  // starts the child; the kernel's signal "your parent died" follows this thread
 };
 
 }  // namespace settled

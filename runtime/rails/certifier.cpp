@@ -41,68 +41,69 @@ PhoneNumber invented_number(const Operator& one) {
   return {};
 }
 
-Result<SettlementOrder> test_order(const CertifyConnector& wish, const RailRule& rule,
+Result<SettlementOrder> test_order(const CertifyConnector& request, const RailRule& rule,
                                    const std::vector<Operator>& operators, bool at_sandbox) {
   SettlementOrder order{.obligation_id = "certification",
                         .settlement_date = rfc3339(wall_time()).substr(0, 10)};
-  const std::string bank = !wish.bank.empty()          ? wish.bank
+  const std::string bank = !request.bank.empty()       ? request.bank
                            : rule.banks.front() != "*" ? rule.banks.front()
                                                        : "TESTSND0";
   if (const auto known = bank_or_operator_from(bank); !known) return about_field("/bank", known.refusal());
   const auto its =
       std::find_if(operators.begin(), operators.end(), [&](const Operator& one) { return one.code == bank; });
-  const auto currency = currency_from(!wish.currency.empty()   ? wish.currency
-                                      : its != operators.end() ? its->currency.code()
-                                                               : "XOF");
+  const auto currency = currency_from(!request.currency.empty() ? request.currency
+                                      : its != operators.end()  ? its->currency.code()
+                                                                : "XOF");
   if (!currency) return about_field("/currency", currency.refusal());
-  const auto amount = positive_amount(wish.amount.empty() ? "100" : wish.amount, *currency);
+  const auto amount = positive_amount(request.amount.empty() ? "100" : request.amount, *currency);
   if (!amount) return about_field("/amount", amount.refusal());
   order.amount = *amount;
   if (!rule.wallets) {
-    order.payer.bank = wish.from_bank.empty() ? "TESTCIA0" : wish.from_bank;
+    order.payer.bank = request.from_bank.empty() ? "TESTCIA0" : request.from_bank;
     order.payee.bank = bank;
     if (!rule.methods.empty()) order.method = rule.methods.front();
     return order;
   }
   order.flow = rule.pays ? Flow::disbursement : Flow::collection;
   Party& wallet = outer_party(order);
-  wallet = {bank, wish.payee.empty() && at_sandbox && its != operators.end() ? invented_number(*its)
-                                                                             : any_phone_from(wish.payee)};
+  wallet = {bank, request.payee.empty() && at_sandbox && its != operators.end()
+                      ? invented_number(*its)
+                      : any_phone_from(request.payee)};
   if (!wallet.phone)
     return Refusal{Errc::invalid_value, "/payee", say_connector("no_test_payee", bank),
                    verbatim("+233241234567")};
   return order;
 }
 
-ConnectorDocument run_certification(const CertifierSettings& settings, const CertifyConnector& wish) {
-  const auto rail = settings.rails->find(wish.name);
-  if (auto refusal = why_not_certified(settings, wish.name, rail)) return {.refusal = std::move(*refusal)};
+ConnectorDocument run_certification(const CertifierSettings& settings, const CertifyConnector& request) {
+  const auto rail = settings.rails->find(request.name);
+  if (auto refusal = why_not_certified(settings, request.name, rail)) return {.refusal = std::move(*refusal)};
   const TestSystem far_end(rail->http, rail->address);
-  const auto order = test_order(wish, rail->rule, settings.operators(), far_end.is_sandbox());
+  const auto order = test_order(request, rail->rule, settings.operators(), far_end.is_sandbox());
   if (!order) return {.refusal = order.refusal()};
 
   auto [passed, json] = certify({*rail->connector, far_end, *order, settings.ids, settings.keep_going});
-  json.text("connector", wish.name)
+  json.text("connector", request.name)
       .text("type", rail->config.type)
       .number("version", rail->setup.version)
       .text("address", rail->address);
   json.text("amount", format_amount(order->amount.minor, order->amount.currency))
       .text("currency", order->amount.currency.code());
-  const auto report = json.text("by", wish.caller.client).text("at", rfc3339(wall_time())).done();
-  if (settings.keep_going()) keep_certification(settings.database, wish.name, report);
+  const auto report = json.text("by", request.caller.client).text("at", rfc3339(wall_time())).done();
+  if (settings.keep_going()) keep_certification(settings.database, request.name, report);
   caf::anon_send(
       settings.ledger,
       NoteEvent{
           .kind = "connector.certification_ran",
-          .payload = JsonObject{}.text("name", wish.name).raw("passed", passed ? "true" : "false").done(),
-          .caller = wish.caller});
+          .payload = JsonObject{}.text("name", request.name).raw("passed", passed ? "true" : "false").done(),
+          .caller = request.caller});
   return {report};
 }
 
 CertifierActor::behavior_type certifier(CertifierActor::pointer, const CertifierSettings& settings) {
-  return {[settings](const CertifyConnector& wish) -> caf::result<ConnectorDocument> {
+  return {[settings](const CertifyConnector& request) -> caf::result<ConnectorDocument> {
     try {
-      return run_certification(settings, wish);
+      return run_certification(settings, request);
     } catch (const std::runtime_error& e) {
       return caf::make_error(caf::sec::runtime_error, std::string("database: ") + e.what());
     }

@@ -8,13 +8,13 @@
 #pragma once
 #include "domain/wallets/operators.hpp"
 #include "messages/connectors.hpp"
-#include "runtime/rails/rail_directory.hpp"
+#include "runtime/rails/connector_registry.hpp"
 #include "storage/database_url.hpp"
 
 namespace settled {
 
 struct CertifierSettings {
-  const RailDirectory* rails = nullptr;
+  const ConnectorRegistry* rails = nullptr;
   DatabaseUrl database;
   LedgerActor ledger;
   Ids ids;

@@ -105,16 +105,18 @@ ActorsFound ActorTree::kill(const std::string& name) {
 SupervisorActor::behavior_type supervisor(SupervisorActor::pointer, ActorTree* tree, bool may_kill) {
   return {
       [=](const ReadActors&) { return ActorsFound{tree->all()}; },
-      [=](const RestartActor& wish) {
-        auto found = tree->restart(wish.name);
-        if (!found.actors.empty()) log_info("actor_unparked", {{"actor", wish.name}, {"by", wish.client}});
+      [=](const RestartActor& request) {
+        auto found = tree->restart(request.name);
+        if (!found.actors.empty())
+          log_info("actor_unparked", {{"actor", request.name}, {"by", request.client}});
         return found;
       },
-      [=](const KillActor& wish) {
+      [=](const KillActor& request) {
         if (!may_kill)
           return ActorsFound{.refusal = {Errc::forbidden, "path:id", say_rail("no_kill_in_production")}};
-        auto found = tree->kill(wish.name);
-        if (!found.actors.empty()) log_warning("actor_killed", {{"actor", wish.name}, {"by", wish.client}});
+        auto found = tree->kill(request.name);
+        if (!found.actors.empty())
+          log_warning("actor_killed", {{"actor", request.name}, {"by", request.client}});
         return found;
       },
   };

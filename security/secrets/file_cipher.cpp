@@ -27,7 +27,7 @@ FileBytes::Read decrypting(const FileBytes::Read& stored, std::size_t size, cons
 }
 }  // namespace
 
-FileCipher::FileCipher(std::shared_ptr<SecretKeeper> secrets, bool encrypts) : secrets_(std::move(secrets)) {
+FileCipher::FileCipher(std::shared_ptr<SecretCache> secrets, bool encrypts) : secrets_(std::move(secrets)) {
   if (!encrypts) return;
   data_key_ = random_hex(32);
   wrapped_ = secrets_->store().wrap(data_key_);

@@ -8,7 +8,7 @@
 #pragma once
 #include "domain/bulk/file_bytes.hpp"
 #include "domain/digest.hpp"
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 
 #include <map>
 #include <memory>
@@ -20,7 +20,7 @@ namespace settled {
 class FileCipher {
  public:
   /// With `encrypts` it asks the store now, so that no upload has to. Throws SecurityError.
-  FileCipher(std::shared_ptr<SecretKeeper> secrets, bool encrypts);
+  FileCipher(std::shared_ptr<SecretCache> secrets, bool encrypts);
 
   /// REQUIRES: `hash` is the SHA-256 of `content`.
   FileBytes stored_form(const FileBytes& content, const Digest& hash) const;
@@ -32,7 +32,7 @@ class FileCipher {
  private:
   std::string unwrapped(const std::string& wrapped);
 
-  const std::shared_ptr<SecretKeeper> secrets_;
+  const std::shared_ptr<SecretCache> secrets_;
   std::string data_key_, wrapped_;  // empty: new files stay plain
   std::mutex mutex_;
   std::map<std::string, std::string> data_keys_;  // by their wrapped form

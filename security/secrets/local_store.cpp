@@ -2,7 +2,7 @@
 
 #include "security/hmac.hpp"
 #include "security/secrets/aes_gcm.hpp"
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 #include "text/catalogue/secrets.hpp"
 #include "text/encoding/base64.hpp"
 

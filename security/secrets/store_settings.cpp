@@ -1,7 +1,7 @@
 #include "security/secrets/store_settings.hpp"
 
 #include "security/secrets/local_store.hpp"
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 #include "security/secrets/vault_store.hpp"
 
 #include <array>
@@ -12,12 +12,12 @@ std::string_view to_string(VaultAuth auth) {
   return names.at(static_cast<std::size_t>(auth));
 }
 
-std::shared_ptr<SecretKeeper> make_secret_keeper(const VaultSettings& vault, const std::string& data_dir) {
+std::shared_ptr<SecretCache> make_secret_cache(const VaultSettings& vault, const std::string& data_dir) {
   std::shared_ptr<SecretStore> store;
   if (!vault.address.empty())
     store = make_vault_store(vault);
   else if (!data_dir.empty())
     store = std::make_shared<LocalStore>(data_dir);
-  return std::make_shared<SecretKeeper>(std::move(store), vault.cache_max);
+  return std::make_shared<SecretCache>(std::move(store), vault.cache_max);
 }
 }  // namespace settled

@@ -1,4 +1,4 @@
-// [vault], and the keeper of secrets that follows from it.
+// [vault], and the cache of secrets that follows from it.
 #pragma once
 #include "security/secret.hpp"
 
@@ -33,8 +33,8 @@ struct VaultSettings {
   std::chrono::seconds cache_max{86'400};
 };
 
-class SecretKeeper;
+class SecretCache;
 
 /// Without a Vault, the local store in `data_dir` stands in, unless that is empty. It makes no call yet.
-std::shared_ptr<SecretKeeper> make_secret_keeper(const VaultSettings& vault, const std::string& data_dir);
+std::shared_ptr<SecretCache> make_secret_cache(const VaultSettings& vault, const std::string& data_dir);
 }  // namespace settled

@@ -1,6 +1,6 @@
 #include "security/secrets/vault_store.hpp"
 
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 #include "security/secrets/vault_call.hpp"
 #include "text/catalogue/secrets.hpp"
 #include "text/encoding/base64.hpp"

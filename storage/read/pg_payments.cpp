@@ -180,7 +180,7 @@ EventPage read_payment_timeline(pqxx::transaction_base& tx, const ReadPaymentTim
   return page;
 }
 
-WaysFound read_ways(pqxx::transaction_base& tx, const ReadWays& q) {
+RoutesFound read_routes(pqxx::transaction_base& tx, const ReadRoutes& q) {
   const std::string kind(routed_event);
   pqxx::result rows;
   if (!q.payment) {
@@ -201,7 +201,7 @@ WaysFound read_ways(pqxx::transaction_base& tx, const ReadWays& q) {
       where e.subject in (select id from chain) and e.kind = $2 order by e.seq limit $3)",
                           to_string(*first), kind, q.limit);
   }
-  WaysFound found;
+  RoutesFound found;
   for (const auto& row : rows) found.choices.push_back({{uuid_from(row[0].c_str()).value()}, row[1].c_str()});
   return found;
 }

@@ -12,6 +12,6 @@ std::vector<PaymentView> whole_payments(pqxx::transaction_base& tx, const std::v
 PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& question);
 RefundPage list_refunds(pqxx::transaction_base& tx, const ListRefunds& q);
 EventPage read_payment_timeline(pqxx::transaction_base& tx, const ReadPaymentTimeline& question);
-WaysFound read_ways(pqxx::transaction_base& tx, const ReadWays& question);
+RoutesFound read_routes(pqxx::transaction_base& tx, const ReadRoutes& question);
 
 }  // namespace settled

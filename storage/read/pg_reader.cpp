@@ -136,7 +136,7 @@ EventsCommitted read(pqxx::work& tx, const ReadLastEvent& q, const std::string& 
       .stream = stream, .last_seq = rows[0][0].as<std::int64_t>(), .database_time = rows[0][2].as<Micros>()};
 }
 
-RecordPage read(pqxx::work& tx, const ListRecords& q) { return read_records(tx, q); }
+WorkItemPage read(pqxx::work& tx, const ListWorkItems& q) { return read_records(tx, q); }
 IncidentPage read(pqxx::work& tx, const ListIncidents& q) { return read_incidents(tx, q); }
 MoneyAtBanks read(pqxx::work& tx, const ReadMoneyAtBanks&) { return read_money_at_banks(tx); }
 
@@ -172,7 +172,7 @@ PaymentPage read(pqxx::work& tx, const ReadPayment& q) { return read_payment(tx,
 PaymentPage read(pqxx::work& tx, const ListPayments& q) { return list_payments(tx, q); }
 RefundPage read(pqxx::work& tx, const ListRefunds& q) { return list_refunds(tx, q); }
 EventPage read(pqxx::work& tx, const ReadPaymentTimeline& q) { return read_payment_timeline(tx, q); }
-WaysFound read(pqxx::work& tx, const ReadWays& q) { return read_ways(tx, q); }
+RoutesFound read(pqxx::work& tx, const ReadRoutes& q) { return read_routes(tx, q); }
 ActivityPage read(pqxx::work& tx, const ListActivity& q) { return list_activity(tx, q); }
 Overview read(pqxx::work& tx, const ReadOverview& q) { return read_overview(tx, q); }
 BalanceCourse read(pqxx::work& tx, const ReadBalances& q) { return read_balances(tx, q); }
@@ -181,9 +181,9 @@ LiquidityFound read(pqxx::work& tx, const ReadLiquidity& q) { return read_liquid
 
 template <class Question>
 constexpr PgPolicy reader_policy =
-    OneOf<Question, ListSettlements, ListAccounts, ListRecords, SumSettlements, SumRecords, FindText,
-          ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadWays, ListActivity, ReadOverview,
-          ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney>
+    OneOf<Question, ListSettlements, ListAccounts, ListWorkItems, SumSettlements, SumRecords, FindText,
+          ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadRoutes, ListActivity,
+          ReadOverview, ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney>
         ? pg_policy::list
         : pg_policy::read;
 }  // namespace

@@ -108,7 +108,7 @@ std::string record_of(const pqxx::row& row, const RecordList& list) {
 }
 
 /// "lists.breaks where …". The values of $1 to $5 are those of `run`.
-std::string matching(const ListRecords& q, const RecordList& list) {
+std::string matching(const ListWorkItems& q, const RecordList& list) {
   return fmt::format(
       "lists.{} where ($1 = '' or ({})) and ($2::uuid is null or {}) and ($3::uuid is null or {} < $3)"
       " and ($4 = '' or $4 = {}) and ($5 = '' or spellings($5) && array[{}]::text[])",
@@ -116,17 +116,17 @@ std::string matching(const ListRecords& q, const RecordList& list) {
       q.by_account ? "$2 in (debit_account, credit_account)" : list.has_subject, list.key, list.connector,
       list.banks);
 }
-pqxx::result run(pqxx::transaction_base& tx, const std::string& sql, const ListRecords& q) {
+pqxx::result run(pqxx::transaction_base& tx, const std::string& sql, const ListWorkItems& q) {
   return tx.exec_params(sql, q.state, or_null(q.subject), or_null(q.before), q.connector, q.bank);
 }
 }  // namespace
 
-RecordPage read_records(pqxx::transaction_base& tx, const ListRecords& q) {
+WorkItemPage read_records(pqxx::transaction_base& tx, const ListWorkItems& q) {
   const auto& list = list_of(q.kind);
   const auto rows = run(
       tx, fmt::format("select * from {} order by {} desc limit {}", matching(q, list), list.key, q.limit + 1),
       q);
-  RecordPage page;
+  WorkItemPage page;
   for (const auto& row : rows) {
     if (page.items.size() == static_cast<std::size_t>(q.limit)) break;
     page.items.push_back(record_of(row, list));
@@ -135,7 +135,7 @@ RecordPage read_records(pqxx::transaction_base& tx, const ListRecords& q) {
   return page;
 }
 
-GroupSums sum_records(pqxx::transaction_base& tx, const ListRecords& q) {
+GroupSums sum_records(pqxx::transaction_base& tx, const ListWorkItems& q) {
   return sums_of(run(tx, sum_up("''", "''", matching(q, list_of(q.kind))), q));
 }
 }  // namespace settled

@@ -5,6 +5,6 @@
 #include <pqxx/pqxx>
 
 namespace settled {
-RecordPage read_records(pqxx::transaction_base& tx, const ListRecords& question);
-GroupSums sum_records(pqxx::transaction_base& tx, const ListRecords& question);
+WorkItemPage read_records(pqxx::transaction_base& tx, const ListWorkItems& question);
+GroupSums sum_records(pqxx::transaction_base& tx, const ListWorkItems& question);
 }  // namespace settled

@@ -67,30 +67,31 @@ std::vector<MatchView> read_matches(StatementWork& work, const std::string& whic
   return matches;
 }
 
-Result<MatchView> make_match(StatementWork& work, HandMatch& wish, const std::string& by) {
+Result<MatchView> make_match(StatementWork& work, HandMatch& request, const std::string& by) {
   const std::string reason(to_string(MatchReason::by_hand));
-  if (wish.suggestion != 0) {
+  if (request.suggestion != 0) {
     const auto found = work.run(
         "delete from reconciliation_matches where id = $1 and state = 'suggested' returning account_id, "
         "lines, entries",
-        wish.suggestion);
-    if (found.empty()) return no_such_match(wish.suggestion);
-    wish = {{uuid_in(found[0][0])}, numbers_in(found[0][1]), numbers_in(found[0][2]), wish.suggestion};
+        request.suggestion);
+    if (found.empty()) return no_such_match(request.suggestion);
+    request = {{uuid_in(found[0][0])}, numbers_in(found[0][1]), numbers_in(found[0][2]), request.suggestion};
   }
-  const auto account = read_our_account(work, wish.account);
+  const auto account = read_our_account(work, request.account);
   if (!account)
-    return Refusal{Errc::not_found, "/account", say_reconciliation("not_our_account", wish.account.text()),
+    return Refusal{Errc::not_found, "/account", say_reconciliation("not_our_account", request.account.text()),
                    say_reconciliation("nostro_or_treasury")};
-  for (auto* ids : {&wish.lines, &wish.entries}) {
+  for (auto* ids : {&request.lines, &request.entries}) {
     std::sort(ids->begin(), ids->end());
     ids->erase(std::unique(ids->begin(), ids->end()), ids->end());
   }
-  if (auto refusal = not_open(work, account->id, ItemName::Of::line, wish.lines)) return std::move(*refusal);
-  if (auto refusal = not_open(work, account->id, ItemName::Of::entry, wish.entries))
+  if (auto refusal = not_open(work, account->id, ItemName::Of::line, request.lines))
+    return std::move(*refusal);
+  if (auto refusal = not_open(work, account->id, ItemName::Of::entry, request.entries))
     return std::move(*refusal);
 
-  const auto id = to_string(account->id.uuid), lines = array_text(wish.lines),
-             entries = array_text(wish.entries);
+  const auto id = to_string(account->id.uuid), lines = array_text(request.lines),
+             entries = array_text(request.entries);
   const auto sums = work.one(
       fmt::format(R"(
       select {}, {}, min(day), max(day) from (
@@ -129,7 +130,7 @@ Result<MatchView> make_match(StatementWork& work, HandMatch& wish, const std::st
       values (coalesce(nullif($9::bigint, 0), nextval('reconciliation_matches_id_seq')), $1, $2, $3, $4, 'matched', $5, $6, $7, $8)
       returning id)",
                              id, in_books, std::string(sums[2].c_str()), std::string(sums[3].c_str()), reason,
-                             lines, entries, by, wish.suggestion);
+                             lines, entries, by, request.suggestion);
   note_matched_returns(work, id, "m.id = " + std::to_string(number_in(made[0])));
   return match_with_id(work, number_in(made[0]));
 }

@@ -28,8 +28,8 @@ std::vector<std::int64_t> match_hub_lines(StatementWork& work, AccountId account
 // pg_matches.cpp
 /// `which` is a condition on `m`, with its order and limit, and may use $1.
 std::vector<MatchView> read_matches(StatementWork& work, const std::string& which, const std::string& value);
-/// Gives `wish` the items of its suggestion.
-Result<MatchView> make_match(StatementWork& work, HandMatch& wish, const std::string& by);
+/// Gives `request` the items of its suggestion.
+Result<MatchView> make_match(StatementWork& work, HandMatch& request, const std::string& by);
 Result<MatchView> undo_match(StatementWork& work, std::int64_t id, const std::string& by);
 
 // pg_proof.cpp

@@ -75,16 +75,16 @@ class PgStatementStore final : public StatementStore {
     return committed([&](StatementWork& work) { return compare_account(work, account, rule); });
   }
 
-  Result<MatchView> match_by_hand(const HandMatch& wish, const std::string& by) override {
+  Result<MatchView> match_by_hand(const HandMatch& request, const std::string& by) override {
     const auto work = begin();
-    HandMatch whole = wish;
+    HandMatch whole = request;
     auto made = make_match(*work, whole, by);
     if (made) work->commit();
     return made;
   }
 
-  Result<HandMatch> try_match(const HandMatch& wish) override {
-    HandMatch whole = wish;
+  Result<HandMatch> try_match(const HandMatch& request) override {
+    HandMatch whole = request;
     if (auto made = make_match(*begin(), whole, ""); !made) return std::move(made.refusal());
     return whole;
   }

@@ -130,7 +130,7 @@ IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, const BooksPtr
   };
 }
 
-BulkDeskActor::behavior_type silent_desk(BulkDeskActor::pointer, const BooksPtr& books) {
+BulkSupervisorActor::behavior_type silent_desk(BulkSupervisorActor::pointer, const BooksPtr& books) {
   return {
       [](const UploadBulk&) { return BulkFound{}; },
       [](const ChangeBulk&) { return BulkFound{}; },
@@ -150,7 +150,7 @@ struct Fixture {
                            .intake = world.system().spawn(intake_in_memory, books),
                            .portion = 10,
                            .careful_portion = 3};
-  BulkDeskActor desk = world.system().spawn(silent_desk, books);
+  BulkSupervisorActor desk = world.system().spawn(silent_desk, books);
   BulkJobActor actor;
 
   Fixture() {

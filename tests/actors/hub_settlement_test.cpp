@@ -1,5 +1,5 @@
-#include "actors/hub/hub_desk.hpp"
 #include "actors/hub/hub_recorder.hpp"
+#include "actors/hub/hub_supervisor.hpp"
 #include "domain/hub/hub_events.hpp"
 #include "tests/sim/virtual_actors.hpp"
 
@@ -140,14 +140,14 @@ struct Fixture {
   std::shared_ptr<FakeHub> hub = std::make_shared<FakeHub>(world);
   MemoryHubBooks books;
   Names events;
-  HubDeskActor desk;
+  HubSupervisorActor desk;
 
   Fixture() { start(); }
   ~Fixture() { world.kill_all_but({}); }
 
   /// As after a restart: hub and books are as they were.
   void start() {
-    const auto keeper = world.system().spawn([this](caf::event_based_actor*) -> caf::behavior {
+    const auto books_checker = world.system().spawn([this](caf::event_based_actor*) -> caf::behavior {
       return {[this](const ReadHubCase& q) { return books.answer(q); },
               [this](const ListHubCases& q) { return books.answer(q); },
               [this](const KeepHubCase& q) { return books.answer(q); },
@@ -163,17 +163,18 @@ struct Fixture {
         return EventNoted{};
       }};
     });
-    const auto recorder =
-        world.system().spawn(hub_recorder, HubRecorderSettings{caf::actor_cast<HubBooksWithEvents>(keeper),
-                                                               caf::actor_cast<LedgerActor>(ledger)});
+    const auto recorder = world.system().spawn(
+        hub_recorder, HubRecorderSettings{caf::actor_cast<HubBooksWithEvents>(books_checker),
+                                          caf::actor_cast<LedgerActor>(ledger)});
     const auto context =
         std::make_shared<HubContext>(HubContext{.hub = hub,
-                                                .books = caf::actor_cast<HubBooksActor>(keeper),
+                                                .books = caf::actor_cast<HubBooksActor>(books_checker),
                                                 .recorder = recorder,
                                                 .policy = {},
                                                 .clock = world.wall(),
                                                 .ids = world.ids()});
-    desk = caf::actor_cast<HubDeskActor>(world.system().spawn(hub_desk, HubDeskSettings{.context = context}));
+    desk = caf::actor_cast<HubSupervisorActor>(
+        world.system().spawn(hub_supervisor, HubSupervisorSettings{.context = context}));
   }
 
   static HubNotice notice(const std::string& who, std::int64_t minor = 50'000,

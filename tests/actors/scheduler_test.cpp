@@ -15,8 +15,8 @@ struct Promises {
   std::vector<caf::typed_response_promise<Count>> kept;
 };
 
-/// What the keeper of these tests answers.
-struct Keeper {
+/// What the books checker of these tests answers.
+struct BooksChecker {
   std::vector<JobView> kept;
   bool forgets = false;      // the last runs cannot be read
   std::string cannot_check;  // why; empty: it can
@@ -26,7 +26,8 @@ struct Keeper {
   std::function<void()> on_check = [] {};
 };
 
-KeeperActor::behavior_type scripted_keeper(KeeperActor::pointer, const std::shared_ptr<Keeper>& script) {
+BooksCheckerActor::behavior_type scripted_books_checker(BooksCheckerActor::pointer,
+                                                        const std::shared_ptr<BooksChecker>& script) {
   return {
       [=](const CheckInvariants&) -> caf::result<InvariantReport> {
         ++script->checks;
@@ -78,13 +79,13 @@ IntakeActor::behavior_type silent_intake(IntakeActor::stateful_pointer<Promises>
 
 struct Fixture {
   tests::VirtualActors world;
-  std::shared_ptr<Keeper> keeper = std::make_shared<Keeper>();
+  std::shared_ptr<BooksChecker> books_checker = std::make_shared<BooksChecker>();
   std::vector<InvariantReport> told;
   std::vector<std::string> doubts;
   SchedulerSettings settings;
 
   Fixture() {
-    settings.keeper = world.system().spawn(scripted_keeper, keeper);
+    settings.books_checker = world.system().spawn(scripted_books_checker, books_checker);
     settings.clock = world.wall();
     settings.steady = world.steady();
     settings.on_unchecked = [this](const std::string& why) { doubts.push_back(why); };
@@ -106,17 +107,17 @@ struct Fixture {
 BOOST_FIXTURE_TEST_SUITE(scheduler_actor, Fixture)
 
 BOOST_AUTO_TEST_CASE(the_books_are_checked_at_once_after_a_start_whenever_they_were_last_checked) {
-  keeper->kept = {{.name = "check_invariants", .last_started = world.wall()(), .runs = 7}};
+  books_checker->kept = {{.name = "check_invariants", .last_started = world.wall()(), .runs = 7}};
   start();
   world.advance(1ms);
-  BOOST_TEST(keeper->checks == 1);
+  BOOST_TEST(books_checker->checks == 1);
   BOOST_TEST(told.size() == 1U);
   world.advance(settings.check_every);
-  BOOST_TEST(keeper->checks == 2);
+  BOOST_TEST(books_checker->checks == 2);
 }
 
 BOOST_AUTO_TEST_CASE(the_books_are_checked_at_once_also_where_nobody_knows_when_jobs_ran) {
-  keeper->forgets = true;
+  books_checker->forgets = true;
   start();
   world.advance(1ms);
   BOOST_TEST(told.size() == 1U);
@@ -125,7 +126,7 @@ BOOST_AUTO_TEST_CASE(the_books_are_checked_at_once_also_where_nobody_knows_when_
 BOOST_AUTO_TEST_CASE(books_that_cannot_be_checked_three_times_in_a_row_are_doubted_until_they_can_be) {
   const auto scheduler = start();
   world.advance(1ms);
-  keeper->cannot_check = "no such view";
+  books_checker->cannot_check = "no such view";
   world.advance(2 * settings.check_every);
   BOOST_TEST(doubts.empty());
   const auto failing = invariants(scheduler);
@@ -136,7 +137,7 @@ BOOST_AUTO_TEST_CASE(books_that_cannot_be_checked_three_times_in_a_row_are_doubt
   BOOST_TEST(doubts.front().find("no such view") != std::string::npos);
   world.advance(settings.check_every);
   BOOST_TEST(invariants(scheduler).stale);
-  keeper->cannot_check.clear();
+  books_checker->cannot_check.clear();
   const auto reports = told.size();
   world.advance(settings.check_every);
   BOOST_TEST(told.size() == reports + 1);
@@ -147,25 +148,25 @@ BOOST_AUTO_TEST_CASE(books_that_cannot_be_checked_three_times_in_a_row_are_doubt
 BOOST_AUTO_TEST_CASE(a_database_that_is_away_is_no_doubt_about_the_books) {
   const auto scheduler = start();
   world.advance(1ms);
-  keeper->cannot_check = "connection refused";
-  keeper->trouble = database_away;
+  books_checker->cannot_check = "connection refused";
+  books_checker->trouble = database_away;
   world.advance(20 * settings.check_every);
   BOOST_TEST(doubts.empty());
   BOOST_TEST(!invariants(scheduler).failure.empty());
 }
 
 BOOST_AUTO_TEST_CASE(a_clock_that_is_set_while_a_job_runs_does_not_change_when_it_runs_again) {
-  keeper->on_check = [this] { world.set_wall(1h); };
+  books_checker->on_check = [this] { world.set_wall(1h); };
   start();
   world.advance(settings.check_every + 1s);
-  BOOST_TEST(keeper->checks == 2);
+  BOOST_TEST(books_checker->checks == 2);
 }
 
 BOOST_AUTO_TEST_CASE(a_last_run_in_the_future_makes_nobody_wait_longer_than_usual) {
-  keeper->kept = {{.name = "cleanup", .last_started = world.wall()() + Micros(86'400'000'000) * 365}};
+  books_checker->kept = {{.name = "cleanup", .last_started = world.wall()() + Micros(86'400'000'000) * 365}};
   start();
   world.advance(settings.cleanup_every + 1s);
-  BOOST_TEST(keeper->archivings == 1);
+  BOOST_TEST(books_checker->archivings == 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_job_whose_question_died_with_the_intake_has_failed_and_runs_again) {

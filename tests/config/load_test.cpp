@@ -1,8 +1,8 @@
 #include "config/load.hpp"
 
 #include "config/address.hpp"
-#include "config/front_door.hpp"
 #include "config/schema.hpp"
+#include "config/sign_in.hpp"
 #include "config/sources/collector.hpp"
 #include "connectors/registry.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"

@@ -3,7 +3,7 @@
 #include "config/connectors/connector_json.hpp"
 #include "config/schema.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(a_payment_that_is_on_us_needs_no_connector) {
 // This only reads settings: no connector is made.
 BOOST_AUTO_TEST_CASE(a_record_with_a_link_local_address_is_refused_in_each_spelling) {
   const Variables variables{{"KEY", "s"}};
-  SecretKeeper secrets(nullptr, 1h);
+  SecretCache secrets(nullptr, 1h);
   const auto wrong_field = [&](const std::string& host) {
     std::vector<Refusal> problems;
     connector_from(

@@ -42,7 +42,7 @@ struct FakeBooks {
   OperatorAction action;  // the pending one
   std::vector<Means> means{{"ABIDCIAB", *currency_from("XOF"), 1000, {}},
                            {"DAKRSNDA", *currency_from("XOF"), 50, {}}};
-  ListRecords last_list;
+  ListWorkItems last_list;
   ListSettlements last_search;
   ListPayments last_payments;
   std::string way;  // the recorded choice of each payment, as JSON
@@ -416,7 +416,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
         if (!q.note.empty()) books->incident.notes.push_back({books->now, q.caller.client, q.note});
         return {books->incident, {}};
       },
-      [](const PlanWays&) { return WaysFound{}; },
+      [](const PlanRoutes&) { return RoutesFound{}; },
       [](const PreviewOrder&) { return OrderPreview{}; },
       [](const TryOrders& q) {
         return OrdersTried{std::vector<OrdersTried::Verdict>(q.orders.size()), {}};
@@ -523,7 +523,7 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
             const std::lock_guard lock(books->mutex);
             return {books->entries, 0};
           },
-          [=](const ListRecords& q) -> RecordPage {
+          [=](const ListWorkItems& q) -> WorkItemPage {
             const std::lock_guard lock(books->mutex);
             books->last_list = q;
             return {{R"({"settlement":"set_x","age_s":7})", R"({"settlement":"set_y","age_s":9})"},
@@ -613,9 +613,9 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
             const std::lock_guard lock(books->mutex);
             return {books->events, 0};
           },
-          [=](const ReadWays& q) -> WaysFound {
+          [=](const ReadRoutes& q) -> RoutesFound {
             const std::lock_guard lock(books->mutex);
-            WaysFound found;
+            RoutesFound found;
             for (const auto& [id, s] : books->settlements)
               if (at_operators(s.order) && (!q.payment || q.payment == id))
                 found.choices.push_back({id, books->way});

@@ -24,7 +24,7 @@ struct AtTheDesk : House {
 };
 }  // namespace
 
-BOOST_FIXTURE_TEST_SUITE(desk, AtTheDesk)
+BOOST_FIXTURE_TEST_SUITE(context, AtTheDesk)
 
 BOOST_AUTO_TEST_CASE(every_filter_of_the_settlements_reaches_the_search) {
   found(

@@ -590,7 +590,7 @@ std::vector<RawClient> one_is_written_and_one_waits(House& house) {
 
 BOOST_AUTO_TEST_CASE(a_full_house_refuses_at_the_door_and_recovers) {
   FrontLimits limits;
-  limits.tickets_max = 8;
+  limits.pending_max = 8;
   limits.answer_max = 3s;
   House house(limits);
   house.books->silent = true;
@@ -613,7 +613,7 @@ BOOST_AUTO_TEST_CASE(a_full_house_refuses_at_the_door_and_recovers) {
 BOOST_AUTO_TEST_CASE(orders_behind_more_than_may_wait_are_turned_away_by_their_head) {
   FrontLimits limits;
   limits.submissions_max = 1;
-  limits.turn_orders_max = 0;
+  limits.backlog_orders_max = 0;
   limits.answer_max = 3s;
   House house(limits);
   BOOST_TEST(house.post("/api/v1/settlements", good_order, "known")->status == 202);
@@ -637,7 +637,7 @@ BOOST_AUTO_TEST_CASE(
     orders_that_would_wait_too_long_for_their_turn_are_turned_away_at_once_and_replays_are_not) {
   FrontLimits limits;
   limits.submissions_max = 1;
-  limits.turn_max = 50ms;
+  limits.backlog_max = 50ms;
   limits.answer_max = 3s;
   House house(limits);
   BOOST_TEST(house.post("/api/v1/settlements", good_order, "known")->status == 202);

@@ -29,13 +29,13 @@ struct Config : caf::actor_system_config {
 /// Passes through the lock of the books before and after each request. So a test may use them between its
 /// requests: a socket alone orders nothing for ThreadSanitizer.
 struct OrderedClient {
-  struct Turn {
-    ~Turn() { const std::lock_guard lock(books.mutex); }
+  struct Backlog {
+    ~Backlog() { const std::lock_guard lock(books.mutex); }
     httplib::Client* operator->() const { return client; }
     httplib::Client* client;
     FakeBooks& books;
   };
-  Turn operator->() const {
+  Backlog operator->() const {
     const std::lock_guard lock(books->mutex);
     return {client.get(), *books};
   }

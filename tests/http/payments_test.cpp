@@ -1,7 +1,7 @@
 // Payments over operators at the API: what is read from a request, how each wrong field is named, and what
 // the answers say. The books behind it are simple; tests/e2e/payments_test.cpp has the whole way.
 #include "domain/settlements/kinds.hpp"
-#include "domain/wallets/way.hpp"
+#include "domain/wallets/payment_route.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "tests/http/house_impl.hpp"
 
@@ -206,7 +206,7 @@ BOOST_AUTO_TEST_CASE(every_filter_of_the_payments_reaches_the_search) {
 BOOST_AUTO_TEST_CASE(a_route_is_explained_and_compared_with_other_weights) {
   const Currency ghs = *currency_from("GHS");
   // "near" fits the number, "cheap" costs nothing.
-  WayChoice choice{.amount = {1'000, ghs}, .collects = true};
+  RouteChoice choice{.amount = {1'000, ghs}, .collects = true};
   choice.ways = {{.connector = "near", .operator_code = "MTN-GH", .number = 1000, .cost = 50},
                  {.connector = "cheap", .operator_code = "AT-GH", .number = 0, .cost = 0}};
   choice.choose();

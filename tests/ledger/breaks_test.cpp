@@ -39,7 +39,7 @@ struct Disputed : tests::Payments {
     const BreakId* found = book.breaks().find(kind, of);
     BOOST_REQUIRE_MESSAGE(found, "no break " << kind);
     const BreakId open = *found;
-    const auto asked = book.break_desk.close_break(
+    const auto asked = book.break_operations.close_break(
         {Caller::a_person("ada"), open, "agreed with the bank", book_to}, batch, {past(of)});
     if (asked.refusal.code != Errc::ok) return asked.refusal.code;
     commit();
@@ -73,7 +73,7 @@ struct Disputed : tests::Payments {
   }
   std::int64_t escalated() {
     now += 1'000'000;
-    const auto opened = book.break_desk.escalate_unknowns(
+    const auto opened = book.break_operations.escalate_unknowns(
         {.unknown_before = now}, [this] { return BreakId{id()}; }, batch);
     commit();
     return opened;
@@ -154,7 +154,7 @@ BOOST_AUTO_TEST_CASE(a_system_cannot_close_a_break_about_money) {
   ends(s, false);
   says(s, Outcome::completed);
   const CloseBreak request{"erp", *book.breaks().find(Breaks::late_success, s->id), "fine"};
-  BOOST_TEST(to_string(book.break_desk.close_break(request, batch, {past(s->id)}).refusal.code) ==
+  BOOST_TEST(to_string(book.break_operations.close_break(request, batch, {past(s->id)}).refusal.code) ==
              "forbidden");
 }
 
@@ -194,7 +194,7 @@ BOOST_AUTO_TEST_CASE(other_payments_cannot_spend_what_is_in_transit) {
 BOOST_AUTO_TEST_CASE(a_collection_without_a_verdict_opens_a_break_which_the_late_money_ends) {
   const auto s = collect(300);
   abandoned(s);
-  book.break_desk.escalate_unknowns(
+  book.break_operations.escalate_unknowns(
       {.without_verdict = {recorded(s)}}, [this] { return BreakId{id()}; }, batch);
   commit();
   BOOST_TEST(book.breaks().count(Breaks::no_verdict) == 1U);
@@ -207,7 +207,7 @@ BOOST_AUTO_TEST_CASE(a_collection_without_a_verdict_opens_a_break_which_the_late
 BOOST_AUTO_TEST_CASE(many_notices_under_one_reference_open_one_break) {
   const HubNotice notice{.participant = "mtn-ci", .amount = {5, xof}, .reference = "R-1"};
   for (int i = 0; i < 3; ++i) {
-    book.break_desk.note_event({"hub.notice_conflict", "{}", notice}, batch);
+    book.break_operations.note_event({"hub.notice_conflict", "{}", notice}, batch);
     commit();
     restart();
   }

@@ -24,7 +24,7 @@ struct Night : LedgerByHand {
     return step(open(key, minor), {Event::doubt});
   }
   std::int64_t escalate() {
-    const auto opened = book.break_desk.escalate_unknowns(
+    const auto opened = book.break_operations.escalate_unknowns(
         {.unknown_before = now + 1}, [this] { return BreakId{id()}; }, batch);
     commit();
     return opened;

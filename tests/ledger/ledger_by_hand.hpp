@@ -88,7 +88,7 @@ struct LedgerByHand {
   void set_bank(const std::string& bic, BankStatus status) {
     ChangeRules change{.caller = "ops"};
     change.put_bank = BankProfile{.bic = bic, .status = status};
-    book.rule_desk.change_rules(change, batch);
+    book.rule_operations.change_rules(change, batch);
     commit();
   }
   /// A new book over what is on the disk, as after a restart.
@@ -107,7 +107,7 @@ struct LedgerByHand {
   /// Its bank answers after it has ended here. Returns what takes the money back.
   SettlementPtr hears_late(const SettlementPtr& s, Outcome outcome) {
     auto known = past(s->id);
-    auto next = book.break_desk.compare_late_answer(
+    auto next = book.break_operations.compare_late_answer(
         {id()}, known, {.kind = Attempt::Kind::inquiry, .answer = {.outcome = outcome}},
         [](auto&&...) { return false; }, batch);
     commit();

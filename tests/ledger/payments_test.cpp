@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(after_an_operators_cut_off_another_way_to_the_wallet_comes_
 BOOST_AUTO_TEST_CASE(an_approved_change_of_an_operator_holds_for_the_next_payment) {
   BOOST_TEST(collect(500)->connector == "mtn");
   const std::string value = R"({"title":"MTN","currency":"GHS","country":"233","prefixes":["24"],"max":"1"})";
-  const auto asked = book.rule_desk.change_record(
+  const auto asked = book.rule_operations.change_record(
       {.caller = Caller::a_person("ada"), .kind = "operator", .name = "MTN-GH", .value = value}, batch);
   BOOST_REQUIRE(asked.refusals.empty());
   const auto digest =
@@ -244,7 +244,7 @@ BOOST_AUTO_TEST_CASE(the_choice_is_an_event_that_gives_the_same_choice_again) {
     return one.second.row.kind == "settlement.routed";
   });
   BOOST_REQUIRE((routed != disk.events.end()));
-  auto choice = way_choice_from(routed->second.row.payload);
+  auto choice = route_choice_from(routed->second.row.payload);
   BOOST_REQUIRE(choice);
   choice->choose();
   BOOST_TEST(choice->ways.at(*choice->chosen).connector == payment->connector);
@@ -286,11 +286,11 @@ BOOST_AUTO_TEST_CASE(a_recalled_refund_that_its_customer_still_pays_goes_back) {
 
 BOOST_AUTO_TEST_CASE(the_receiver_cannot_pay_the_fee_of_a_payout) {
   const auto answer =
-      book.rule_desk.change_record({.caller = Caller::a_person("ada"),
-                                    .kind = "fee_schedule",
-                                    .name = "GHS-payout",
-                                    .value = R"({"paid_by":"receiver","bands":[{"percent":"2"}]})"},
-                                   batch);
+      book.rule_operations.change_record({.caller = Caller::a_person("ada"),
+                                          .kind = "fee_schedule",
+                                          .name = "GHS-payout",
+                                          .value = R"({"paid_by":"receiver","bands":[{"percent":"2"}]})"},
+                                         batch);
   BOOST_TEST(answer.refusals.at(0).field == "/value/paid_by");
 }
 
@@ -337,8 +337,8 @@ BOOST_AUTO_TEST_CASE(a_transfer_to_a_number_without_a_wallet_here_goes_over_the_
 
 BOOST_AUTO_TEST_CASE(ways_are_planned_for_payments_that_nobody_has_sent) {
   const auto found =
-      book.ways.plan_ways({{{.payee = {.phone = kwame}, .amount = {5, ghs}, .flow = Flow::disbursement}}});
-  auto choice = way_choice_from(found.choices.at(0).choice).value();
+      book.ways.plan_routes({{{.payee = {.phone = kwame}, .amount = {5, ghs}, .flow = Flow::disbursement}}});
+  auto choice = route_choice_from(found.choices.at(0).choice).value();
   choice.choose();
   BOOST_TEST(choice.ways.at(*choice.chosen).connector == "telecel");
 }

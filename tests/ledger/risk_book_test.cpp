@@ -325,7 +325,7 @@ BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_and_not_for_banks_and_ref
   const auto before = transfer(600);
   BOOST_TEST(status(before) == "COMPLETED");
   const std::string value = R"({"text":"so",)" + large + '}';
-  const auto asked = book.rule_desk.change_record(
+  const auto asked = book.rule_operations.change_record(
       {.caller = Caller::a_person("ada"), .kind = "risk_rule", .name = "large", .value = value}, batch);
   BOOST_REQUIRE(asked.refusals.empty());
   BOOST_TEST(status(transfer(600)) == "COMPLETED");

@@ -23,7 +23,7 @@ struct Production : LedgerByHand {
   Errc change(ChangeRules request, bool by_person = true) {
     request.caller = "ada";
     request.caller.person = by_person;
-    const auto answer = book.rule_desk.change_rules(request, batch);
+    const auto answer = book.rule_operations.change_rules(request, batch);
     commit();
     return answer.refusal.code;
   }

@@ -16,11 +16,11 @@ namespace {
 struct Kept {
   tests::TempDir folder;
   std::shared_ptr<LocalStore> store = std::make_shared<LocalStore>(folder.path());
-  std::shared_ptr<SecretKeeper> keeper = std::make_shared<SecretKeeper>(store, std::chrono::seconds(60));
+  std::shared_ptr<SecretCache> cache = std::make_shared<SecretCache>(store, std::chrono::seconds(60));
 
   /// As another process reads it.
   FileBytes content_of(const std::string& stored, const std::string& plain) const {
-    return FileCipher(keeper, false)
+    return FileCipher(cache, false)
         .content_of(
             [stored](std::size_t at, std::size_t count) {
               BOOST_REQUIRE(at + count <= stored.size());
@@ -29,7 +29,7 @@ struct Kept {
             plain.size(), sha256(plain));
   }
   std::string encrypted(const std::string& plain) const {
-    const auto stored = FileCipher(keeper, true).stored_form(FileBytes(plain), sha256(plain));
+    const auto stored = FileCipher(cache, true).stored_form(FileBytes(plain), sha256(plain));
     return stored.read(0, 700) + stored.read(700, stored.size());
   }
 };
@@ -37,9 +37,9 @@ struct Kept {
 
 BOOST_FIXTURE_TEST_CASE(a_handle_keeps_its_value_and_leads_to_the_rotated_one, Kept) {
   store->put({"bank", "key"}, "first");
-  const Secret handle = keeper->open("vault:bank#key");
+  const Secret handle = cache->open("vault:bank#key");
   store->put({"bank", "key"}, "second");
-  BOOST_TEST(keeper->refresh().empty());
+  BOOST_TEST(cache->refresh().empty());
   BOOST_TEST(handle.reveal() == "first");
   BOOST_TEST(handle.latest().reveal() == "second");
   BOOST_TEST(handle.valid_at(wall_time()));
@@ -49,9 +49,9 @@ BOOST_FIXTURE_TEST_CASE(a_handle_keeps_its_value_and_leads_to_the_rotated_one, K
 BOOST_FIXTURE_TEST_CASE(a_file_that_is_being_replaced_leaves_the_secret_as_it_was, Kept) {
   const auto file = folder.path() / "key";
   std::ofstream(file) << "first\r\n";
-  const Secret handle = keeper->open("file:" + file.string());
+  const Secret handle = cache->open("file:" + file.string());
   std::ofstream(file).flush();
-  BOOST_TEST(keeper->refresh().size() == 1U);
+  BOOST_TEST(cache->refresh().size() == 1U);
   BOOST_TEST(handle.latest().reveal() == "first");
 }
 
@@ -67,8 +67,8 @@ BOOST_AUTO_TEST_CASE(a_silent_store_keeps_only_the_first_secret_waiting) {
     std::string unwrap(const std::string&) override { return read({}).value; }
   };
   const auto store = std::make_shared<SilentStore>();
-  SecretKeeper keeper(store, std::chrono::seconds(60));
-  for (const char* reference : {"vault:a", "vault:b"}) BOOST_CHECK_THROW(keeper.open(reference), SecretsAway);
+  SecretCache cache(store, std::chrono::seconds(60));
+  for (const char* reference : {"vault:a", "vault:b"}) BOOST_CHECK_THROW(cache.open(reference), SecretsAway);
   BOOST_TEST(store->reads == 1);
 }
 

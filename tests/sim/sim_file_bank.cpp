@@ -7,8 +7,8 @@ namespace settled::tests {
 namespace {
 using namespace std::chrono_literals;
 
-/// It is no std::exception, so the courier cannot tidy up.
-struct CourierDies {};
+/// It is no std::exception, so the file sender cannot tidy up.
+struct FileSenderDies {};
 
 }  // namespace
 
@@ -33,12 +33,12 @@ SimFileBank::SimFileBank(VirtualActors& world, Verdict& verdict, SimProcess& pro
 }
 
 std::shared_ptr<Connector> SimFileBank::connect() {
-  courier_.reset();
+  file_sender_.reset();
   channel_ = std::make_shared<FileChannel>(FileChannel{
       .connector = bic_,
       .bank = bic_,
       .rules = rules_,
-      .tray = std::make_shared<FileTray>(world_.wall(), world_.steady()),
+      .queue = std::make_shared<FileQueue>(world_.wall(), world_.steady()),
       .format =
           std::make_shared<IsoFormat>(AccountHolder{"The House", "Dakar", "SN", "", bic_}, IsoProfile{}),
       .transport = {this, [](const FileTransport*) {}}});
@@ -47,11 +47,11 @@ std::shared_ptr<Connector> SimFileBank::connect() {
   return std::make_shared<FileConnector>(*channel_, capability);
 }
 
-CourierLinks SimFileBank::links() {
+FileSenderLinks SimFileBank::links() {
   const auto wake = [this](const std::vector<FiledPayment>& payments) {
     for (const FiledPayment& one : payments) caf::anon_send(process_.intake(), WatchEnded{{one.settlement}});
   };
-  // Nothing may block here. So the courier gets its answer when it reads the file again.
+  // Nothing may block here. So the file sender gets its answer when it reads the file again.
   const auto book = [this](const std::vector<ToldFacts>& told) {
     caf::anon_send(process_.intake(), TellFacts{told});
     for (const ToldFacts& one : told)
@@ -77,13 +77,13 @@ CourierLinks SimFileBank::links() {
 void SimFileBank::round() {
   world_.after(500ms, [this] { round(); });
   if (!process_.runs() || !channel_) return;
-  if (!courier_)
-    courier_ = std::make_unique<Courier>(
+  if (!file_sender_)
+    file_sender_ = std::make_unique<FileSender>(
         std::make_unique<MemoryFileStore>(kept_, books_, [this] { may_fail(true); }), links());
   try {
-    courier_->round(channel_);
-  } catch (const CourierDies&) {
-    courier_.reset();
+    file_sender_->round(channel_);
+  } catch (const FileSenderDies&) {
+    file_sender_.reset();
   }
   if (!world_.chance().per_mille(100)) return;
   end_doubts();
@@ -129,7 +129,7 @@ void SimFileBank::two_people(ActionKind kind, SettlementId id, const char* verdi
 void SimFileBank::may_fail(bool in_store) {
   if (!world_.chance().per_mille(trouble)) return;
   verdict_.note("FAULT at the courier of " + bic_);
-  if (world_.chance().per_mille(400)) throw CourierDies{};
+  if (world_.chance().per_mille(400)) throw FileSenderDies{};
   if (in_store) throw std::runtime_error("the database is away");
   throw TransportFailure(TransportFailure::Cause::line, "cut", "the line is cut");
 }

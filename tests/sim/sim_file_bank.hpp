@@ -1,7 +1,8 @@
-// A bank of files behind the real connector, courier and format. It pays whatever reaches it, unless it has
-// promised to refuse duplicates. Each step on the line and in the store may fail, before or after its effect.
+// A bank of files behind the real connector, file sender and format. It pays whatever reaches it, unless it
+// has promised to refuse duplicates. Each step on the line and in the store may fail, before or after its
+// effect.
 #pragma once
-#include "connectors/bank_files/courier.hpp"
+#include "connectors/bank_files/file_sender.hpp"
 #include "tests/sim/memory_file_store.hpp"
 #include "tests/sim/sim_process.hpp"
 
@@ -28,7 +29,7 @@ class SimFileBank final : public FileTransport {
 
  private:
   std::shared_ptr<Connector> connect();
-  CourierLinks links();
+  FileSenderLinks links();
   void round();
   void may_fail(bool in_store = false);
   void pay(const std::string& bytes);
@@ -48,7 +49,7 @@ class SimFileBank final : public FileTransport {
   FileRules rules_;
   MemoryFiles kept_;
   std::shared_ptr<const FileChannel> channel_;
-  std::unique_ptr<Courier> courier_;
+  std::unique_ptr<FileSender> file_sender_;
   std::set<std::string> staged_, received_;   // names, message ids
   std::set<std::string> returned_, refused_;  // references
   std::map<std::string, std::string> inbox_;

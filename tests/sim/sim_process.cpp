@@ -1,6 +1,6 @@
 #include "tests/sim/sim_process.hpp"
 
-#include "actors/bulk/bulk_desk.hpp"
+#include "actors/bulk/bulk_supervisor.hpp"
 #include "runtime/supervision/supervisor.hpp"
 #include "tests/sim/lossy_rail.hpp"
 
@@ -81,17 +81,18 @@ void SimProcess::pay_files(std::function<BulkStoreActor()> spawn_store) {
 
 void SimProcess::start_desk() {
   const auto store = spawn_bulk_store_();
-  const BulkDeskSettings settings{.store = store,
-                                  .answers = store,
-                                  .job = {.store = store,
-                                          .intake = intake_,
-                                          .process_start = world_.now(),
-                                          .portion = 3,
-                                          .careful_portion = 2},
-                                  .alone_max = [](Currency) { return 0; }};
-  desk_ = caf::actor_cast<BulkDeskActor>(supervised("bulk_desk", [settings](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(bulk_desk, settings));
-  }));
+  const BulkSupervisorSettings settings{.store = store,
+                                        .answers = store,
+                                        .job = {.store = store,
+                                                .intake = intake_,
+                                                .process_start = world_.now(),
+                                                .portion = 3,
+                                                .careful_portion = 2},
+                                        .alone_max = [](Currency) { return 0; }};
+  desk_ =
+      caf::actor_cast<BulkSupervisorActor>(supervised("bulk_desk", [settings](caf::event_based_actor* self) {
+        return caf::actor_cast<caf::actor>(self->spawn(bulk_supervisor, settings));
+      }));
 }
 
 RailActor SimProcess::lossy(RailActor next, bool watch) {

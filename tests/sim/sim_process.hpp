@@ -35,7 +35,7 @@ class SimProcess {
   SimProcess(VirtualActors& world, Verdict& verdict, SimProcessSettings settings);
 
   void start();
-  /// From now on the process has a bulk desk, also after each start.
+  /// From now on the process has a bulk supervisor, also after each start.
   void pay_files(std::function<BulkStoreActor()> spawn_store);
   /// From its next start the process also has this rail. Each start makes a connector.
   void add_rail(RailRule rule, std::function<std::shared_ptr<Connector>()> connect);
@@ -50,7 +50,7 @@ class SimProcess {
 
   const LedgerActor& ledger() const { return ledger_; }
   const IntakeActor& intake() const { return intake_; }
-  const BulkDeskActor& desk() const { return desk_; }
+  const BulkSupervisorActor& desk() const { return desk_; }
   const SimProcessSettings& settings() const { return settings_; }
   int restarts = 0;  // of actors by their supervisors
   int starts = 0;
@@ -75,7 +75,7 @@ class SimProcess {
   RailActor rail_;
   IntakeActor intake_;
   std::function<BulkStoreActor()> spawn_bulk_store_;
-  BulkDeskActor desk_;
+  BulkSupervisorActor desk_;
   std::shared_ptr<std::vector<RailRule>> more_rules_ = std::make_shared<std::vector<RailRule>>();
   std::vector<std::function<std::shared_ptr<Connector>()>> more_connectors_;
   std::map<std::string, caf::actor_id> senders_;  // by reference: the newest actor that has sent it

@@ -154,12 +154,12 @@ BOOST_AUTO_TEST_CASE(sums_have_a_row_for_each_status_and_currency) {
 BOOST_AUTO_TEST_CASE(work_lists_are_narrowed_to_a_connector_and_a_bank_and_have_sums) {
   run("truncate settlement_transactions");
   run(a_morning);
-  const ListRecords dakar{.kind = RecordKind::unknowns, .connector = "DAKAR"};
-  BOOST_TEST(ask<RecordPage>(dakar).items.size() == 1U);
+  const ListWorkItems dakar{.kind = RecordKind::unknowns, .connector = "DAKAR"};
+  BOOST_TEST(ask<WorkItemPage>(dakar).items.size() == 1U);
   BOOST_TEST(
-      ask<RecordPage>(ListRecords{.kind = RecordKind::unknowns, .connector = "ABIDJAN"}).items.empty());
-  BOOST_TEST(ask<RecordPage>(ListRecords{.kind = RecordKind::unknowns, .bank = "ABIDCIAB"}).items.size() ==
-             1U);
+      ask<WorkItemPage>(ListWorkItems{.kind = RecordKind::unknowns, .connector = "ABIDJAN"}).items.empty());
+  BOOST_TEST(
+      ask<WorkItemPage>(ListWorkItems{.kind = RecordKind::unknowns, .bank = "ABIDCIAB"}).items.size() == 1U);
   const auto sums = ask<GroupSums>(SumRecords{dakar});
   BOOST_REQUIRE(sums.rows.size() == 1U);
   BOOST_TEST(sums.rows[0].count == 1);

@@ -132,8 +132,8 @@ BOOST_AUTO_TEST_CASE(a_list_that_reads_too_much_is_stopped_and_says_so) {
       "alter view lists.breaks rename to quick_breaks; create view lists.breaks as select b.* from "
       "lists.quick_breaks b, (select pg_sleep(60)) slowly");
   caf::error why;
-  self->request(reader, 60s, ListRecords{.kind = RecordKind::breaks})
-      .receive([](const RecordPage&) { BOOST_ERROR("it answered"); },
+  self->request(reader, 60s, ListWorkItems{.kind = RecordKind::breaks})
+      .receive([](const WorkItemPage&) { BOOST_ERROR("it answered"); },
                [&](caf::error& error) { why = std::move(error); });
   BOOST_CHECK(why == search_too_long);
   BOOST_TEST(ask<SettlementFound>(ReadSettlement{Books::settlement(1)}).found);
@@ -142,7 +142,7 @@ BOOST_AUTO_TEST_CASE(a_list_that_reads_too_much_is_stopped_and_says_so) {
 BOOST_AUTO_TEST_CASE(fund_locks_are_found_by_state_by_settlement_and_by_account) {
   const auto locks = [&](const std::string& state, Uuid subject = {}, bool by_account = false) {
     std::string numbers;
-    for (const auto& item : ask<RecordPage>(ListRecords{.kind = RecordKind::fund_locks,
+    for (const auto& item : ask<WorkItemPage>(ListWorkItems{.kind = RecordKind::fund_locks,
                             .state = state,
                             .subject = subject,
                             .before = {},
@@ -184,7 +184,7 @@ BOOST_AUTO_TEST_CASE(the_apis_document_knows_every_member_of_the_work_lists) {
                                    {RecordKind::compensations, "Compensation"},
                                    {RecordKind::nettings, "BookedNetting"},
                                    {RecordKind::held_orders, "HeldOrder"}}) {
-    const auto page = ask<RecordPage>(ListRecords{.kind = kind});
+    const auto page = ask<WorkItemPage>(ListWorkItems{.kind = kind});
     BOOST_REQUIRE_MESSAGE(!page.items.empty(), name);
     const auto& schema = document.at("components").at("schemas").at(name);
     const auto item = Json::parse(page.items.front());

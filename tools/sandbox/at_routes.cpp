@@ -47,9 +47,9 @@ Answer said(std::string_view code, std::string_view message, const std::string& 
                    .done()};
 }
 
-class AtDesk {
+class AtRoutes {
  public:
-  AtDesk(HttpServer& server, Bank& bank, FaultBook& faults, OperatorAccess access)
+  AtRoutes(HttpServer& server, Bank& bank, FaultBook& faults, OperatorAccess access)
       : bank_(bank),
         teller_(server, bank, faults, access.answer_delay),
         tokens_(access.token_lasts),
@@ -132,15 +132,16 @@ class AtDesk {
 }  // namespace
 
 void add_at_routes(HttpServer& server, Bank& bank, FaultBook& faults, const OperatorAccess& access) {
-  const auto desk = std::make_shared<AtDesk>(server, bank, faults, access);
-  server.route("POST", "/at/auth/oauth2/token", [desk](const Request& r) { return desk->token(r); });
+  const auto routes = std::make_shared<AtRoutes>(server, bank, faults, access);
+  server.route("POST", "/at/auth/oauth2/token", [routes](const Request& r) { return routes->token(r); });
   const auto add = [&](const std::string& pay, const std::string& show, bool collects) {
-    server.route("POST", pay, written(bank, [=](const Request& r) { return desk->pay(r, collects); }));
+    server.route("POST", pay, written(bank, [=](const Request& r) { return routes->pay(r, collects); }));
     server.route("GET", show + "{id}",
-                 written(bank, [=](const Request& r) { return desk->show(r, collects); }));
+                 written(bank, [=](const Request& r) { return routes->show(r, collects); }));
   };
   add("/at/merchant/v1/payments/", "/at/standard/v1/payments/", true);
   add("/at/standard/v1/disbursements/", "/at/standard/v1/disbursements/", false);
-  server.route("GET", "/at/standard/v1/users/balance", [desk](const Request& r) { return desk->balance(r); });
+  server.route("GET", "/at/standard/v1/users/balance",
+               [routes](const Request& r) { return routes->balance(r); });
 }
 }  // namespace settled::sandbox

@@ -88,9 +88,9 @@ Result<Order> order_from(std::string_view body) {
   return order;
 }
 
-class BankDesk {
+class BankRoutes {
  public:
-  BankDesk(HttpServer& server, Bank& bank, FaultBook& faults, BankAccess access)
+  BankRoutes(HttpServer& server, Bank& bank, FaultBook& faults, BankAccess access)
       : bank_(bank), teller_(server, bank, faults, access.answer_delay), access_(std::move(access)) {}
 
   Answer send(const Request& request) {
@@ -146,13 +146,13 @@ Answer bad_request(const Refusal& refusal) {
 }
 
 void add_bank_routes(HttpServer& server, Bank& bank, FaultBook& faults, const BankAccess& access) {
-  const auto desk = std::make_shared<BankDesk>(server, bank, faults, access);
+  const auto routes = std::make_shared<BankRoutes>(server, bank, faults, access);
   const auto route = [&](const char* method, const char* path, HttpServer::Handler handler) {
     server.route(method, path, signing(access, written(bank, std::move(handler))));
   };
-  route("POST", "/payments", [desk](const Request& r) { return desk->send(r); });
-  route("GET", "/payments", [desk](const Request& r) { return desk->inquire(r, false); });
-  route("GET", "/payments/{id}", [desk](const Request& r) { return desk->inquire(r, true); });
+  route("POST", "/payments", [routes](const Request& r) { return routes->send(r); });
+  route("GET", "/payments", [routes](const Request& r) { return routes->inquire(r, false); });
+  route("GET", "/payments/{id}", [routes](const Request& r) { return routes->inquire(r, true); });
   server.route("GET", "/sandbox/accounts", written(bank, [&bank](const Request&) {
                  return Answer{200, bank.accounts_json()};
                }));

@@ -1,6 +1,6 @@
 #include "tools/sandbox/server.hpp"
 
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 #include "security/tls.hpp"
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"

@@ -36,9 +36,9 @@ std::string_view state_of(const Payment& payment) {
   return payment.code == "INS-9" ? "Expired" : payment.code == "INS-5" ? "Cancelled" : "Failed";
 }
 
-class TelecelDesk {
+class TelecelRoutes {
  public:
-  TelecelDesk(HttpServer& server, Bank& bank, FaultBook& faults, OperatorAccess access)
+  TelecelRoutes(HttpServer& server, Bank& bank, FaultBook& faults, OperatorAccess access)
       : bank_(bank),
         teller_(server, bank, faults, access.answer_delay),
         sessions_(access.token_lasts),
@@ -100,14 +100,14 @@ class TelecelDesk {
 }  // namespace
 
 void add_telecel_routes(HttpServer& server, Bank& bank, FaultBook& faults, const OperatorAccess& access) {
-  const auto desk = std::make_shared<TelecelDesk>(server, bank, faults, access);
+  const auto routes = std::make_shared<TelecelRoutes>(server, bank, faults, access);
   const std::string path = "/telecel";
-  server.route("GET", path + "/getSession/", [desk](const Request& r) { return desk->session(r); });
+  server.route("GET", path + "/getSession/", [routes](const Request& r) { return routes->session(r); });
   server.route("POST", path + "/c2bPayment/singleStage/",
-               written(bank, [desk](const Request& r) { return desk->pay(r, true); }));
+               written(bank, [routes](const Request& r) { return routes->pay(r, true); }));
   server.route("POST", path + "/b2cPayment/",
-               written(bank, [desk](const Request& r) { return desk->pay(r, false); }));
+               written(bank, [routes](const Request& r) { return routes->pay(r, false); }));
   server.route("GET", path + "/queryTransactionStatus/",
-               written(bank, [desk](const Request& r) { return desk->show(r); }));
+               written(bank, [routes](const Request& r) { return routes->show(r); }));
 }
 }  // namespace settled::sandbox

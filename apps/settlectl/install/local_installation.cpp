@@ -3,7 +3,7 @@
 #include "config/places.hpp"
 #include "connectors/registry.hpp"
 #include "postgres/postgres_cluster.hpp"
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "text/catalogue/ctl.hpp"
 

@@ -5,7 +5,7 @@
 #include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "security/secrets/local_store.hpp"
-#include "security/secrets/secret_keeper.hpp"
+#include "security/secrets/secret_cache.hpp"
 
 #include <CLI/CLI.hpp>
 

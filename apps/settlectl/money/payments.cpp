@@ -4,7 +4,7 @@
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "domain/wallets/way.hpp"
+#include "domain/wallets/payment_route.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/payment_words.hpp"
 
@@ -76,7 +76,7 @@ void print_route(const json& choice) {
   std::puts("");
   print_line(say_payment("ctl_route"));
   std::vector<Column> titles{say_payment("head_operator"), say_ctl("ctl_connector")};
-  for (const auto term : way_terms) titles.push_back(right(term_in_words(term)));
+  for (const auto term : route_terms) titles.push_back(right(term_in_words(term)));
   titles.push_back(right(say_payment("ctl_score")));
   titles.emplace_back("");
   Table table(titles);
@@ -85,7 +85,7 @@ void print_route(const json& choice) {
     const bool chosen = text(way, "connector") == text(choice, "connector") &&
                         text(way, "operator") == text(choice, "operator");
     std::vector<std::string> cells{text(way, "operator"), text(way, "connector")};
-    for (const auto term : way_terms) cells.push_back(text(way.at("terms"), std::string(term).c_str()));
+    for (const auto term : route_terms) cells.push_back(text(way.at("terms"), std::string(term).c_str()));
     cells.push_back(text(way, "score"));
     cells.push_back(!excluded.empty() ? in_own(exclusion_in_words(excluded))
                     : chosen          ? in_own(say_payment("ctl_chosen"))

@@ -76,8 +76,8 @@ void print_made_with_key(const json& made) {
 
 int revoke_key(const Context& context, const KeyFlags& o) {
   ApiClient api(context);
-  const auto revoke = [&](const json& wish) {
-    return parsed(api.post("/api/v1/keys/" + percent_encoded(o.id) + "/revoke", dumped(wish)), api.url());
+  const auto revoke = [&](const json& request) {
+    return parsed(api.post("/api/v1/keys/" + percent_encoded(o.id) + "/revoke", dumped(request)), api.url());
   };
   if (o.stolen_since.empty()) {
     const json left = revoke(json::object());

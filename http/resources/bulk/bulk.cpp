@@ -4,7 +4,6 @@
 
 #include "formats/sheets/workbook.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/front/gate.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
@@ -14,6 +13,7 @@
 #include "http/resources/bulk/bulk_upload.hpp"
 #include "http/resources/resources.hpp"
 #include "http/server_sent_events.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 
@@ -23,8 +23,8 @@
 
 namespace settled {
 namespace {
-void show_now(Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 200); }
-void show_new(Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 202); }
+void show_now(PendingRequest& asker, BulkFound& found) { answer_bulk(asker, found, 200); }
+void show_new(PendingRequest& asker, BulkFound& found) { answer_bulk(asker, found, 202); }
 
 Task list_files(Call& call) {
   const auto query = query_of(call, with_filter({"limit", "cursor"}));
@@ -32,8 +32,8 @@ Task list_files(Call& call) {
   const ListBulks question{.before = cursor_of(call, *query),
                            .limit = limit_of(call, *query),
                            .filter = filter_of(call, *query, "bulk")};
-  return ask<BulkPage>(&FrontActors::bulk, question, [](Ticket& ticket, const BulkPage& page) {
-    answer_page(ticket, page.jobs, page.next ? base32(page.next) : "",
+  return ask<BulkPage>(&FrontActors::bulk, question, [](PendingRequest& asker, const BulkPage& page) {
+    answer_page(asker, page.jobs, page.next ? base32(page.next) : "",
                 [](std::string& out, const BulkView& view) {
                   const BulkJob& job = view.job;
                   out += '{';
@@ -71,12 +71,12 @@ Task rows(Call& call) {
                                .limit = limit_of(call, *query),
                                .problems_first = true};
   return ask<BulkItemPage>(&FrontActors::bulk, question,
-                           [id = *id](Ticket& ticket, const BulkItemPage& page) {
+                           [id = *id](PendingRequest& asker, const BulkItemPage& page) {
                              if (!page.job)
-                               return ticket.refuse(nothing_here(say_bulk("bulk_no_job", id.text())));
-                             answer_page(ticket, page.items, page.next != 0 ? std::to_string(page.next) : "",
+                               return asker.refuse(nothing_here(say_bulk("bulk_no_job", id.text())));
+                             answer_page(asker, page.items, page.next != 0 ? std::to_string(page.next) : "",
                                          [&](std::string& out, const BulkItem& item) {
-                                           append_bulk_item(out, *page.job, item, ticket.lang);
+                                           append_bulk_item(out, *page.job, item, asker.lang);
                                          });
                            });
 }
@@ -98,28 +98,28 @@ std::optional<std::vector<BulkId>> read_repeat_of(JsonFields& fields, const Json
 }
 
 ChangeBulk read_file_approval(JsonFields& fields, const JsonTree& tree, std::vector<Refusal>&) {
-  ChangeBulk wish{.step = BulkStep::approve};
+  ChangeBulk request{.step = BulkStep::approve};
   if (const auto text = fields.text("digest", true)) {
     if (const auto digest = digest_from(*text))
-      wish.digest = *digest;
+      request.digest = *digest;
     else
       fields.refuse("digest",
                     {Errc::invalid_value, "", say_decision("not_a_digest"), say_bulk("bulk_digest_form")});
   }
-  wish.allow_repeat = fields.boolean("allow_repeat").value_or(false);
-  wish.repeat_of = read_repeat_of(fields, tree);
-  return wish;
+  request.allow_repeat = fields.boolean("allow_repeat").value_or(false);
+  request.repeat_of = read_repeat_of(fields, tree);
+  return request;
 }
 
 Task approve_file(Call& call) {
   const auto id = id_in_path<BulkId>(call);
-  auto wish =
+  auto request =
       body_of(call, parse_object<ChangeBulk>(call.request.body, {"digest", "allow_repeat", "repeat_of"},
                                              read_file_approval));
-  if (!id || !wish) return {};
-  wish->job = *id;
-  wish->caller = call.acting();
-  return ask<BulkFound>(&FrontActors::bulk, std::move(*wish), show_now, &FrontLimits::job_max);
+  if (!id || !request) return {};
+  request->job = *id;
+  request->caller = call.acting();
+  return ask<BulkFound>(&FrontActors::bulk, std::move(*request), show_now, &FrontLimits::job_max);
 }
 
 template <BulkStep step>
@@ -168,15 +168,15 @@ Task progress(Call& call) {
   query_of(call);
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
-  return [id = *id, key = credential_of(call.request)](Desk desk, const TicketPtr& ticket) {
-    const auto place = take_stream_place(desk, *ticket);
+  return [id = *id, key = credential_of(call.request)](FrontContext context, const PendingPtr& asker) {
+    const auto place = take_stream_place(context, *asker);
     if (!place) return;
-    const auto may_read = while_allowed(desk, key, Scope::transfers_read, ticket->viewer);
-    desk.ask<BulkFound>(&FrontActors::bulk, ReadBulk{id}, ticket, [=](Ticket& t, BulkFound& found) {
+    const auto may_read = while_allowed(context, key, Scope::transfers_read, asker->viewer);
+    context.ask<BulkFound>(&FrontActors::bulk, ReadBulk{id}, asker, [=](PendingRequest& t, BulkFound& found) {
       if (!found.found) return show_now(t, found);
-      auto writer = open_event_stream(t, keep_stream_place(desk, place));
-      desk.self->send(desk.self->state.actors.bulk,
-                      FollowBulk{id, Progress(std::move(writer), may_read, t.lang)});
+      auto writer = open_event_stream(t, keep_stream_place(context, place));
+      context.self->send(context.self->state.actors.bulk,
+                         FollowBulk{id, Progress(std::move(writer), may_read, t.lang)});
     });
   };
 }

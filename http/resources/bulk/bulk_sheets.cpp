@@ -114,22 +114,23 @@ void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const
 }
 
 /// Reads the rows in pages, so that 100,000 of them need no more memory than their text.
-void write_result(Desk desk, const TicketPtr& ticket, const std::shared_ptr<CsvFile>& result,
+void write_result(FrontContext context, const PendingPtr& asker, const std::shared_ptr<CsvFile>& result,
                   const ReadBulkItems& page) {
-  desk.ask<BulkItemPage>(&FrontActors::bulk, page, ticket, [=](Ticket& t, const BulkItemPage& found) {
-    if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
-    if (page.after == 0) {
-      result->with_banks = pays_banks(*found.job, found.items);
-      write_result_titles(result->csv, result->with_banks, t.lang);
-    }
-    for (const BulkItem& item : found.items)
-      write_result_row(result->csv, result->with_banks, *found.job, item, t.lang);
-    if (found.next == 0)
-      return t.answer(download(result_name(*found.job, t.lang), std::move(result->text).str()));
-    auto next = page;
-    next.after = found.next;
-    write_result(desk, ticket, result, next);
-  });
+  context.ask<BulkItemPage>(
+      &FrontActors::bulk, page, asker, [=](PendingRequest& t, const BulkItemPage& found) {
+        if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
+        if (page.after == 0) {
+          result->with_banks = pays_banks(*found.job, found.items);
+          write_result_titles(result->csv, result->with_banks, t.lang);
+        }
+        for (const BulkItem& item : found.items)
+          write_result_row(result->csv, result->with_banks, *found.job, item, t.lang);
+        if (found.next == 0)
+          return t.answer(download(result_name(*found.job, t.lang), std::move(result->text).str()));
+        auto next = page;
+        next.after = found.next;
+        write_result(context, asker, result, next);
+      });
 }
 
 /// It has no example row, because somebody would pay it.
@@ -155,19 +156,18 @@ Task bulk_template(Call& call) {
   const auto& format = (*query)["format"];
   if (!format.empty() && format != "csv" && format != "xlsx")
     call.errors.push_back(not_allowed("format", format, verbatim("csv, xlsx")));
-  return [lang = lang_of(call, *query), as_workbook = format == "xlsx"](Desk, const TicketPtr& ticket) {
-    ticket->answer(template_in(lang, as_workbook));
-  };
+  return [lang = lang_of(call, *query), as_workbook = format == "xlsx"](
+             FrontContext, const PendingPtr& asker) { asker->answer(template_in(lang, as_workbook)); };
 }
 
 Task bulk_result(Call& call) {
   const auto query = query_of(call, {"lang"});
   const auto id = id_in_path<BulkId>(call);
   if (!query || !id) return {};
-  return [id = *id, lang = lang_of(call, *query)](Desk desk, const TicketPtr& ticket) {
-    ticket->lang = lang;
-    const auto file = std::make_shared<CsvFile>(ticket->lang);
-    write_result(desk, ticket, file, {.job = id, .after = 0, .limit = result_page});
+  return [id = *id, lang = lang_of(call, *query)](FrontContext context, const PendingPtr& asker) {
+    asker->lang = lang;
+    const auto file = std::make_shared<CsvFile>(asker->lang);
+    write_result(context, asker, file, {.job = id, .after = 0, .limit = result_page});
   };
 }
 }  // namespace settled

@@ -1,7 +1,7 @@
 // What a payroll clerk downloads: an empty file to fill in, and the result of a file.
 #pragma once
 #include "http/call.hpp"
-#include "http/desk.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 

@@ -109,40 +109,40 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, Ca
 }
 }  // namespace
 
-void answer_bulk(Ticket& ticket, BulkFound& found, int status) {
+void answer_bulk(PendingRequest& asker, BulkFound& found, int status) {
   if (!found.found) {
     if (found.refusals.size() == 1)
-      return ticket.refuse(refusal_of(ticket.route, std::move(found.refusals.front())));
-    return ticket.refuse(problem_of(std::move(found.refusals), MoneyState::untouched));
+      return asker.refuse(refusal_of(asker.route, std::move(found.refusals.front())));
+    return asker.refuse(problem_of(std::move(found.refusals), MoneyState::untouched));
   }
   auto response = json_response(status);
   if (status != 200) response.headers.emplace_back("Location", "/api/v1/bulk/" + found.found->job.id.text());
   if (found.found->job.state == BulkState::CHECKING && status != 200)
     response.headers.emplace_back("Preference-Applied", "respond-async");
-  append_bulk(response.body, *found.found, ticket.lang);
-  ticket.answer(std::move(response));
+  append_bulk(response.body, *found.found, asker.lang);
+  asker.answer(std::move(response));
 }
 
 Task upload_bulk(Call& call) {
   const auto upload = upload_of(call, upload_settings());
   if (!upload) return {};
-  UploadBulk wish;
-  wish.caller = call.acting();
-  wish.at_once = prefers_async(call.request);
-  wish.content = upload->content;
-  for (const auto& [name, value] : upload->said) set(wish, name, value, call);
-  if (!wish.account && !wish.sender && call.errors.empty())
+  UploadBulk request;
+  request.caller = call.acting();
+  request.at_once = prefers_async(call.request);
+  request.content = upload->content;
+  for (const auto& [name, value] : upload->said) set(request, name, value, call);
+  if (!request.account && !request.sender && call.errors.empty())
     call.errors.push_back(
         {Errc::missing_field, "account", say("field_missing"), say_file("account_or_sender")});
-  if (wish.account && wish.sender)
+  if (request.account && request.sender)
     call.errors.push_back({Errc::invalid_value, "sender_msisdn", say_file("same_field", "account"),
                            say_file("account_or_sender")});
-  if (wish.content.size() == 0 && call.errors.empty())
+  if (request.content.size() == 0 && call.errors.empty())
     call.errors.push_back({Errc::missing_field, "file", say_bulk("bulk_no_file"), say_bulk("bulk_a_file")});
   if (!call.errors.empty()) return {};
   return ask<BulkFound>(
-      &FrontActors::bulk, std::move(wish),
-      [](Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 202); }, &FrontLimits::job_max);
+      &FrontActors::bulk, std::move(request),
+      [](PendingRequest& asker, BulkFound& found) { answer_bulk(asker, found, 202); }, &FrontLimits::job_max);
 }
 
 Task correct_bulk(Call& call) {
@@ -160,14 +160,14 @@ Task correct_bulk(Call& call) {
     }
     return correction;
   };
-  UploadBulk wish;
-  wish.caller = call.acting();
-  wish.replaces = id_in_path<BulkId>(call).value_or(BulkId());
-  wish.correction =
+  UploadBulk request;
+  request.caller = call.acting();
+  request.replaces = id_in_path<BulkId>(call).value_or(BulkId());
+  request.correction =
       body_of(call, parse_object<UploadBulk::Correction>(call.request.body, {"rows", "pay_at"}, read));
   if (!call.errors.empty()) return {};
   return ask<BulkFound>(
-      &FrontActors::bulk, std::move(wish),
-      [](Ticket& ticket, BulkFound& found) { answer_bulk(ticket, found, 202); }, &FrontLimits::job_max);
+      &FrontActors::bulk, std::move(request),
+      [](PendingRequest& asker, BulkFound& found) { answer_bulk(asker, found, 202); }, &FrontLimits::job_max);
 }
 }  // namespace settled

@@ -1,7 +1,7 @@
 // A file of payments as it comes in: alone, or in a form.
 #pragma once
 #include "http/call.hpp"
-#include "http/desk.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 
@@ -9,6 +9,6 @@ namespace settled {
 Task upload_bulk(Call& call);
 Task correct_bulk(Call& call);
 /// Answers with the job, or with the reasons why there is none.
-void answer_bulk(Ticket& ticket, BulkFound& found, int status);
+void answer_bulk(PendingRequest& asker, BulkFound& found, int status);
 
 }  // namespace settled

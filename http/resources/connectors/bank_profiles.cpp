@@ -2,10 +2,10 @@
 #include "domain/bank.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/decisions.hpp"
 
 namespace settled {
@@ -36,21 +36,24 @@ std::string bic_in_path(Call& call) {
 
 Task show_profiles(Call& call) {
   query_of(call);
-  return [bic = call.slot().empty() ? "" : bic_in_path(call)](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RulesFound>(&FrontActors::ledger, ReadRules{}, ticket, [=](Ticket&, const RulesFound& found) {
-      desk.ask<ConnectorsFound>(
-          &FrontActors::banks, ReadConnectors{}, ticket, [=](Ticket& t, const ConnectorsFound& running) {
-            if (bic.empty())
-              return answer_list(t, "data", found.rules.banks, [&](std::string& out, const auto& one) {
-                append_profile(out, one.second, running.connectors);
+  return [bic = call.slot().empty() ? "" : bic_in_path(call)](FrontContext context, const PendingPtr& asker) {
+    context.ask<RulesFound>(
+        &FrontActors::ledger, ReadRules{}, asker, [=](PendingRequest&, const RulesFound& found) {
+          context.ask<ConnectorsFound>(
+              &FrontActors::banks, ReadConnectors{}, asker,
+              [=](PendingRequest& t, const ConnectorsFound& running) {
+                if (bic.empty())
+                  return answer_list(t, "data", found.rules.banks, [&](std::string& out, const auto& one) {
+                    append_profile(out, one.second, running.connectors);
+                  });
+                const BankProfile* bank = profile_of(found.rules, bic);
+                if (!bank)
+                  return t.decline(
+                      {Errc::not_found, "path:bic", say_decision("no_such_record", bank_type.name, bic)});
+                answer_json(t, 200,
+                            [&](std::string& out) { append_profile(out, *bank, running.connectors); });
               });
-            const BankProfile* bank = profile_of(found.rules, bic);
-            if (!bank)
-              return t.decline(
-                  {Errc::not_found, "path:bic", say_decision("no_such_record", bank_type.name, bic)});
-            answer_json(t, 200, [&](std::string& out) { append_profile(out, *bank, running.connectors); });
-          });
-    });
+        });
   };
 }
 
@@ -58,13 +61,14 @@ Task change_profile(Call& call) {
   const auto bic = bic_in_path(call);
   const auto bank =
       call.route.takes_body() ? body_of(call, parse_bank_profile(call.request.body, bic)) : std::nullopt;
-  return [=, caller = call.acting(), now = call.now](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RulesFound>(&FrontActors::ledger, ReadRules{}, ticket, [=](Ticket&, const RulesFound& found) {
-      const BankProfile* known = profile_of(found.rules, bic);
-      change_record(
-          {caller, std::string(bank_type.name), known ? known->bic : bic, bank ? value_of(*bank) : ""}, now)(
-          desk, ticket);
-    });
+  return [=, caller = call.acting(), now = call.now](FrontContext context, const PendingPtr& asker) {
+    context.ask<RulesFound>(
+        &FrontActors::ledger, ReadRules{}, asker, [=](PendingRequest&, const RulesFound& found) {
+          const BankProfile* known = profile_of(found.rules, bic);
+          change_record(
+              {caller, std::string(bank_type.name), known ? known->bic : bic, bank ? value_of(*bank) : ""},
+              now)(context, asker);
+        });
   };
 }
 }  // namespace

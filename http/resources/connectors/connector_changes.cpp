@@ -1,39 +1,39 @@
-// Adding, changing and removing a connector. The rail yard checks the change, and the ledger keeps it for a
-// second person.
+// Adding, changing and removing a connector. The connector manager checks the change, and the ledger keeps it
+// for a second person.
 #include "domain/rails/connector_record.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/windows.hpp"
 
 namespace settled {
 namespace {
-using Wish = CheckConnectorChange::Wish;
+using Kind = CheckConnectorChange::Kind;
 
-Task propose_connector(const Call& call, Wish wish, ChangeRecord change) {
+Task propose_connector(const Call& call, Kind kind, ChangeRecord change) {
   change.caller = call.acting();
   change.kind = connector_record_type.name;
-  return [check = CheckConnectorChange{wish, change.name, change.value},
-          propose = change_record(change, call.now)](Desk desk, const TicketPtr& ticket) {
-    desk.ask<YardAnswer>(
-        &FrontActors::rail_yard, check, ticket,
-        [=](Ticket& t, const YardAnswer& checked) {
-          checked.refusals.empty() ? propose(desk, ticket)
+  return [check = CheckConnectorChange{kind, change.name, change.value},
+          propose = change_record(change, call.now)](FrontContext context, const PendingPtr& asker) {
+    context.ask<ManagerAnswer>(
+        &FrontActors::connector_manager, check, asker,
+        [=](PendingRequest& t, const ManagerAnswer& checked) {
+          checked.refusals.empty() ? propose(context, asker)
                                    : t.refuse(problem_of(checked.refusals, MoneyState::untouched));
         },
         &FrontLimits::job_max);
   };
 }
 
-template <Wish wish>
+template <Kind kind>
 Task set_connector(Call& call) {
-  const auto in_path = wish == Wish::add ? "" : name_in_path(call);
+  const auto in_path = kind == Kind::add ? "" : name_in_path(call);
   const auto read = [&](JsonFields& fields, const JsonTree& tree, auto&) {
-    ChangeRecord change{.name = fields.line("name", wish == Wish::add, 1, 64).value_or(in_path)};
-    if (wish != Wish::add && change.name != in_path)
+    ChangeRecord change{.name = fields.line("name", kind == Kind::add, 1, 64).value_or(in_path)};
+    if (kind != Kind::add && change.name != in_path)
       fields.refuse("name", {Errc::invalid_value, "", say_window("not_the_name", excerpt(change.name)),
                              verbatim(in_path)});
     std::string settings;
@@ -45,16 +45,16 @@ Task set_connector(Call& call) {
   };
   auto change = body_of(
       call, parse_object<ChangeRecord>(call.request.body, {"name", "type", "settings", "reason"}, read));
-  return change ? propose_connector(call, wish, std::move(*change)) : Task{};
+  return change ? propose_connector(call, kind, std::move(*change)) : Task{};
 }
 
 Task remove_connector(Call& call) {
-  return propose_connector(call, Wish::remove, {.name = name_in_path(call)});
+  return propose_connector(call, Kind::remove, {.name = name_in_path(call)});
 }
 
 Task list_connector_types(Call& call) {
   query_of(call);
-  return ask<ConnectorDocument>(&FrontActors::rail_yard, ReadConnectorTypes{}, answer_document);
+  return ask<ConnectorDocument>(&FrontActors::connector_manager, ReadConnectorTypes{}, answer_document);
 }
 }  // namespace
 
@@ -88,7 +88,7 @@ Resource connector_change_resource() {
                .status = 202,
                .answer = "RecordStory",
                .refusals = {Errc::connector_exists},
-               .read = set_connector<Wish::add>,
+               .read = set_connector<Kind::add>,
                .by_person = true},
               {.method = "PUT",
                .pattern = "/api/v1/connectors/{name}",
@@ -100,7 +100,7 @@ Resource connector_change_resource() {
                .answer = "RecordStory",
                .refusals = {Errc::not_found, Errc::connector_in_use},
                .other_answers = {{200, "It has these settings already", "RecordStory"}},
-               .read = set_connector<Wish::replace>,
+               .read = set_connector<Kind::replace>,
                .by_person = true},
               {.method = "DELETE",
                .pattern = "/api/v1/connectors/{name}",

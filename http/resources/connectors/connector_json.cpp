@@ -112,7 +112,7 @@ void append_connector(std::string& out, const ConnectorView& c, Lang lang) {
   out += '}';
 }
 
-void answer_document(Ticket& ticket, const ConnectorDocument& found) {
-  if (!refused(ticket, found.refusal)) answer_json(ticket, 200, [&](std::string& out) { out = found.json; });
+void answer_document(PendingRequest& asker, const ConnectorDocument& found) {
+  if (!refused(asker, found.refusal)) answer_json(asker, 200, [&](std::string& out) { out = found.json; });
 }
 }  // namespace settled

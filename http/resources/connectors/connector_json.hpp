@@ -1,6 +1,6 @@
 // Connectors and their exchanges as the API shows them.
 #pragma once
-#include "http/ticket.hpp"
+#include "http/pending_request.hpp"
 #include "messages/bank_watch.hpp"
 #include "messages/connectors.hpp"
 
@@ -12,6 +12,6 @@ void append_breakers(std::string& out, const RailStatus& rail);
 std::string exchange_json(const BankExchange& exchange);
 
 /// Or its refusal.
-void answer_document(Ticket& ticket, const ConnectorDocument& found);
+void answer_document(PendingRequest& asker, const ConnectorDocument& found);
 
 }  // namespace settled

@@ -1,28 +1,29 @@
 // Connections to banks: their state, and how people check, hold and release them.
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 namespace {
 /// `Question` names one connector.
 template <class Question>
 Task ask_one(Question question, int status = 200) {
-  return ask<ConnectorsFound>(
-      &FrontActors::banks, std::move(question), [status](Ticket& ticket, const ConnectorsFound& found) {
-        if (refused(ticket, found.refusal)) return;
-        answer_json(ticket, status,
-                    [&](std::string& out) { append_connector(out, found.connectors.at(0), ticket.lang); });
-      });
+  return ask<ConnectorsFound>(&FrontActors::banks, std::move(question),
+                              [status](PendingRequest& asker, const ConnectorsFound& found) {
+                                if (refused(asker, found.refusal)) return;
+                                answer_json(asker, status, [&](std::string& out) {
+                                  append_connector(out, found.connectors.at(0), asker.lang);
+                                });
+                              });
 }
 
 Task ask_all() {
   return ask<ConnectorsFound>(
-      &FrontActors::banks, ReadConnectors{}, [](Ticket& ticket, const ConnectorsFound& found) {
-        answer_list(ticket, "data", found.connectors,
-                    [&](std::string& out, const ConnectorView& c) { append_connector(out, c, ticket.lang); });
+      &FrontActors::banks, ReadConnectors{}, [](PendingRequest& asker, const ConnectorsFound& found) {
+        answer_list(asker, "data", found.connectors,
+                    [&](std::string& out, const ConnectorView& c) { append_connector(out, c, asker.lang); });
       });
 }
 
@@ -42,11 +43,12 @@ Task reset_circuit(Call& call) {
   const auto name = all ? "" : name_in_path(call);
   const ResetCircuit request{call.acting(), name,
                              body_of(call, parse_cancellation(call.request.body)).value_or("")};
-  return [request, show = all ? ask_all() : ask_one(ReadConnectors{name})](Desk desk,
-                                                                           const TicketPtr& ticket) {
-    desk.ask<YardAnswer>(&FrontActors::rail_yard, request, ticket, [=](Ticket& t, const YardAnswer& done) {
-      done.refusals.empty() ? show(desk, ticket) : t.decline(done.refusals.front());
-    });
+  return [request, show = all ? ask_all() : ask_one(ReadConnectors{name})](FrontContext context,
+                                                                           const PendingPtr& asker) {
+    context.ask<ManagerAnswer>(
+        &FrontActors::connector_manager, request, asker, [=](PendingRequest& t, const ManagerAnswer& done) {
+          done.refusals.empty() ? show(context, asker) : t.decline(done.refusals.front());
+        });
   };
 }
 

@@ -1,9 +1,9 @@
 // What a connector has said to its bank: the log, its figures, and the certification.
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 namespace {
@@ -11,11 +11,12 @@ Task list_exchanges(Call& call) {
   const auto query = query_of(call, {"limit", "cursor"});
   if (!query) return {};
   const ListExchanges question{name_in_path(call), number_cursor_of(call, *query), limit_of(call, *query)};
-  return ask<ExchangePage>(&FrontActors::exchanges, question, [](Ticket& ticket, const ExchangePage& page) {
-    if (refused(ticket, page.refusal)) return;
-    answer_page(ticket, page.exchanges, page.next > 0 ? std::to_string(page.next) : "",
-                [](std::string& out, const BankExchange& one) { out += exchange_json(one); });
-  });
+  return ask<ExchangePage>(
+      &FrontActors::exchanges, question, [](PendingRequest& asker, const ExchangePage& page) {
+        if (refused(asker, page.refusal)) return;
+        answer_page(asker, page.exchanges, page.next > 0 ? std::to_string(page.next) : "",
+                    [](std::string& out, const BankExchange& one) { out += exchange_json(one); });
+      });
 }
 
 void append_stats(std::string& out, const ConnectorView& c, const ExchangeSums& sums) {
@@ -40,17 +41,18 @@ void append_stats(std::string& out, const ConnectorView& c, const ExchangeSums& 
 
 Task show_stats(Call& call) {
   query_of(call);
-  return [name = name_in_path(call)](Desk desk, const TicketPtr& ticket) {
-    desk.ask<ConnectorsFound>(&FrontActors::banks, ReadConnectors{name}, ticket,
-                              [=](Ticket& t, const ConnectorsFound& found) {
-                                if (refused(t, found.refusal)) return;
-                                desk.ask<ExchangeSums>(&FrontActors::exchanges, SumExchanges{name}, ticket,
-                                                       [found](Ticket& last, const ExchangeSums& sums) {
-                                                         answer_json(last, 200, [&](std::string& out) {
-                                                           append_stats(out, found.connectors.at(0), sums);
-                                                         });
-                                                       });
-                              });
+  return [name = name_in_path(call)](FrontContext context, const PendingPtr& asker) {
+    context.ask<ConnectorsFound>(&FrontActors::banks, ReadConnectors{name}, asker,
+                                 [=](PendingRequest& t, const ConnectorsFound& found) {
+                                   if (refused(t, found.refusal)) return;
+                                   context.ask<ExchangeSums>(
+                                       &FrontActors::exchanges, SumExchanges{name}, asker,
+                                       [found](PendingRequest& last, const ExchangeSums& sums) {
+                                         answer_json(last, 200, [&](std::string& out) {
+                                           append_stats(out, found.connectors.at(0), sums);
+                                         });
+                                       });
+                                 });
   };
 }
 
@@ -61,12 +63,12 @@ Task certify_connector(Call& call) {
         call.acting(),  name_in_path(call), given("bank"),    read_bic(fields, "from_bank", false),
         given("payee"), given("amount"),    given("currency")};
   };
-  const auto wish =
+  const auto request =
       body_of(call, parse_object<CertifyConnector>(
                         call.request.body, {"bank", "from_bank", "payee", "amount", "currency"}, read));
-  return wish ? ask<ConnectorDocument>(&FrontActors::certifier, *wish, answer_document,
-                                       &FrontLimits::certification_max)
-              : Task{};
+  return request ? ask<ConnectorDocument>(&FrontActors::certifier, *request, answer_document,
+                                          &FrontLimits::certification_max)
+                 : Task{};
 }
 
 Task show_certification(Call& call) {

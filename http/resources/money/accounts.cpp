@@ -5,19 +5,19 @@
 #include "domain/records/decisions.hpp"
 #include "domain/rules/funding.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "security/digest.hpp"
 #include "text/encoding/hex.hpp"
 
 namespace settled {
 namespace {
 /// A change that waits for a second person, who approves it as a record of this type.
-void answer_proposal(Ticket& ticket, const AccountChanged& changed, const RecordType& type) {
-  answer_json(ticket, 202, [&](std::string& out) {
+void answer_proposal(PendingRequest& asker, const AccountChanged& changed, const RecordType& type) {
+  answer_json(asker, 202, [&](std::string& out) {
     const auto path = "/api/v1/records/" + std::string(type.name) + '/' + percent_encoded(changed.proposal);
     out += '{';
     append_json_member(out, "id", changed.account.id.text());
@@ -36,20 +36,20 @@ Task open(Call& call) {
   auto account = body_of(call, parse_account(call.request.body, call.plans));
   if (!account) return {};
   return ask<AccountChanged>(&FrontActors::ledger, OpenAccount{call.acting(), std::move(*account)},
-                             [](Ticket& ticket, const AccountChanged& changed) {
+                             [](PendingRequest& asker, const AccountChanged& changed) {
                                const Account& opened = changed.account;
                                if (changed.refusal.code != Errc::ok) {
-                                 auto problem = refusal_of(ticket.route, changed.refusal);
+                                 auto problem = refusal_of(asker.route, changed.refusal);
                                  if (opened.id) problem.existing_id = opened.id.text();
-                                 return ticket.refuse(problem);
+                                 return asker.refuse(problem);
                                }
                                if (!changed.proposal.empty())
-                                 return answer_proposal(ticket, changed, account_terms_type);
+                                 return answer_proposal(asker, changed, account_terms_type);
                                auto response = json_response(201);
                                response.headers.emplace_back("Location",
                                                              "/api/v1/accounts/" + opened.id.text());
                                append_account(response.body, opened);
-                               ticket.answer(std::move(response));
+                               asker.answer(std::move(response));
                              });
 }
 
@@ -72,21 +72,21 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
   question.limit = limit_of(call, *query);
   question.after = cursor_of(call, *query);
   only_own(call.viewer(), question);
-  return search<AccountPage>(std::move(question), [](Ticket& ticket, const AccountPage& page) {
-    answer_page(ticket, page.accounts, page.next ? base32(page.next) : "", append_account);
+  return search<AccountPage>(std::move(question), [](PendingRequest& asker, const AccountPage& page) {
+    answer_page(asker, page.accounts, page.next ? base32(page.next) : "", append_account);
   });
 }
 Task list_accounts(Call& call) { return list_of_kind(call, ""); }
 Task list_nostro(Call& call) { return list_of_kind(call, "nostro"); }
 Task list_vostro(Call& call) { return list_of_kind(call, "vostro"); }
 
-/// Finds the account first, because only it knows its currency. `next(ticket, account)` makes the task that
+/// Finds the account first, because only it knows its currency. `next(request, account)` makes the task that
 /// follows, or answers and returns nothing.
 template <class Next>
 Task with_account(AccountId id, Next next) {
-  return [=](Desk desk, const TicketPtr& ticket) {
-    find_account(desk, ticket, id, [=](const Account& account) {
-      if (const Task task = next(*ticket, account)) task(desk, ticket);
+  return [=](FrontContext context, const PendingPtr& asker) {
+    find_account(context, asker, id, [=](const Account& account) {
+      if (const Task task = next(*asker, account)) task(context, asker);
     });
   };
 }
@@ -95,8 +95,8 @@ Task show_account(Call& call) {
   query_of(call);
   const auto id = id_in_path<AccountId>(call);
   if (!id) return {};
-  return with_account(*id, [](Ticket& ticket, const Account& account) {
-    answer_json(ticket, 200, [&](std::string& out) { append_account(out, account); });
+  return with_account(*id, [](PendingRequest& asker, const Account& account) {
+    answer_json(asker, 200, [&](std::string& out) { append_account(out, account); });
     return Task{};
   });
 }
@@ -134,14 +134,14 @@ Task change(Call& call) {
   wanted.set_floor = in->floor.has_value();
   wanted.set_low = in->low_given;
   wanted.set_high = in->high_given;
-  return with_account(*id, [wanted, in = *in](Ticket& ticket, const Account& account) {
+  return with_account(*id, [wanted, in = *in](PendingRequest& asker, const Account& account) {
     auto question = wanted;
     if (auto errors = read_amounts(question, in, account.currency); !errors.empty()) {
-      ticket.refuse(problem_of(std::move(errors), MoneyState::untouched));
+      asker.refuse(problem_of(std::move(errors), MoneyState::untouched));
       return Task{};
     }
     return ask<AccountChanged>(
-        &FrontActors::ledger, std::move(question), [](Ticket& t, const AccountChanged& changed) {
+        &FrontActors::ledger, std::move(question), [](PendingRequest& t, const AccountChanged& changed) {
           if (refused(t, changed.refusal)) return;
           if (!changed.proposal.empty()) return answer_proposal(t, changed, account_terms_type);
           answer_json(t, 200, [&](std::string& out) { append_account(out, changed.account); });
@@ -157,10 +157,11 @@ Task list_entries(Call& call) {
   question.account = *id;
   question.limit = limit_of(call, *query);
   question.before = number_cursor_of(call, *query);
-  return with_account(*id, [question](Ticket&, const Account& account) {
+  return with_account(*id, [question](PendingRequest&, const Account& account) {
     return ask<EntryPage>(
-        &FrontActors::reader, question, [currency = account.currency](Ticket& ticket, const EntryPage& page) {
-          answer_page(ticket, page.entries, page.next > 0 ? std::to_string(page.next) : "",
+        &FrontActors::reader, question,
+        [currency = account.currency](PendingRequest& asker, const EntryPage& page) {
+          answer_page(asker, page.entries, page.next > 0 ? std::to_string(page.next) : "",
                       [&](std::string& out, const EntryView& entry) { append_entry(out, entry, currency); });
         });
   });
@@ -181,10 +182,10 @@ Task fund(Call& call) {
                                          .amount = amount,
                                          .reference = std::move(in->reference),
                                          .value_date = std::move(in->value_date)},
-                             [amount](Ticket& ticket, const AccountChanged& changed) {
-                               if (refused(ticket, changed.refusal)) return;
+                             [amount](PendingRequest& asker, const AccountChanged& changed) {
+                               if (refused(asker, changed.refusal)) return;
                                if (!changed.proposal.empty())
-                                 return answer_proposal(ticket, changed, funding_type);
+                                 return answer_proposal(asker, changed, funding_type);
                                auto response = json_response(201);
                                if (changed.replayed) mark_replayed(response);
                                std::string& out = response.body;
@@ -196,7 +197,7 @@ Task fund(Call& call) {
                                                   format_amount(amount.minor, amount.currency));
                                append_json_member(out, "currency", amount.currency.code());
                                out += '}';
-                               ticket.answer(std::move(response));
+                               asker.answer(std::move(response));
                              });
 }
 }  // namespace

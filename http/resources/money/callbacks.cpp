@@ -4,8 +4,8 @@
 //
 // No API key is needed. The path has our reference, which cannot be guessed (ledger/bank_reference.hpp).
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "security/hmac.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/json/json_value.hpp"
@@ -14,8 +14,8 @@
 
 namespace settled {
 namespace {
-void thank(Ticket& ticket, std::string_view finding) {
-  answer_json(ticket, 200, [&](std::string& out) {
+void thank(PendingRequest& asker, std::string_view finding) {
+  answer_json(asker, 200, [&](std::string& out) {
     out += '{';
     append_json_bool(out, "received", true);
     append_json_member(out, "finding", finding);
@@ -46,22 +46,24 @@ Task receive(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
   return [id = *id, proof = std::string(call.slot(1)), claimed = amount_in(call.request.body)](
-             Desk desk, const TicketPtr& ticket) {
+             FrontContext context, const PendingPtr& asker) {
     // Anybody can call this. So only a few at a time may ask the reader, which others need, too.
-    const auto& under_way = desk.self->state.callbacks;
-    if (*under_way >= desk.self->state.limits.callbacks_max)
-      return ticket->refuse(problem_of({Errc::overloaded, "", say_account("busy")}, MoneyState::none));
+    const auto& under_way = context.self->state.callbacks;
+    if (*under_way >= context.self->state.limits.callbacks_max)
+      return asker->refuse(problem_of({Errc::overloaded, "", say_account("busy")}, MoneyState::none));
     ++*under_way;
     const std::shared_ptr<void> place(nullptr, [under_way](void*) { --*under_way; });
-    desk.ask<SettlementFound>(
-        &FrontActors::reader, ReadSettlement{id}, ticket, [=](Ticket& t, const SettlementFound& found) {
+    context.ask<SettlementFound>(
+        &FrontActors::reader, ReadSettlement{id}, asker,
+        [=](PendingRequest& t, const SettlementFound& found) {
           const Settlement& s = found.settlement;
           if (!found.found || !equal_in_constant_time(proof, s.reference))
             return t.refuse(nothing_here(say_account("no_such_settlement")));
           const auto finding = finding_of(s, claimed);
           if (settled_for_good(s)) return thank(t, finding);
-          desk.ask<Count>(&FrontActors::intake, WatchEnded{{s}}, ticket,
-                          [place, finding](Ticket& answered, const Count&) { thank(answered, finding); });
+          context.ask<Count>(
+              &FrontActors::intake, WatchEnded{{s}}, asker,
+              [place, finding](PendingRequest& answered, const Count&) { thank(answered, finding); });
         });
   };
 }

@@ -4,11 +4,11 @@
 #include "api/payments.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/front/gate.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/general.hpp"
 
@@ -21,25 +21,25 @@ Task issue_payment_token(Call& call) {
   const auto token = make_payment_token(terms->order, call.acting(), ends_at, call.gate.tokens.own_secret);
   // The merchant learns of a wrong account, and not its customer.
   return [=, id = terms->order.payee.account, currency = terms->order.amount.currency](
-             Desk desk, const TicketPtr& ticket) {
+             FrontContext context, const PendingPtr& asker) {
     const auto answer = [=](const Account& account) {
       if (account.kind != AccountKind::wallet || account.status != AccountStatus::open ||
           account.currency != currency)
-        return ticket->decline({Errc::invalid_value, "/account", say("not_allowed", id.text()),
-                                say_access("an_open_wallet", currency.code())});
-      answer_json(*ticket, 201, [&](std::string& out) {
+        return asker->decline({Errc::invalid_value, "/account", say("not_allowed", id.text()),
+                               say_access("an_open_wallet", currency.code())});
+      answer_json(*asker, 201, [&](std::string& out) {
         out = JsonObject{}.text("token", token).text("expires_at", rfc3339(ends_at)).done();
       });
     };
-    find_account(desk, ticket, id, answer, "/account");
+    find_account(context, asker, id, answer, "/account");
   };
 }
 
 /// A stranger reads it. So it has no fee, and no words about accounts, lists or rules.
-void answer_checkout(Desk desk, const TicketPtr& ticket, const Submission& submission) {
-  const auto answer = [ticket, first = submission.settlement](const PaymentView* now) {
+void answer_checkout(FrontContext context, const PendingPtr& asker, const Submission& submission) {
+  const auto answer = [asker, first = submission.settlement](const PaymentView* now) {
     const bool ended = now && payment_ended(*now);
-    answer_json(*ticket, ended ? 200 : 202, [&](std::string& out) {
+    answer_json(*asker, ended ? 200 : 202, [&](std::string& out) {
       out += '{';
       append_json_member(out, "id", first->id.text());
       append_json_member(out, "status", now ? payment_state(now->legs) : "INITIATED");
@@ -49,8 +49,8 @@ void answer_checkout(Desk desk, const TicketPtr& ticket, const Submission& submi
       out += '}';
     });
   };
-  await_payment(desk, ticket, submission.settlement->id,
-                ticket->orders->wait.value_or(std::chrono::seconds(0)), answer);
+  await_payment(context, asker, submission.settlement->id,
+                asker->orders->wait.value_or(std::chrono::seconds(0)), answer);
 }
 
 Refusal for_a_customer(Errc refused) {

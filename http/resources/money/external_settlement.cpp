@@ -2,12 +2,12 @@
 // missing. The first two routes have the hub's style of names, in camel case (docs/api/hub.md).
 #include "domain/access/mandate.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_values.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/catalogue/general.hpp"
 
@@ -30,14 +30,14 @@ std::optional<std::int64_t> hub_number_in_path(Call& call) {
   return std::nullopt;
 }
 
-/// Asks the hub's desk, if there is a hub.
+/// Asks the hub supervisor, if there is a hub.
 template <class Answer, class Question, class Show>
 Task ask_hub(Question question, Show show) {
-  return [=](Desk desk, const TicketPtr& ticket) {
-    if (!desk.self->state.actors.hub)
-      return ticket->refuse(
+  return [=](FrontContext context, const PendingPtr& asker) {
+    if (!context.self->state.actors.hub)
+      return asker->refuse(
           problem_of({Errc::not_found, "", say_hub("no_hub"), say_hub("a_hub_url")}, MoneyState::none));
-    desk.ask<Answer>(&FrontActors::hub, question, ticket, show);
+    context.ask<Answer>(&FrontActors::hub, question, asker, show);
   };
 }
 
@@ -70,8 +70,8 @@ void append_notice(std::string& out, const HubNotice& notice) {
   append_json_time(out, "notifiedAt", notice.at);
 }
 
-void answer_notice(Ticket& ticket, const HubNoticeAnswered& answered) {
-  if (refused(ticket, answered.refusal)) return;
+void answer_notice(PendingRequest& asker, const HubNoticeAnswered& answered) {
+  if (refused(asker, answered.refusal)) return;
   const HubNotice& notice = answered.notice;
   const bool accepted = notice.verdict == HubVerdict::accepted;
   auto response = json_response(accepted ? 201 : 202);
@@ -84,7 +84,7 @@ void answer_notice(Ticket& ticket, const HubNoticeAnswered& answered) {
   append_json_member(out, "status", to_string(notice.verdict));
   append_json_nullable(out, "receipt", answered.receipt);
   out += '}';
-  ticket.answer(std::move(response));
+  asker.answer(std::move(response));
 }
 
 Task notify(Call& call) {
@@ -105,14 +105,17 @@ Task notify(Call& call) {
   if (!call.client().dfsp.empty()) return submit;
   // The house speaks in a participant's name: the ledger says whether one client may do that alone.
   return [submit, asked = RecordNotice{call.acting(), std::move(*notice)}, now = call.now](
-             Desk desk, const TicketPtr& ticket) {
-    if (!desk.self->state.actors.hub) return submit(desk, ticket);
-    desk.ask<RecordsFound>(&FrontActors::ledger, asked, ticket, [=](Ticket& t, const RecordsFound& found) {
-      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
-      const auto name = record_name_of(asked.notice);
-      if (!found.records.proposed(notice_type.name, name)) return submit(desk, ticket);
-      answer_changed_record(t, found.records, notice_type.name, name, now);
-    });
+             FrontContext context, const PendingPtr& asker) {
+    if (!context.self->state.actors.hub) return submit(context, asker);
+    context.ask<RecordsFound>(&FrontActors::ledger, asked, asker,
+                              [=](PendingRequest& t, const RecordsFound& found) {
+                                if (!found.refusals.empty())
+                                  return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+                                const auto name = record_name_of(asked.notice);
+                                if (!found.records.proposed(notice_type.name, name))
+                                  return submit(context, asker);
+                                answer_changed_record(t, found.records, notice_type.name, name, now);
+                              });
   };
 }
 
@@ -187,15 +190,15 @@ Task status(Call& call) {
   const auto id = hub_number_in_path(call);
   if (!id) return {};
   return ask_hub<HubCasesFound>(
-      ReadHubCase{*id}, [own = call.client().dfsp](Ticket& ticket, const HubCasesFound& found) {
-        if (refused(ticket, found.refusal)) return;
+      ReadHubCase{*id}, [own = call.client().dfsp](PendingRequest& asker, const HubCasesFound& found) {
+        if (refused(asker, found.refusal)) return;
         const HubCase& one = found.cases.at(0);
         const auto takes_part = [&](const HubAccount& account) { return account.name == own; };
         if (!own.empty() && one.read_at != 0 &&
             std::none_of(one.hub.accounts.begin(), one.hub.accounts.end(), takes_part))
-          return ticket.refuse(nothing_here(say_hub("not_in_hub_settlement", own, one.id)));
-        answer_json(ticket, 200,
-                    [&](std::string& out) { append_status(out, one, found.policy, own, ticket.lang); });
+          return asker.refuse(nothing_here(say_hub("not_in_hub_settlement", own, one.id)));
+        answer_json(asker, 200,
+                    [&](std::string& out) { append_status(out, one, found.policy, own, asker.lang); });
       });
 }
 
@@ -280,10 +283,10 @@ Task list_hub_cases(Call& call) {
                               .before = number_cursor_of(call, *query),
                               .limit = limit_of(call, *query),
                               .filter = filter};
-  return ask_hub<HubCasesFound>(question, [](Ticket& ticket, const HubCasesFound& found) {
+  return ask_hub<HubCasesFound>(question, [](PendingRequest& asker, const HubCasesFound& found) {
     answer_page(
-        ticket, found.cases, found.next == 0 ? "" : std::to_string(found.next),
-        [&](std::string& out, const HubCase& one) { append_case(out, one, found.policy, ticket.lang); });
+        asker, found.cases, found.next == 0 ? "" : std::to_string(found.next),
+        [&](std::string& out, const HubCase& one) { append_case(out, one, found.policy, asker.lang); });
   });
 }
 
@@ -291,10 +294,10 @@ Task show_hub_case(Call& call) {
   query_of(call);
   const auto id = hub_number_in_path(call);
   if (!id) return {};
-  return ask_hub<HubCasesFound>(ReadHubCase{*id}, [](Ticket& ticket, const HubCasesFound& found) {
-    if (refused(ticket, found.refusal)) return;
-    answer_json(ticket, 200,
-                [&](std::string& out) { append_case(out, found.cases.at(0), found.policy, ticket.lang); });
+  return ask_hub<HubCasesFound>(ReadHubCase{*id}, [](PendingRequest& asker, const HubCasesFound& found) {
+    if (refused(asker, found.refusal)) return;
+    answer_json(asker, 200,
+                [&](std::string& out) { append_case(out, found.cases.at(0), found.policy, asker.lang); });
   });
 }
 }  // namespace

@@ -3,13 +3,13 @@
 
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 namespace {
-struct QuoteWish {
+struct QuoteRequest {
   Money amount;
   Charged what = Charged::transfer;
 };
@@ -22,11 +22,11 @@ std::optional<Charged> charged_for(std::string_view type) {
   return std::nullopt;
 }
 
-QuoteWish read_quote(JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-  QuoteWish wish{read_amount(fields, read_currency(fields)).value_or(Money{})};
+QuoteRequest read_quote(JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
+  QuoteRequest request{read_amount(fields, read_currency(fields)).value_or(Money{})};
   read_choice(fields, "type", false, charged_for, "wallet_transfer, collect, disburse, transfer, payout",
-              wish.what);
-  return wish;
+              request.what);
+  return request;
 }
 
 void append_quote(std::string& out, const Money& asked, const Fee& fee) {
@@ -43,16 +43,17 @@ void append_quote(std::string& out, const Money& asked, const Fee& fee) {
 }
 
 Task quote(Call& call) {
-  const auto wish =
-      body_of(call, parse_object<QuoteWish>(call.request.body, {"type", "amount", "currency"}, read_quote));
-  if (!wish) return {};
+  const auto request = body_of(
+      call, parse_object<QuoteRequest>(call.request.body, {"type", "amount", "currency"}, read_quote));
+  if (!request) return {};
   return ask<RecordsFound>(
       &FrontActors::ledger,
-      ReadRecords{std::string(fee_schedule_type.name), fee_schedule_name(wish->amount.currency, wish->what)},
-      [wish = *wish, now = call.now](Ticket& ticket, const RecordsFound& found) {
-        const auto fee = fee_for(found.records, wish.amount, now, wish.what);
-        if (!fee) return ticket.refuse(problem_of(fee.refusal(), MoneyState::none));
-        answer_json(ticket, 200, [&](std::string& out) { append_quote(out, wish.amount, *fee); });
+      ReadRecords{std::string(fee_schedule_type.name),
+                  fee_schedule_name(request->amount.currency, request->what)},
+      [request = *request, now = call.now](PendingRequest& asker, const RecordsFound& found) {
+        const auto fee = fee_for(found.records, request.amount, now, request.what);
+        if (!fee) return asker.refuse(problem_of(fee.refusal(), MoneyState::none));
+        answer_json(asker, 200, [&](std::string& out) { append_quote(out, request.amount, *fee); });
       });
 }
 }  // namespace

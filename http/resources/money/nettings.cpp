@@ -2,10 +2,10 @@
 // obligations that it was made of.
 #include "api/idempotency.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
@@ -112,11 +112,11 @@ void append_comparison(std::string& out, const DryRunComparison& comparison,
   append_lines(out, "healed", comparison.healed);
   out += '}';
 }
-void show_booked(Ticket& ticket, const NettingBooked& booked) {
+void show_booked(PendingRequest& asker, const NettingBooked& booked) {
   if (booked.refusal.code != Errc::ok) {
-    auto problem = refusal_of(ticket.route, booked.refusal);
+    auto problem = refusal_of(asker.route, booked.refusal);
     if (booked.journal) problem.existing_id = booked.journal.text();
-    return ticket.refuse(problem);
+    return asker.refuse(problem);
   }
   const auto netting = net(booked.obligations);
   ensure(static_cast<bool>(netting), "what was booked can be netted again");
@@ -130,45 +130,45 @@ void show_booked(Ticket& ticket, const NettingBooked& booked) {
   append_json_bool(out, "dry_run", false);
   append_netting(out, *netting);
   out += '}';
-  ticket.answer(std::move(response));
+  asker.answer(std::move(response));
 }
 
 /// What a netting would do with these means. Compares it with one that leaves the banks `without` out, if
 /// any.
-void show_dry_run(Ticket& ticket, const std::vector<Obligation>& obligations, const std::vector<Means>& means,
-                  const std::vector<std::string>& without) {
+void show_dry_run(PendingRequest& asker, const std::vector<Obligation>& obligations,
+                  const std::vector<Means>& means, const std::vector<std::string>& without) {
   auto response = json_response(200);
   std::string& out = response.body;
   out += '{';
   append_json_bool(out, "dry_run", true);
   if (without.empty()) {
     const auto run = dry_run(obligations, means);
-    if (!run) return ticket.refuse(refusal_of(ticket.route, run.refusal()));
+    if (!run) return asker.refuse(refusal_of(asker.route, run.refusal()));
     append_dry_run(out, *run);
     out += ",\"without\":null";
   } else {
     const auto compared = dry_run_without(obligations, means, without);
-    if (!compared) return ticket.refuse(refusal_of(ticket.route, compared.refusal()));
+    if (!compared) return asker.refuse(refusal_of(asker.route, compared.refusal()));
     append_dry_run(out, compared->with_all);
     append_comparison(out, *compared, without);
   }
   out += '}';
-  ticket.answer(std::move(response));
+  asker.answer(std::move(response));
 }
 
 Task ask_dry_run(NettingIn in) {
   if (in.window)
     return ask_for_much<NettingWindowFound>(
         &FrontActors::ledger, ReadNettingWindow{std::move(*in.window)},
-        [without = std::move(in.without)](Ticket& ticket, const NettingWindowFound& found) {
-          if (refused(ticket, found.refusal)) return;
-          show_dry_run(ticket, found.obligations, found.means, without);
+        [without = std::move(in.without)](PendingRequest& asker, const NettingWindowFound& found) {
+          if (refused(asker, found.refusal)) return;
+          show_dry_run(asker, found.obligations, found.means, without);
         });
   // Shared, because there may be 10,000 obligations, and a task is copied on its way.
   const auto shared = std::make_shared<const NettingIn>(std::move(in));
   return ask_for_much<MeansFound>(&FrontActors::ledger, ReadMeans{},
-                                  [shared](Ticket& ticket, const MeansFound& found) {
-                                    show_dry_run(ticket, shared->obligations, found.means, shared->without);
+                                  [shared](PendingRequest& asker, const MeansFound& found) {
+                                    show_dry_run(asker, shared->obligations, found.means, shared->without);
                                   });
 }
 

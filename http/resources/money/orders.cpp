@@ -3,9 +3,9 @@
 
 #include "api/settlements.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 #include <fmt/format.h>
 
@@ -52,60 +52,61 @@ void read_batch(Call& call, NewOrders& orders) {
 
 std::string location(SettlementId id) { return "/api/v1/settlements/" + id.text(); }
 
-Response receipt(const Submission& submission, const Ticket& ticket) {
+Response receipt(const Submission& submission, const PendingRequest& asker) {
   auto response = json_response(202);
   response.headers.emplace_back("Location", location(submission.settlement->id));
   if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
   response.body.reserve(900);
-  append_receipt(response.body, submission.settlement, ticket.viewer);
+  append_receipt(response.body, submission.settlement, asker.viewer);
   return response;
 }
 
 /// After Prefer: wait. `settlement` is as it was at the end of the wait.
-void answer_waited(Ticket& ticket, const Settlement& settlement, const Aftermath& after, bool replayed) {
+void answer_waited(PendingRequest& asker, const Settlement& settlement, const Aftermath& after,
+                   bool replayed) {
   auto response = json_response(final_status(settlement.status) ? 200 : 202);
   response.headers.emplace_back("Location", location(settlement.id));
-  response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(ticket.orders->wait->count()));
+  response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(asker.orders->wait->count()));
   if (replayed) mark_replayed(response);
   response.body.reserve(1400);
-  append_settlement(response.body, settlement, ticket.viewer, after);
-  ticket.answer(std::move(response));
+  append_settlement(response.body, settlement, asker.viewer, after);
+  asker.answer(std::move(response));
 }
 
-void answer_one(Desk desk, const TicketPtr& ticket, const Submission& submission) {
+void answer_one(FrontContext context, const PendingPtr& asker, const Submission& submission) {
   if (submission.kind == Submission::Kind::refused)
-    return ticket->orders->reword ? ticket->decline(ticket->orders->reword(submission.refusal.code))
-                                  : ticket->refuse(problem_of(submission));
+    return asker->orders->reword ? asker->decline(asker->orders->reword(submission.refusal.code))
+                                 : asker->refuse(problem_of(submission));
   const bool replayed = submission.kind == Submission::Kind::replayed;
-  if (ticket->orders->answer) return ticket->answer(ticket->orders->answer(submission, *ticket));
-  if (ticket->orders->reply) return ticket->orders->reply(desk, ticket, submission);
-  auto again = receipt(submission, *ticket);
-  auto first = ticket->orders->wait ? Response{} : again;
+  if (asker->orders->answer) return asker->answer(asker->orders->answer(submission, *asker));
+  if (asker->orders->reply) return asker->orders->reply(context, asker, submission);
+  auto again = receipt(submission, *asker);
+  auto first = asker->orders->wait ? Response{} : again;
   if (!replayed) mark_replayed(again);
-  ticket->orders->replays->keep(ticket->orders->key, std::move(again));
-  if (!ticket->orders->wait) return ticket->answer(std::move(first));
+  asker->orders->replays->keep(asker->orders->key, std::move(again));
+  if (!asker->orders->wait) return asker->answer(std::move(first));
   await_settlement(
-      desk, ticket, submission.settlement, *ticket->orders->wait,
-      [=](const Settlement& now, const Aftermath& after) { answer_waited(*ticket, now, after, replayed); });
+      context, asker, submission.settlement, *asker->orders->wait,
+      [=](const Settlement& now, const Aftermath& after) { answer_waited(*asker, now, after, replayed); });
 }
 
-void append_element(std::string& out, const Submission& s, std::size_t index, const Ticket& ticket) {
+void append_element(std::string& out, const Submission& s, std::size_t index, const PendingRequest& asker) {
   if (s.kind == Submission::Kind::refused) {
     const auto problem = problem_in_batch(s, index);
     fmt::format_to(std::back_inserter(out), "\"status\":{}", http_status(problem.code));
-    append_refusal_members(out, problem, ticket.lang);
+    append_refusal_members(out, problem, asker.lang);
     if (!problem.existing_id.empty()) append_json_member(out, "existing", problem.existing_id);
     return;
   }
   out += "\"status\":202";
   if (s.kind == Submission::Kind::replayed) out += ",\"replayed\":true";
   append_json_name(out, "settlement");
-  append_receipt(out, s.settlement, ticket.viewer);
+  append_receipt(out, s.settlement, asker.viewer);
 }
 
 /// The refusals of malformed orders and the results of the others, in the batch's order.
-void answer_batch(Ticket& ticket, const std::vector<Submission>& results) {
-  const auto& elements = ticket.orders->elements;
+void answer_batch(PendingRequest& asker, const std::vector<Submission>& results) {
+  const auto& elements = asker.orders->elements;
   auto response = json_response(200);
   std::string& out = response.body;
   out.reserve(200 + elements.size() * 900);
@@ -116,11 +117,11 @@ void answer_batch(Ticket& ticket, const std::vector<Submission>& results) {
     if (!elements[i].empty()) {
       const auto problem = problem_of(elements[i], MoneyState::untouched);
       fmt::format_to(std::back_inserter(out), "\"status\":{}", http_status(problem.code));
-      append_refusal_members(out, problem, ticket.lang);
+      append_refusal_members(out, problem, asker.lang);
       ++refused;
     } else {
       const Submission& s = results.at(next++);
-      append_element(out, s, i, ticket);
+      append_element(out, s, i, asker);
       ++(s.kind == Submission::Kind::accepted   ? accepted
          : s.kind == Submission::Kind::replayed ? replayed
                                                 : refused);
@@ -129,26 +130,26 @@ void answer_batch(Ticket& ticket, const std::vector<Submission>& results) {
   }
   fmt::format_to(std::back_inserter(out), R"(],"accepted":{},"replayed":{},"refused":{}}})", accepted,
                  replayed, refused);
-  ticket.answer(std::move(response));
+  asker.answer(std::move(response));
 }
 
 Task retry(Call& call) {
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
-  return [id = *id, caller = call.acting(), trace_id = call.request.trace_id](Desk desk,
-                                                                              const TicketPtr& ticket) {
-    retry_settlement(desk, ticket, caller, id, trace_id, [ticket](const Submission& one) {
-      one.kind == Submission::Kind::refused ? ticket->refuse(problem_of(one))
-                                            : ticket->answer(receipt(one, *ticket));
+  return [id = *id, caller = call.acting(), trace_id = call.request.trace_id](FrontContext context,
+                                                                              const PendingPtr& asker) {
+    retry_settlement(context, asker, caller, id, trace_id, [asker](const Submission& one) {
+      one.kind == Submission::Kind::refused ? asker->refuse(problem_of(one))
+                                            : asker->answer(receipt(one, *asker));
     });
   };
 }
 }  // namespace
 
-void answer_orders(Desk desk, const TicketPtr& ticket, const Submissions& answer) {
-  if (ticket->orders->batch) return answer_batch(*ticket, answer.results);
-  answer_one(desk, ticket, answer.results.at(0));
+void answer_orders(FrontContext context, const PendingPtr& asker, const Submissions& answer) {
+  if (asker->orders->batch) return answer_batch(*asker, answer.results);
+  answer_one(context, asker, answer.results.at(0));
 }
 
 Resource order_resource() {

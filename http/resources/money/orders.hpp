@@ -1,10 +1,10 @@
 // The answers to orders, for the front actor, which hands the orders to the intake.
 #pragma once
-#include "http/desk.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 
-/// `answer` has a result for each well-formed order of the ticket.
-void answer_orders(Desk desk, const TicketPtr& ticket, const Submissions& answer);
+/// `answer` has a result for each well-formed order of the request.
+void answer_orders(FrontContext context, const PendingPtr& asker, const Submissions& answer);
 
 }  // namespace settled

@@ -5,7 +5,6 @@
 #include "api/payments.hpp"
 #include "domain/bank.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "http/list_filter.hpp"
@@ -13,6 +12,7 @@
 #include "http/resources/money/payment_view.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 namespace {
@@ -20,31 +20,31 @@ std::string payment_location(SettlementId id) { return "/api/v1/payments/" + id.
 
 // ---- A new payment.
 
-void answer_receipt(Ticket& ticket, const Settlement& first, bool replayed) {
+void answer_receipt(PendingRequest& asker, const Settlement& first, bool replayed) {
   auto response = json_response(202);
   response.headers.emplace_back("Location", payment_location(first.id));
   if (replayed) mark_replayed(response);
-  append_payment_receipt(response.body, first, ticket.lang);
-  ticket.answer(std::move(response));
+  append_payment_receipt(response.body, first, asker.lang);
+  asker.answer(std::move(response));
 }
 
-void answer_waited(Ticket& ticket, const PaymentView& payment, bool replayed) {
+void answer_waited(PendingRequest& asker, const PaymentView& payment, bool replayed) {
   auto response = json_response(payment_ended(payment) ? 200 : 202);
   response.headers.emplace_back("Location", payment_location(payment.legs.at(0).id));
-  response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(ticket.orders->wait->count()));
+  response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(asker.orders->wait->count()));
   if (replayed) mark_replayed(response);
-  append_payment(response.body, payment, ticket.lang);
-  ticket.answer(std::move(response));
+  append_payment(response.body, payment, asker.lang);
+  asker.answer(std::move(response));
 }
 
-void answer_new(Desk desk, const TicketPtr& ticket, const Submission& submission) {
-  const SettlementPtr first = as_seen(ticket->viewer, submission.settlement);
-  if (failed_at_once(*ticket, first, first->id.text())) return;
+void answer_new(FrontContext context, const PendingPtr& asker, const Submission& submission) {
+  const SettlementPtr first = as_seen(asker->viewer, submission.settlement);
+  if (failed_at_once(*asker, first, first->id.text())) return;
   const bool replayed = submission.kind == Submission::Kind::replayed;
-  const auto patience = ticket->orders->wait;
-  if (!patience) return answer_receipt(*ticket, first, replayed);
-  await_payment(desk, ticket, first->id, *patience, [=](const PaymentView* now) {
-    now ? answer_waited(*ticket, *now, replayed) : answer_receipt(*ticket, first, replayed);
+  const auto patience = asker->orders->wait;
+  if (!patience) return answer_receipt(*asker, first, replayed);
+  await_payment(context, asker, first->id, *patience, [=](const PaymentView* now) {
+    now ? answer_waited(*asker, *now, replayed) : answer_receipt(*asker, first, replayed);
   });
 }
 
@@ -62,13 +62,13 @@ void initiate(Call& call, NewOrders& orders) {
 
 /// The payment, or its refund with this id.
 template <auto of_payment, auto of_refund>
-WithPayment show_to(const TicketPtr& ticket, SettlementId id) {
+WithPayment show_to(const PendingPtr& asker, SettlementId id) {
   return [=](const PaymentView& payment) {
-    answer_json(*ticket, 200, [&](std::string& out) {
+    answer_json(*asker, 200, [&](std::string& out) {
       if (const auto refund = refund_in(payment.legs, id))
-        of_refund(out, payment, *refund, ticket->lang);
+        of_refund(out, payment, *refund, asker->lang);
       else
-        of_payment(out, payment, ticket->lang);
+        of_payment(out, payment, asker->lang);
     });
   };
 }
@@ -78,8 +78,8 @@ Task show_payment(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
-  return [id = *id](Desk desk, const TicketPtr& ticket) {
-    find_payment(desk, ticket, id, show_to<of_payment, of_refund>(ticket, id));
+  return [id = *id](FrontContext context, const PendingPtr& asker) {
+    find_payment(context, asker, id, show_to<of_payment, of_refund>(asker, id));
   };
 }
 
@@ -90,9 +90,9 @@ Task timeline(Call& call) {
   const auto after = number_cursor_of(call, *query);
   const ReadPaymentTimeline question{*id, after, limit_of(call, *query),
                                      after == 0 && call.viewer().sees_exchanges()};
-  return [question](Desk desk, const TicketPtr& ticket) {
-    find_payment(desk, ticket, question.id, [=](const PaymentView&) {
-      desk.ask<EventPage>(&FrontActors::reader, question, ticket, answer_timeline);
+  return [question](FrontContext context, const PendingPtr& asker) {
+    find_payment(context, asker, question.id, [=](const PaymentView&) {
+      context.ask<EventPage>(&FrontActors::reader, question, asker, answer_timeline);
     });
   };
 }
@@ -101,8 +101,9 @@ Task stop_payment(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   auto reason = body_of(call, parse_cancellation(call.request.body));
   if (!id || !reason) return {};
-  return [wish = CancelSettlement{call.acting(), *id, *reason}](Desk desk, const TicketPtr& ticket) {
-    cancel_payment(desk, ticket, wish, show_to<append_payment, append_refund>(ticket, wish.id));
+  return [request = CancelSettlement{call.acting(), *id, *reason}](FrontContext context,
+                                                                   const PendingPtr& asker) {
+    cancel_payment(context, asker, request, show_to<append_payment, append_refund>(asker, request.id));
   };
 }
 
@@ -122,21 +123,21 @@ struct NewRefund {
   }
 };
 
-void answer_refund_receipt(Ticket& ticket, const NewRefund& made) {
+void answer_refund_receipt(PendingRequest& asker, const NewRefund& made) {
   auto response = made.response(202);
-  append_refund_receipt(response.body, made.payment, made.refund, ticket.lang);
-  ticket.answer(std::move(response));
+  append_refund_receipt(response.body, made.payment, made.refund, asker.lang);
+  asker.answer(std::move(response));
 }
 
 /// After Prefer: wait. `payment` is null if it could not be read.
-void answer_waited(Ticket& ticket, const NewRefund& made, const PaymentView* payment,
+void answer_waited(PendingRequest& asker, const NewRefund& made, const PaymentView* payment,
                    std::chrono::seconds patience) {
   const auto now = payment ? refund_in(payment->legs, made.refund->id) : std::nullopt;
-  if (!now) return answer_refund_receipt(ticket, made);
+  if (!now) return answer_refund_receipt(asker, made);
   auto response = made.response(has_ended(now->outcome()) ? 200 : 202);
   response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(patience.count()));
-  append_refund(response.body, *payment, *now, ticket.lang);
-  ticket.answer(std::move(response));
+  append_refund(response.body, *payment, *now, asker.lang);
+  asker.answer(std::move(response));
 }
 
 Task read_repayment(Call& call) {
@@ -147,14 +148,14 @@ Task read_repayment(Call& call) {
   auto order = new_payment(call.client(), std::move(*in), *idempotency_key_of(call.request),
                            call.request.trace_id, id->text());
   return [id = *id, caller = call.acting(), order = std::move(order),
-          patience = preferred_wait(call.request)](Desk desk, const TicketPtr& ticket) {
-    refund_payment(desk, ticket, caller, id, order, [=](SettlementId first, const Submission& one) {
-      if (refused_or_failed(*ticket, one)) return;
-      const NewRefund made{first, as_seen(ticket->viewer, one.settlement),
+          patience = preferred_wait(call.request)](FrontContext context, const PendingPtr& asker) {
+    refund_payment(context, asker, caller, id, order, [=](SettlementId first, const Submission& one) {
+      if (refused_or_failed(*asker, one)) return;
+      const NewRefund made{first, as_seen(asker->viewer, one.settlement),
                            one.kind == Submission::Kind::replayed};
-      if (!patience) return answer_refund_receipt(*ticket, made);
-      await_payment(desk, ticket, made.refund->id, *patience,
-                    [=](const PaymentView* now) { answer_waited(*ticket, made, now, *patience); });
+      if (!patience) return answer_refund_receipt(*asker, made);
+      await_payment(context, asker, made.refund->id, *patience,
+                    [=](const PaymentView* now) { answer_waited(*asker, made, now, *patience); });
     });
   };
 }
@@ -188,10 +189,10 @@ Task list_payments(Call& call) {
   question.before = cursor_of(call, *query);
   return search<PaymentPage>(
       std::move(question),
-      [](Ticket& ticket, const PaymentPage& page) {
-        answer_page(ticket, page.payments, page.next ? base32(page.next) : "",
+      [](PendingRequest& asker, const PaymentPage& page) {
+        answer_page(asker, page.payments, page.next ? base32(page.next) : "",
                     [&](std::string& out, const PaymentView& payment) {
-                      append_payment(out, as_seen(ticket.viewer, payment), ticket.lang);
+                      append_payment(out, as_seen(asker.viewer, payment), asker.lang);
                     });
       },
       say_payment("also_number_or_time"));

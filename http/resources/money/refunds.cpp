@@ -2,11 +2,11 @@
 #include "api/refunds.hpp"
 
 #include "http/answers.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_values.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/money/payment_view.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/requests.hpp"
 
@@ -46,52 +46,53 @@ void append_refund_view(std::string& out, const RefundView& one, const Viewer& v
 }
 
 /// `now` is null if only the ledger's answer is known.
-void answer_new_refund(Ticket& ticket, SettlementId payment, const Submission& made, const PaymentView* now) {
+void answer_new_refund(PendingRequest& asker, SettlementId payment, const Submission& made,
+                       const PaymentView* now) {
   const Settlement& first = made.settlement;
   // Its first settlement alone does not say whether the money has arrived.
-  if (!now && final_status(first.status) && has_successors(first.order)) return ticket.fail(NoAnswer::silent);
+  if (!now && final_status(first.status) && has_successors(first.order)) return asker.fail(NoAnswer::silent);
   const auto legs = now ? refund_in(now->legs, first.id).value() : RefundLegs{first, first};
   auto response = json_response(has_ended(legs.outcome()) ? 200 : 202);
   response.headers.emplace_back("Location", "/api/v1/refunds/" + first.id.text());
   if (made.kind == Submission::Kind::replayed) mark_replayed(response);
-  append_refund_object(response.body, payment, legs, ticket.viewer);
-  ticket.answer(std::move(response));
+  append_refund_object(response.body, payment, legs, asker.viewer);
+  asker.answer(std::move(response));
 }
 
-RefundWish read_refund_wish(JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-  RefundWish wish;
+RefundRequest read_refund_request(JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
+  RefundRequest request;
   if (const auto id = fields.text("payment", true)) {
-    wish.payment = SettlementId::from(*id).value_or(SettlementId{});
-    if (!wish.payment)
+    request.payment = SettlementId::from(*id).value_or(SettlementId{});
+    if (!request.payment)
       fields.refuse("payment",
                     {Errc::invalid_value, "", say_payment("no_such_payment"), say_request("id_form")});
   }
-  wish.currency = read_currency(fields, false);
+  request.currency = read_currency(fields, false);
   // A client that has lost its amount must not give all back.
-  if (const auto amount = fields.digits("amount", wish.currency || fields.names("amount")))
-    wish.amount = *amount;
-  wish.reason = fields.line("reason", false, 1, 140).value_or("");
-  return wish;
+  if (const auto amount = fields.digits("amount", request.currency || fields.names("amount")))
+    request.amount = *amount;
+  request.reason = fields.line("reason", false, 1, 140).value_or("");
+  return request;
 }
 
 Task create_refund(Call& call) {
   query_of(call);
-  auto wish =
-      body_of(call, parse_object<RefundWish>(call.request.body, {"payment", "amount", "currency", "reason"},
-                                             read_refund_wish));
-  if (!wish) return {};
-  wish->client = call.request.client;
-  wish->key = *idempotency_key_of(call.request);
-  wish->trace_id = call.request.trace_id;
-  return [wish = *wish, patience = preferred_wait(call.request).value_or(std::chrono::seconds(0))](
-             Desk desk, const TicketPtr& ticket) {
-    order_refund(desk, ticket, wish, [=](SettlementId payment, Submission made) {
+  auto request =
+      body_of(call, parse_object<RefundRequest>(
+                        call.request.body, {"payment", "amount", "currency", "reason"}, read_refund_request));
+  if (!request) return {};
+  request->client = call.request.client;
+  request->key = *idempotency_key_of(call.request);
+  request->trace_id = call.request.trace_id;
+  return [request = *request, patience = preferred_wait(call.request).value_or(std::chrono::seconds(0))](
+             FrontContext context, const PendingPtr& asker) {
+    order_refund(context, asker, request, [=](SettlementId payment, Submission made) {
       if (made.refusal.field == "path:id") made.refusal.field = "/payment";
-      if (refused_or_failed(*ticket, made)) return;
-      const auto answer = [=](const PaymentView* now) { answer_new_refund(*ticket, payment, made, now); };
+      if (refused_or_failed(*asker, made)) return;
+      const auto answer = [=](const PaymentView* now) { answer_new_refund(*asker, payment, made, now); };
       stays_inside(made.settlement->order)
           ? answer(nullptr)
-          : await_payment(desk, ticket, made.settlement->id, patience, answer);
+          : await_payment(context, asker, made.settlement->id, patience, answer);
     });
   };
 }
@@ -107,10 +108,10 @@ Task list_refunds(Call& call) {
       .limit = limit_of(call, *query)};
   return search<RefundPage>(
       question,
-      [](Ticket& ticket, const RefundPage& page) {
+      [](PendingRequest& asker, const RefundPage& page) {
         answer_page(
-            ticket, page.refunds, page.next ? base32(page.next) : "",
-            [&](std::string& out, const RefundView& one) { append_refund_view(out, one, ticket.viewer); });
+            asker, page.refunds, page.next ? base32(page.next) : "",
+            [&](std::string& out, const RefundView& one) { append_refund_view(out, one, asker.viewer); });
       },
       verbatim("payment, created_from"));
 }
@@ -119,11 +120,11 @@ Task show_refund(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call).value_or(SettlementId{});
   return ask<RefundPage>(&FrontActors::reader, ListRefunds{.id = id, .only_owner = call.viewer().owner},
-                         [id](Ticket& ticket, const RefundPage& page) {
+                         [id](PendingRequest& asker, const RefundPage& page) {
                            if (!id || page.refunds.empty())
-                             return ticket.decline(not_found(say_payment("no_such_refund")));
-                           answer_json(ticket, 200, [&](std::string& out) {
-                             append_refund_view(out, page.refunds.front(), ticket.viewer);
+                             return asker.decline(not_found(say_payment("no_such_refund")));
+                           answer_json(asker, 200, [&](std::string& out) {
+                             append_refund_view(out, page.refunds.front(), asker.viewer);
                            });
                          });
 }

@@ -1,10 +1,10 @@
 // Why a payment took its way, and which way the last payments would have taken with other weights. Both are
-// computed from the facts that were recorded with each choice (domain/wallets/way.hpp).
-#include "domain/wallets/way.hpp"
+// computed from the facts that were recorded with each choice (domain/wallets/payment_route.hpp).
+#include "domain/wallets/payment_route.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/payments.hpp"
 
 #include <map>
@@ -13,9 +13,9 @@
 namespace settled {
 namespace {
 /// The connector and the operator of the chosen way.
-std::string chosen(const WayChoice& choice) {
+std::string chosen(const RouteChoice& choice) {
   if (!choice.chosen) return {};
-  const Way& way = choice.ways[*choice.chosen];
+  const PaymentRoute& way = choice.ways[*choice.chosen];
   return way.connector + ' ' + way.operator_code;
 }
 
@@ -27,7 +27,7 @@ std::string choice_in(const std::string& payload) {
 
 /// True if the recorded facts lead to the recorded choice again.
 bool confirmed(const std::string& recorded) {
-  auto choice = way_choice_from(recorded);
+  auto choice = route_choice_from(recorded);
   if (!choice) return false;
   choice->choose();
   return explained(*choice) == recorded;
@@ -37,15 +37,15 @@ Task explain(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
-  return search<WaysFound>(
-      ReadWays{.limit = 100, .payment = *id},
-      [](Ticket& ticket, const WaysFound& found) {
+  return search<RoutesFound>(
+      ReadRoutes{.limit = 100, .payment = *id},
+      [](PendingRequest& asker, const RoutesFound& found) {
         if (found.choices.empty()) {
-          refused(ticket, {Errc::not_found, "path:id", say_payment("no_such_payment"),
-                           say_payment("id_of_a_payment")});
+          refused(asker, {Errc::not_found, "path:id", say_payment("no_such_payment"),
+                          say_payment("id_of_a_payment")});
           return;
         }
-        answer_list(ticket, "choices", found.choices, [](std::string& out, const WaysFound::Choice& one) {
+        answer_list(asker, "choices", found.choices, [](std::string& out, const RoutesFound::Choice& one) {
           out += '{';
           append_json_member(out, "settlement", one.settlement.text());
           append_json_bool(out, "confirmed", confirmed(choice_in(one.choice)));
@@ -62,7 +62,7 @@ struct Comparison {
   struct Example {
     SettlementId payment;
     Money amount;
-    Way before, after;
+    PaymentRoute before, after;
   };
   static constexpr std::size_t examples_max = 20;
 
@@ -70,17 +70,17 @@ struct Comparison {
   std::map<std::string, std::pair<std::int64_t, std::int64_t>> by_connector;  // before, after
   std::vector<Example> examples;
 
-  void add(const WaysFound::Choice& one, const WayWeights& weights) {
-    auto before = way_choice_from(one.choice);
+  void add(const RoutesFound::Choice& one, const RouteWeights& weights) {
+    auto before = route_choice_from(one.choice);
     if (!before) return;
     before->choose();
     if (!before->chosen) return;
     ++payments;
     unconfirmed += !confirmed(choice_in(one.choice));
-    WayChoice after = *before;
+    RouteChoice after = *before;
     after.weights = weights;
     after.choose();
-    const Way &was = before->ways[*before->chosen], &is = after.ways[*after.chosen];
+    const PaymentRoute &was = before->ways[*before->chosen], &is = after.ways[*after.chosen];
     ++by_connector[was.connector].first;
     ++by_connector[is.connector].second;
     if (chosen(*before) == chosen(after)) return;
@@ -89,7 +89,7 @@ struct Comparison {
   }
 };
 
-void append_way(std::string& out, std::string_view name, const Way& way) {
+void append_route(std::string& out, std::string_view name, const PaymentRoute& way) {
   append_json_name(out, name);
   out += '{';
   append_json_member(out, "connector", way.connector);
@@ -120,31 +120,31 @@ void append_comparison(std::string& out, const Comparison& result) {
     if (one.payment) append_json_member(out, "payment", one.payment.text());
     append_json_member(out, "amount", format_amount(one.amount.minor, one.amount.currency));
     append_json_member(out, "currency", one.amount.currency.code());
-    append_way(out, "before", one.before);
-    append_way(out, "after", one.after);
+    append_route(out, "before", one.before);
+    append_route(out, "after", one.after);
     out += '}';
   }
   out += "]}";
 }
 
-void answer_what_if(Ticket& ticket, const WaysFound& found, const WayWeights& weights) {
+void answer_what_if(PendingRequest& asker, const RoutesFound& found, const RouteWeights& weights) {
   Comparison result;
   for (const auto& one : found.choices) result.add(one, weights);
-  answer_json(ticket, 200, [&](std::string& out) { append_comparison(out, result); });
+  answer_json(asker, 200, [&](std::string& out) { append_comparison(out, result); });
 }
 
 /// Thousands of choices take a while, so the answer maker computes them.
 Task what_if(Call& call) {
   const auto in = body_of(call, parse_what_if(call.request.body, call.plans));
   if (!in) return {};
-  return [in = *in](Desk desk, const TicketPtr& ticket) {
-    const auto compare = [=](Ticket&, const WaysFound& found) {
-      const auto answer = [=](Ticket& t) { answer_what_if(t, found, in.weights); };
-      desk.answer_later(ticket, answer);
+  return [in = *in](FrontContext context, const PendingPtr& asker) {
+    const auto compare = [=](PendingRequest&, const RoutesFound& found) {
+      const auto answer = [=](PendingRequest& t) { answer_what_if(t, found, in.weights); };
+      context.answer_later(asker, answer);
     };
     if (!in.payments.empty())
-      return desk.ask<WaysFound>(&FrontActors::ledger, PlanWays{in.payments}, ticket, compare);
-    desk.search<WaysFound>(ReadWays{.limit = in.last}, ticket, compare, say_payment("fewer_payments"));
+      return context.ask<RoutesFound>(&FrontActors::ledger, PlanRoutes{in.payments}, asker, compare);
+    context.search<RoutesFound>(ReadRoutes{.limit = in.last}, asker, compare, say_payment("fewer_payments"));
   };
 }
 }  // namespace

@@ -2,11 +2,11 @@
 #include "api/settlements.hpp"
 
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/requests.hpp"
 
@@ -80,11 +80,11 @@ Task list_settlements(Call& call) {
   question.with_aftermaths = true;
   return search<SettlementPage>(
       std::move(question),
-      [](Ticket& ticket, const SettlementPage& page) {
-        answer_page(ticket, page.settlements, page.next ? base32(page.next) : "",
+      [](PendingRequest& asker, const SettlementPage& page) {
+        answer_page(asker, page.settlements, page.next ? base32(page.next) : "",
                     [&](std::string& out, const Settlement& s) {
                       const auto after = page.aftermaths.find(s.id);
-                      append_settlement(out, s, ticket.viewer,
+                      append_settlement(out, s, asker.viewer,
                                         after == page.aftermaths.end() ? Aftermath{} : after->second);
                     });
       },
@@ -96,8 +96,8 @@ Task sum_up_settlements(Call& call) {
   if (!query) return {};
   return search<GroupSums>(
       SumSettlements{read_filters(call, *query)},
-      [](Ticket& ticket, const GroupSums& sums) {
-        answer_json(ticket, 200, [&](std::string& out) {
+      [](PendingRequest& asker, const GroupSums& sums) {
+        answer_json(asker, 200, [&](std::string& out) {
           out += "{\"data\":[";
           for (const GroupSum& sum : sums.rows) {
             out += out.back() == '[' ? "{" : ",{";
@@ -115,9 +115,9 @@ Task sum_up_settlements(Call& call) {
       say_request("also_obligation"));
 }
 
-WithSettlement show_to(const TicketPtr& ticket) {
-  return [ticket](const Settlement& s, const Aftermath& after) {
-    answer_json(*ticket, 200, [&](std::string& out) { append_settlement(out, s, ticket->viewer, after); });
+WithSettlement show_to(const PendingPtr& asker) {
+  return [asker](const Settlement& s, const Aftermath& after) {
+    answer_json(*asker, 200, [&](std::string& out) { append_settlement(out, s, asker->viewer, after); });
   };
 }
 
@@ -125,16 +125,19 @@ Task show_settlement(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
-  return
-      [id = *id](Desk desk, const TicketPtr& ticket) { find_settlement(desk, ticket, id, show_to(ticket)); };
+  return [id = *id](FrontContext context, const PendingPtr& asker) {
+    find_settlement(context, asker, id, show_to(asker));
+  };
 }
 
 Task read_cancellation(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   auto reason = id ? body_of(call, parse_cancellation(call.request.body)) : std::nullopt;
   if (!reason) return {};
-  return [wish = CancelSettlement{call.acting(), *id, std::move(*reason)}](
-             Desk desk, const TicketPtr& ticket) { cancel_settlement(desk, ticket, wish, show_to(ticket)); };
+  return [request = CancelSettlement{call.acting(), *id, std::move(*reason)}](FrontContext context,
+                                                                              const PendingPtr& asker) {
+    cancel_settlement(context, asker, request, show_to(asker));
+  };
 }
 }  // namespace
 

@@ -4,9 +4,9 @@
 #include "domain/bank.hpp"
 #include "formats/sheets/csv.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/time.hpp"
@@ -125,14 +125,14 @@ Response page_of_statement(const Account& account, const StatementAsked& asked, 
 /// Asks for a page of entries, which is written on a thread of its own. Other lists get their turn between
 /// two pages.
 Task read_entries(Account account, StatementAsked asked) {
-  return [account = std::move(account), asked](Desk desk, const TicketPtr& ticket) {
-    desk.search<StatementFound>(
-        asked.period, ticket,
-        [=](Ticket& t, const StatementFound& found) {
+  return [account = std::move(account), asked](FrontContext context, const PendingPtr& asker) {
+    context.search<StatementFound>(
+        asked.period, asker,
+        [=](PendingRequest& t, const StatementFound& found) {
           StatementAsked next = asked;
           next.period.rest = found.rest;
-          const auto rest = found.rest.empty() ? nullptr : t.continued(desk, read_entries(account, next));
-          desk.answer_later(ticket, [=](Ticket& one) {
+          const auto rest = found.rest.empty() ? nullptr : t.continued(context, read_entries(account, next));
+          context.answer_later(asker, [=](PendingRequest& one) {
             auto response = page_of_statement(account, asked, found, one.lang);
             response.rest = rest;
             one.answer(std::move(response));
@@ -171,9 +171,9 @@ Task statement(Call& call) {
     call.errors.push_back(not_allowed("format", format, verbatim("json, csv")));
   const auto* accept = call.request.header("accept");
   asked.csv = format == "csv" || (format.empty() && accept && accept->find("text/csv") != accept->npos);
-  return [asked](Desk desk, const TicketPtr& ticket) {
-    find_account(desk, ticket, asked.period.account,
-                 [=](const Account& account) { read_entries(account, asked)(desk, ticket); });
+  return [asked](FrontContext context, const PendingPtr& asker) {
+    find_account(context, asker, asked.period.account,
+                 [=](const Account& account) { read_entries(account, asked)(context, asker); });
   };
 }
 }  // namespace

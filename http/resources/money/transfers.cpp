@@ -4,13 +4,13 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
@@ -58,9 +58,9 @@ void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_o
 }
 
 /// A transfer that failed was recorded, and yet no money moved. So the client gets an error, with its id.
-Response answer_to(const Submission& submission, const Ticket& ticket) {
-  const Lang lang = ticket.lang;
-  const auto seen = as_seen(ticket.viewer, submission.settlement);
+Response answer_to(const Submission& submission, const PendingRequest& asker) {
+  const Lang lang = asker.lang;
+  const auto seen = as_seen(asker.viewer, submission.settlement);
   const Settlement& s = seen;
   if (s.opened_as == Status::FAILED) {
     const Refusal why{errc_from(s.failure_code).value_or(Errc::internal), "/amount",
@@ -143,9 +143,9 @@ void refund(Call& call, NewOrders& orders) {
   add_order(call, orders, *idempotency_key_of(call.request), std::move(*in));
 }
 
-WithTransfer show_transfer_to(const TicketPtr& ticket) {
-  return [ticket](const Settlement& s) {
-    answer_json(*ticket, 200, [&](std::string& out) { append_transfer_now(out, s, ticket->viewer); });
+WithTransfer show_transfer_to(const PendingPtr& asker) {
+  return [asker](const Settlement& s) {
+    answer_json(*asker, 200, [&](std::string& out) { append_transfer_now(out, s, asker->viewer); });
   };
 }
 
@@ -153,8 +153,8 @@ Task show_transfer(Call& call) {
   query_of(call);
   const auto uuid = transfer_in_path(call);
   if (!uuid) return {};
-  return [id = *uuid, caller = call.caller()](Desk desk, const TicketPtr& ticket) {
-    find_transfer(desk, ticket, caller, id, show_transfer_to(ticket));
+  return [id = *uuid, caller = call.caller()](FrontContext context, const PendingPtr& asker) {
+    find_transfer(context, asker, caller, id, show_transfer_to(asker));
   };
 }
 
@@ -162,10 +162,10 @@ Task stop_transfer(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   auto reason = id ? body_of(call, parse_cancellation(call.request.body)) : std::nullopt;
   if (!reason) return {};
-  return
-      [wish = CancelSettlement{call.acting(), *id, std::move(*reason)}](Desk desk, const TicketPtr& ticket) {
-        cancel_transfer(desk, ticket, wish, show_transfer_to(ticket));
-      };
+  return [request = CancelSettlement{call.acting(), *id, std::move(*reason)}](FrontContext context,
+                                                                              const PendingPtr& asker) {
+    cancel_transfer(context, asker, request, show_transfer_to(asker));
+  };
 }
 
 Task list_transfers(Call& call) {
@@ -183,10 +183,10 @@ Task list_transfers(Call& call) {
   question.before = cursor_of(call, *query);
   return search<SettlementPage>(
       std::move(question),
-      [](Ticket& ticket, const SettlementPage& page) {
+      [](PendingRequest& asker, const SettlementPage& page) {
         answer_page(
-            ticket, page.settlements, page.next ? base32(page.next) : "",
-            [&](std::string& out, const Settlement& s) { append_transfer_now(out, s, ticket.viewer); });
+            asker, page.settlements, page.next ? base32(page.next) : "",
+            [&](std::string& out, const Settlement& s) { append_transfer_now(out, s, asker.viewer); });
       },
       say_request("also_number"));
 }

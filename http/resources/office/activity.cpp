@@ -4,11 +4,11 @@
 #include "formats/sheets/workbook.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_out.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/office/activity_row.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/office.hpp"
 
 #include <sstream>
@@ -45,10 +45,10 @@ Task show_activity(Call& call) {
   question.filters.before = cursor_of(call, *query);
   return search<ActivityPage>(
       std::move(question),
-      [](Ticket& ticket, const ActivityPage& page) {
+      [](PendingRequest& asker, const ActivityPage& page) {
         answer_page(
-            ticket, page.items, page.next ? base32(page.next) : "",
-            [&](std::string& out, const auto& item) { append_activity(out, page, item, ticket.viewer); });
+            asker, page.items, page.next ? base32(page.next) : "",
+            [&](std::string& out, const auto& item) { append_activity(out, page, item, asker.viewer); });
       },
       say_office("fewer_days"));
 }
@@ -92,23 +92,23 @@ struct ActivityExport {
 
 /// Other lists get their turn between two pages.
 Task export_next_page(const std::shared_ptr<ActivityExport>& job) {
-  return [job](Desk desk, const TicketPtr& ticket) {
-    const auto take = [=](Ticket& t, const ActivityPage& page) {
+  return [job](FrontContext context, const PendingPtr& asker) {
+    const auto take = [=](PendingRequest& t, const ActivityPage& page) {
       job->question.filters.before = page.next;
       job->pages.push_back(page);
       job->rows_read += page.items.size();
       if (job->as_workbook && job->rows_read > workbook_rows_max)
         return t.decline({Errc::invalid_value, "?format", say_office("workbook_too_long", workbook_rows_max),
                           say_office("csv_or_fewer")});
-      if (page.next && (job->as_workbook || page.items.empty())) return export_next_page(job)(desk, ticket);
-      const auto rest = page.next ? t.continued(desk, export_next_page(job)) : nullptr;
-      desk.answer_later(ticket, [=](Ticket& one) {
+      if (page.next && (job->as_workbook || page.items.empty())) return export_next_page(job)(context, asker);
+      const auto rest = page.next ? t.continued(context, export_next_page(job)) : nullptr;
+      context.answer_later(asker, [=](PendingRequest& one) {
         auto response = job->write();
         response.rest = rest;
         one.answer(std::move(response));
       });
     };
-    desk.search<ActivityPage>(job->question, ticket, take, say_office("fewer_days"));
+    context.search<ActivityPage>(job->question, asker, take, say_office("fewer_days"));
   };
 }
 
@@ -129,8 +129,8 @@ Task show_audit(Call& call) {
   if (!query) return {};
   return search<EventPage>(
       ListAudit{(*query)["kind"], (*query)["client"], number_cursor_of(call, *query), limit_of(call, *query)},
-      [](Ticket& ticket, const EventPage& page) {
-        answer_page(ticket, page.events, page.next != 0 ? std::to_string(page.next) : "", append_event);
+      [](PendingRequest& asker, const EventPage& page) {
+        answer_page(asker, page.events, page.next != 0 ? std::to_string(page.next) : "", append_event);
       },
       Text());
 }

@@ -1,10 +1,10 @@
 // How long our money at each bank and operator will last.
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/json/json_out.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -35,24 +35,26 @@ Task show_liquidity(Call& call) {
   const auto query = query_of(call, {"limit", "cursor"});
   if (!query) return {};
   const auto answer = [skipped = number_cursor_of(call, *query), limit = limit_of(call, *query)](
-                          Ticket& ticket, std::vector<LiquidityOutlook> all) {
+                          PendingRequest& asker, std::vector<LiquidityOutlook> all) {
     std::ranges::stable_sort(all, {}, [](const LiquidityOutlook& one) {
       return std::tuple(!one.urgent, one.add_by == 0, one.add_by);
     });
     const auto first = std::clamp<std::int64_t>(skipped, 0, std::ssize(all)),
                end = std::min<std::int64_t>(first + limit, std::ssize(all));
-    answer_page(ticket, std::span(all.begin() + first, all.begin() + end),
+    answer_page(asker, std::span(all.begin() + first, all.begin() + end),
                 end < std::ssize(all) ? std::to_string(end) : "", append_outlook);
   };
-  return [answer, now = call.now](Desk desk, const TicketPtr& ticket) {
-    const auto with_facts = [=](Ticket&, const LiquidityFound& found) {
+  return [answer, now = call.now](FrontContext context, const PendingPtr& asker) {
+    const auto with_facts = [=](PendingRequest&, const LiquidityFound& found) {
       const auto facts = std::make_shared<const LiquidityFound>(found);
-      desk.ask<SessionsFound>(
-          &FrontActors::intake, sessions_for(found), ticket, [=](Ticket&, const SessionsFound& windows) {
-            desk.answer_later(ticket, [=](Ticket& t) { answer(t, foresee_all(*facts, windows, now)); });
-          });
+      context.ask<SessionsFound>(&FrontActors::intake, sessions_for(found), asker,
+                                 [=](PendingRequest&, const SessionsFound& windows) {
+                                   context.answer_later(asker, [=](PendingRequest& t) {
+                                     answer(t, foresee_all(*facts, windows, now));
+                                   });
+                                 });
     };
-    desk.search<LiquidityFound>(ReadLiquidity{now}, ticket, with_facts, Text());
+    context.search<LiquidityFound>(ReadLiquidity{now}, asker, with_facts, Text());
   };
 }
 }  // namespace

@@ -2,8 +2,8 @@
 #include "api/accounts.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/whole_number.hpp"
 
@@ -46,8 +46,8 @@ Task show_overview(Call& call) {
   only_activity_of(call.viewer(), question.visible);
   return search<Overview>(
       std::move(question),
-      [](Ticket& ticket, const Overview& found) {
-        answer_list(ticket, "data", found.currencies, append_day);
+      [](PendingRequest& asker, const Overview& found) {
+        answer_list(asker, "data", found.currencies, append_day);
       },
       Text());
 }
@@ -64,13 +64,13 @@ Task show_balances(Call& call) {
   }
   const Task read = search<BalanceCourse>(
       ReadBalances{*id, {call.now - days * one_day, call.now}},
-      [](Ticket& ticket, const BalanceCourse& found) {
-        answer_list(ticket, "data", found.balances,
+      [](PendingRequest& asker, const BalanceCourse& found) {
+        answer_list(asker, "data", found.balances,
                     [](std::string& out, const auto& point) { out += json_of_balance(point); });
       },
       say_office("fewer_days"));
-  return [read, id = *id](Desk desk, const TicketPtr& ticket) {
-    find_account(desk, ticket, id, [=](const Account&) { read(desk, ticket); });
+  return [read, id = *id](FrontContext context, const PendingPtr& asker) {
+    find_account(context, asker, id, [=](const Account&) { read(context, asker); });
   };
 }
 }  // namespace

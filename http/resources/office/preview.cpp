@@ -1,15 +1,15 @@
 // The route of an order, before it is sent. fees.cpp has its fee.
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "http/resources/payouts/payout_body.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 namespace {
-void answer_preview(Ticket& ticket, const OrderPreview& found, Currency currency) {
-  if (refused(ticket, found.refusal)) return;
+void answer_preview(PendingRequest& asker, const OrderPreview& found, Currency currency) {
+  if (refused(asker, found.refusal)) return;
   const auto step = [&](const OrderPreview::Step& one) {
     return JsonObject()
         .text("connector", one.connector)
@@ -17,7 +17,7 @@ void answer_preview(Ticket& ticket, const OrderPreview& found, Currency currency
         .text("amount", format_amount(one.amount, currency))
         .done();
   };
-  answer_json(ticket, 200, [&](std::string& out) {
+  answer_json(asker, 200, [&](std::string& out) {
     out += JsonObject().raw("route", json_array(found.route, step)).done();
   });
 }
@@ -27,14 +27,14 @@ Task preview(Call& call, Parsed<SettlementOrder> parsed) {
   if (!order) return {};
   order->owner = call.client().only_owner();
   return ask<OrderPreview>(&FrontActors::ledger, PreviewOrder{*order},
-                           [order = *order](Ticket& ticket, OrderPreview& found) {
+                           [order = *order](PendingRequest& asker, OrderPreview& found) {
                              // By trying amounts, a participant could learn what we have at each bank and
                              // operator.
-                             if (!ticket.viewer.of_the_house() && order.flow != Flow::collection) {
+                             if (!asker.viewer.of_the_house() && order.flow != Flow::collection) {
                                found.route.clear();
                                if (found.refusal.code == Errc::operator_funds) found.refusal = {};
                              }
-                             answer_preview(ticket, found, order.amount.currency);
+                             answer_preview(asker, found, order.amount.currency);
                            });
 }
 

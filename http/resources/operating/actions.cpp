@@ -2,12 +2,12 @@
 #include "http/resources/operating/actions.hpp"
 
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
@@ -73,16 +73,18 @@ Task propose(Call& call) {
   if (!id) return {};
   auto in = body_of(call, parse_proposal(call.request.body, kind));
   if (!in) return {};
-  const ProposeAction wish{
+  const ProposeAction asked{
       call.acting(), kind, *id, std::move(in->verdict), std::move(in->reason), std::move(in->bank_reference)};
-  return [wish](Desk desk, const TicketPtr& ticket) {
-    desk.ask<ActionAnswered>(
-        &FrontActors::ledger, wish, ticket, [=](Ticket& t, const ActionAnswered& answered) {
+  return [asked](FrontContext context, const PendingPtr& asker) {
+    context.ask<ActionAnswered>(
+        &FrontActors::ledger, asked, asker, [=](PendingRequest& t, const ActionAnswered& answered) {
           // Only the reader knows whether it is archived.
           if (answered.refusal.code == Errc::not_found)
-            return desk.ask<SettlementFound>(
-                &FrontActors::reader, ReadSettlement{wish.settlement}, ticket,
-                [why = answered.refusal](Ticket& asker, const SettlementFound&) { refused(asker, why); });
+            return context.ask<SettlementFound>(
+                &FrontActors::reader, ReadSettlement{asked.settlement}, asker,
+                [why = answered.refusal](PendingRequest& same, const SettlementFound&) {
+                  refused(same, why);
+                });
           if (!refused(t, answered.refusal)) answer_action(t, 201, answered.action);
         });
   };
@@ -134,13 +136,13 @@ Task propose_list(Call& call) {
   if (!request) return {};
   request->caller = call.acting();
   return ask<ActionAnswered>(&FrontActors::ledger, std::move(*request),
-                             [](Ticket& ticket, const ActionAnswered& answered) {
-                               if (answered.parts.empty() && refused(ticket, answered.refusal)) return;
+                             [](PendingRequest& asker, const ActionAnswered& answered) {
+                               if (answered.parts.empty() && refused(asker, answered.refusal)) return;
                                std::vector<Refusal> errors;
                                for (const auto& part : answered.parts) errors.push_back(part.refusal);
                                if (!errors.empty())
-                                 return ticket.refuse(problem_of(std::move(errors), MoneyState::untouched));
-                               answer_action(ticket, 201, answered.action);
+                                 return asker.refuse(problem_of(std::move(errors), MoneyState::untouched));
+                               answer_action(asker, 201, answered.action);
                              });
 }
 
@@ -151,15 +153,15 @@ Task ask_approval(Call& call, ApproveAction approval) {
   approval.digest = *digest;
   // The intake passes it on to the ledger and wakes the settlement.
   return ask<ActionAnswered>(&FrontActors::intake, std::move(approval),
-                             [](Ticket& ticket, const ActionAnswered& answered) {
-                               if (refused(ticket, answered.refusal)) return;
-                               answer_json(ticket, 200, [&](std::string& out) {
+                             [](PendingRequest& asker, const ActionAnswered& answered) {
+                               if (refused(asker, answered.refusal)) return;
+                               answer_json(asker, 200, [&](std::string& out) {
                                  out += '{';
                                  append_json_name(out, "action");
-                                 append_action(out, answered.action, answered.parts, ticket.lang);
+                                 append_action(out, answered.action, answered.parts, asker.lang);
                                  append_json_name(out, "settlement");
                                  if (answered.settlement->id)
-                                   append_settlement(out, answered.settlement, ticket.viewer);
+                                   append_settlement(out, answered.settlement, asker.viewer);
                                  else
                                    out += "null";
                                  out += '}';
@@ -190,9 +192,9 @@ Task reject_action(Call& call) {
   auto reason = body_of(call, parse_reason(call.request.body));
   if (!id || !reason) return {};
   return ask<ActionAnswered>(&FrontActors::ledger, RejectAction{call.acting(), *id, std::move(*reason)},
-                             [](Ticket& ticket, const ActionAnswered& answered) {
-                               if (refused(ticket, answered.refusal)) return;
-                               answer_action(ticket, 200, answered.action);
+                             [](PendingRequest& asker, const ActionAnswered& answered) {
+                               if (refused(asker, answered.refusal)) return;
+                               answer_action(asker, 200, answered.action);
                              });
 }
 
@@ -201,11 +203,11 @@ Task describe_action(Call& call) {
   const auto id = id_in_path<ActionId>(call);
   if (!id) return {};
   return ask<InWords>(&FrontActors::statements, DescribeAction{*id},
-                      [id = *id](Ticket& ticket, const InWords& words) {
+                      [id = *id](PendingRequest& asker, const InWords& words) {
                         if (words.sentences.empty())
-                          return ticket.refuse(nothing_here(say_control("no_action_to_describe", id.text())));
-                        answer_json(ticket, 200, [&](std::string& out) {
-                          append_words(out += '{', words, ticket.lang);
+                          return asker.refuse(nothing_here(say_control("no_action_to_describe", id.text())));
+                        answer_json(asker, 200, [&](std::string& out) {
+                          append_words(out += '{', words, asker.lang);
                           out += '}';
                         });
                       });
@@ -222,8 +224,8 @@ const std::vector<Errc> approval_refusals{Errc::not_found,        Errc::same_per
                                           Errc::account_closed,   Errc::insufficient_funds};
 }  // namespace
 
-void answer_action(Ticket& ticket, int status, const OperatorAction& action) {
-  answer_json(ticket, status, [&](std::string& out) { append_action(out, action); });
+void answer_action(PendingRequest& asker, int status, const OperatorAction& action) {
+  answer_json(asker, status, [&](std::string& out) { append_action(out, action); });
 }
 
 Resource action_resource() {

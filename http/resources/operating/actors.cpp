@@ -1,8 +1,8 @@
 // The actors of the process, with their restarts.
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 #include <array>
 
@@ -34,8 +34,8 @@ void append_actor(std::string& out, const ActorView& actor) {
 Task list_actors(Call& call) {
   query_of(call);
   return ask<ActorsFound>(&FrontActors::supervisor, ReadActors{},
-                          [](Ticket& ticket, const ActorsFound& found) {
-                            answer_list(ticket, "actors", found.actors, append_actor);
+                          [](PendingRequest& asker, const ActorsFound& found) {
+                            answer_list(asker, "actors", found.actors, append_actor);
                           });
 }
 
@@ -44,9 +44,9 @@ Task change_actor(Call& call) {
   auto name = name_in_path(call);
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
   return ask<ActorsFound>(&FrontActors::supervisor, Wish{std::move(name), call.caller()},
-                          [](Ticket& ticket, const ActorsFound& found) {
-                            if (refused(ticket, found.refusal)) return;
-                            answer_json(ticket, 202,
+                          [](PendingRequest& asker, const ActorsFound& found) {
+                            if (refused(asker, found.refusal)) return;
+                            answer_json(asker, 202,
                                         [&](std::string& out) { append_actor(out, found.actors.at(0)); });
                           });
 }

@@ -2,8 +2,8 @@
 #include "http/resources/operating/bank_history.hpp"
 
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -28,8 +28,9 @@ void append_money_in_doubt(std::string& out, const std::deque<Moment>& moments) 
 
 Task show_bank_history(Call& call) {
   query_of(call);
-  return [](Desk desk, const TicketPtr& ticket) {
-    answer_json(*ticket, 200, [&](std::string& out) { append_history(out, desk.self->state.bank_history); });
+  return [](FrontContext context, const PendingPtr& asker) {
+    answer_json(*asker, 200,
+                [&](std::string& out) { append_history(out, context.self->state.bank_history); });
   };
 }
 }  // namespace

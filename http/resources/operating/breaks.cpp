@@ -1,13 +1,13 @@
 // Breaks: where our books and a bank disagree, or a doubt lasts too long.
 #include "domain/records/decisions.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/operating/actions.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 namespace {
@@ -24,20 +24,20 @@ Task close(Call& call) {
   };
   auto request = body_of(call, parse_object<CloseBreak>(call.request.body, {"reason", "book_to"}, read));
   if (!request) return {};
-  return ask<ActionAnswered>(&FrontActors::ledger, std::move(*request),
-                             [id = *id, now = call.now](Ticket& ticket, const ActionAnswered& answered) {
-                               if (refused(ticket, answered.refusal)) return;
-                               if (answered.action.id) return answer_action(ticket, 202, answered.action);
-                               if (answered.proposal.proposed(break_closing_type.name, id.text()))
-                                 return answer_changed_record(ticket, answered.proposal,
-                                                              break_closing_type.name, id.text(), now);
-                               answer_json(ticket, 200, [&](std::string& out) {
-                                 out += '{';
-                                 append_json_member(out, "id", id.text());
-                                 append_json_member(out, "state", "closed");
-                                 out += '}';
-                               });
-                             });
+  return ask<ActionAnswered>(
+      &FrontActors::ledger, std::move(*request),
+      [id = *id, now = call.now](PendingRequest& asker, const ActionAnswered& answered) {
+        if (refused(asker, answered.refusal)) return;
+        if (answered.action.id) return answer_action(asker, 202, answered.action);
+        if (answered.proposal.proposed(break_closing_type.name, id.text()))
+          return answer_changed_record(asker, answered.proposal, break_closing_type.name, id.text(), now);
+        answer_json(asker, 200, [&](std::string& out) {
+          out += '{';
+          append_json_member(out, "id", id.text());
+          append_json_member(out, "state", "closed");
+          out += '}';
+        });
+      });
 }
 
 Task note_break(Call& call) {
@@ -47,9 +47,9 @@ Task note_break(Call& call) {
   if (!text) return {};
   const NoteBreak note{call.acting(), *id, *text};
   return ask<ActionAnswered>(&FrontActors::ledger, note,
-                             [note](Ticket& ticket, const ActionAnswered& answered) {
-                               if (refused(ticket, answered.refusal)) return;
-                               answer_json(ticket, 201, [&](std::string& out) {
+                             [note](PendingRequest& asker, const ActionAnswered& answered) {
+                               if (refused(asker, answered.refusal)) return;
+                               answer_json(asker, 201, [&](std::string& out) {
                                  out += '{';
                                  append_json_member(out, "break", note.id.text());
                                  append_json_member(out, "by", note.caller.client);

@@ -3,10 +3,10 @@
 
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_fields.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
@@ -33,13 +33,13 @@ std::string replica_json(const ReplicaView& replica) {
   return out.done();
 }
 
-void show_cluster(Ticket& ticket, const ClusterView& cluster) {
-  answer_json(ticket, 200, [&](std::string& out) {
+void show_cluster(PendingRequest& asker, const ClusterView& cluster) {
+  answer_json(asker, 200, [&](std::string& out) {
     out += '{';
     append_json_nullable(out, "answered_by", cluster.node);
     append_json_bool(out, "reaches_owner", cluster.reaches_owner);
     append_json_name(out, "nodes");
-    out += json_array(cluster.nodes, [&](const NodeView& node) { return node_json(node, ticket.lang); });
+    out += json_array(cluster.nodes, [&](const NodeView& node) { return node_json(node, asker.lang); });
     append_json_bool(out, "synchronous", cluster.synchronous);
     append_json_name(out, "replicas");
     out += json_array(cluster.replicas, replica_json);
@@ -49,31 +49,32 @@ void show_cluster(Ticket& ticket, const ClusterView& cluster) {
 }
 
 Task read_cluster(Call&) {
-  return [](Desk desk, const TicketPtr& ticket) {
-    if (!desk.self->state.actors.cluster) return show_cluster(*ticket, {});
-    desk.ask<ClusterView>(&FrontActors::cluster, ReadCluster{}, ticket, show_cluster);
+  return [](FrontContext context, const PendingPtr& asker) {
+    if (!context.self->state.actors.cluster) return show_cluster(*asker, {});
+    context.ask<ClusterView>(&FrontActors::cluster, ReadCluster{}, asker, show_cluster);
   };
 }
 
 Task hand_over(Call& call) {
-  const auto wish = body_of(
+  const auto request = body_of(
       call, parse_object<HandOver>(call.request.body, {"to"}, [](JsonFields& fields, const JsonTree&, auto&) {
         return HandOver{fields.line("to", false, 1, 300).value_or("")};
       }));
-  if (!wish) return {};
-  return [wish = *wish, by = call.acting()](Desk desk, const TicketPtr& ticket) {
-    if (!desk.self->state.actors.cluster)
-      return ticket->decline({Errc::illegal_transition, "", say_cluster("cluster_none")});
-    desk.ask<HandingOver>(&FrontActors::cluster, wish, ticket, [=](Ticket& asker, const HandingOver& begun) {
-      if (refused(asker, begun.refusal)) return;
-      const auto json = JsonObject{}.text("from", begun.from).text("to", begun.to).done();
-      // The owner answers all its requests before it stops.
-      desk.ask<EventNoted>(&FrontActors::ledger,
-                           NoteEvent{.kind = "cluster.handover", .payload = json, .caller = by}, ticket,
-                           [json](Ticket& noted, const EventNoted&) {
-                             answer_json(noted, 202, [&](std::string& out) { out = json; });
-                           });
-    });
+  if (!request) return {};
+  return [request = *request, by = call.acting()](FrontContext context, const PendingPtr& asker) {
+    if (!context.self->state.actors.cluster)
+      return asker->decline({Errc::illegal_transition, "", say_cluster("cluster_none")});
+    context.ask<HandingOver>(
+        &FrontActors::cluster, request, asker, [=](PendingRequest&, const HandingOver& begun) {
+          if (refused(*asker, begun.refusal)) return;
+          const auto json = JsonObject{}.text("from", begun.from).text("to", begun.to).done();
+          // The owner answers all its requests before it stops.
+          context.ask<EventNoted>(&FrontActors::ledger,
+                                  NoteEvent{.kind = "cluster.handover", .payload = json, .caller = by}, asker,
+                                  [json](PendingRequest& noted, const EventNoted&) {
+                                    answer_json(noted, 202, [&](std::string& out) { out = json; });
+                                  });
+        });
   };
 }
 }  // namespace

@@ -1,10 +1,10 @@
 // The report of a day: payments by operator, state and currency, and what the ledger has booked there. As
 // JSON, as a file for spreadsheets, or as a page to print.
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/report_page.hpp"
 #include "http/resources/operating/daily_page.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/windows.hpp"
@@ -55,22 +55,22 @@ void append_report(std::string& out, const ReadDay& day, const DayReport& report
   out += "]}";
 }
 
-void answer(Ticket& ticket, const Asked& asked, const DayReport& report) {
+void answer(PendingRequest& asker, const Asked& asked, const DayReport& report) {
   if (!report.known_zone) {
-    refused(ticket, {Errc::invalid_value, "?zone", say_window("unknown_zone", asked.day.zone),
-                     say_window("zone_form")});
+    refused(asker, {Errc::invalid_value, "?zone", say_window("unknown_zone", asked.day.zone),
+                    say_window("zone_form")});
     return;
   }
   if (report.from > asked.now) {
-    refused(ticket,
+    refused(asker,
             {Errc::invalid_value, "path:date", say_payment("day_to_come", asked.day.date, asked.day.zone),
              say_payment("a_day_until_today")});
     return;
   }
   const auto [format, lang] = asked.form;
   if (format == ReportForm::Format::json)
-    return answer_json(ticket, 200, [&](std::string& out) { append_report(out, asked.day, report); });
-  answer_report(ticket, asked.form, "payments-" + asked.day.date,
+    return answer_json(asker, 200, [&](std::string& out) { append_report(out, asked.day, report); });
+  answer_report(asker, asked.form, "payments-" + asked.day.date,
                 format == ReportForm::Format::csv ? daily_csv(asked.day, report, lang)
                                                   : daily_html(asked.day, report, lang, asked.now));
 }
@@ -85,7 +85,7 @@ Task report(Call& call) {
   if (asked.day.zone.empty()) asked.day.zone = "UTC";
   asked.form = report_form_of(call, *query);
   return search<DayReport>(
-      asked.day, [asked](Ticket& ticket, const DayReport& found) { answer(ticket, asked, found); },
+      asked.day, [asked](PendingRequest& asker, const DayReport& found) { answer(asker, asked, found); },
       say_payment("a_kept_day"));
 }
 }  // namespace

@@ -2,13 +2,13 @@
 // api/front/event_feed.hpp sends the events to the open streams.
 #include "api/access/viewer.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/front/gate.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "http/server_sent_events.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/requests.hpp"
@@ -32,9 +32,9 @@ Task stream(Call& call) {
       call.errors.push_back({Errc::invalid_value, wanted.after_from,
                              say_account("not_an_event", excerpt(text)), say_account("event_form")});
   }
-  return [wanted = std::move(wanted)](Desk desk, const TicketPtr& ticket) {
-    follow_events(desk, ticket, wanted,
-                  [ticket](const StreamSignals& signals) { return open_event_stream(*ticket, signals); });
+  return [wanted = std::move(wanted)](FrontContext context, const PendingPtr& asker) {
+    follow_events(context, asker, wanted,
+                  [asker](const StreamSignals& signals) { return open_event_stream(*asker, signals); });
   };
 }
 
@@ -48,30 +48,31 @@ ResendEvents read_resending(JsonFields& fields, const JsonTree&, std::vector<Ref
 }
 
 Task resend_to_nats(Call& call) {
-  const auto wish = body_of(call, parse_object<ResendEvents>(call.request.body, {"from"}, read_resending));
-  if (!wish) return {};
-  return [wish = *wish, caller = call.acting()](Desk desk, const TicketPtr& ticket) {
-    if (!desk.self->state.actors.nats)
-      return ticket->decline({Errc::not_found, "", say_access("nats_not_set"), verbatim("NATS_URL")});
-    desk.ask<EventsResent>(&FrontActors::nats, wish, ticket, [=](Ticket& t, const EventsResent& resent) {
-      if (refused(t, resent.refusal)) return;
-      const auto told =
-          JsonObject{}.text("from", event_id(0, wish.from)).number("count", resent.count).done();
-      desk.ask<EventNoted>(&FrontActors::ledger,
-                           NoteEvent{.kind = "nats.resent", .payload = told, .caller = caller}, ticket,
-                           [told](Ticket& last, const EventNoted&) {
-                             answer_json(last, 202, [&](std::string& out) { out = told; });
-                           });
-    });
+  const auto request = body_of(call, parse_object<ResendEvents>(call.request.body, {"from"}, read_resending));
+  if (!request) return {};
+  return [request = *request, caller = call.acting()](FrontContext context, const PendingPtr& asker) {
+    if (!context.self->state.actors.nats)
+      return asker->decline({Errc::not_found, "", say_access("nats_not_set"), verbatim("NATS_URL")});
+    context.ask<EventsResent>(
+        &FrontActors::nats, request, asker, [=](PendingRequest& t, const EventsResent& resent) {
+          if (refused(t, resent.refusal)) return;
+          const auto told =
+              JsonObject{}.text("from", event_id(0, request.from)).number("count", resent.count).done();
+          context.ask<EventNoted>(&FrontActors::ledger,
+                                  NoteEvent{.kind = "nats.resent", .payload = told, .caller = caller}, asker,
+                                  [told](PendingRequest& last, const EventNoted&) {
+                                    answer_json(last, 202, [&](std::string& out) { out = told; });
+                                  });
+        });
   };
 }
 }  // namespace
 
-void answer_timeline(Ticket& ticket, const EventPage& page) {
-  answer_json(ticket, 200, [&](std::string& body) {
+void answer_timeline(PendingRequest& asker, const EventPage& page) {
+  answer_json(asker, 200, [&](std::string& body) {
     append_page(body, page.events, page.next > 0 ? event_id(0, page.next) : "",
                 [&](std::string& out, const EventView& event) {
-                  append_event(out, ticket.viewer.of_the_house() ? event : for_partner(event));
+                  append_event(out, asker.viewer.of_the_house() ? event : for_partner(event));
                 });
     if (!page.exchanges.empty())
       body.insert(body.size() - 1, ",\"exchanges\":" + json_array(page.exchanges, exchange_json));
@@ -83,11 +84,13 @@ Task ask_timeline(Call& call, const Query& query, Uuid subject) {
   only_own(call.viewer(), question);
   const bool from_start = question.after == 0;
   question.with_exchanges = from_start && call.viewer().sees_exchanges();
-  return ask<EventPage>(&FrontActors::reader, question, [from_start](Ticket& ticket, const EventPage& page) {
-    // Everything that exists began with an event.
-    if (page.events.empty() && from_start) return ticket.refuse(nothing_here(say_request("nothing_with_id")));
-    answer_timeline(ticket, page);
-  });
+  return ask<EventPage>(&FrontActors::reader, question,
+                        [from_start](PendingRequest& asker, const EventPage& page) {
+                          // Everything that exists began with an event.
+                          if (page.events.empty() && from_start)
+                            return asker.refuse(nothing_here(say_request("nothing_with_id")));
+                          answer_timeline(asker, page);
+                        });
 }
 
 Resource event_resource() {

@@ -1,7 +1,7 @@
 // Is the process alive, does it take work, how are its parts; and the metrics.
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 #include <fmt/format.h>
 
@@ -12,19 +12,19 @@ namespace {
 /// Health must answer while everything else hangs. Without an answer of the actors it is not well.
 template <class Show>
 Task ask_health(Show show) {
-  return [show](Desk desk, const TicketPtr& ticket) {
-    const auto silent = [=] { guarded(ticket, [&] { show(*ticket, silent_health()); }); };
-    const auto& state = desk.self->state;
+  return [show](FrontContext context, const PendingPtr& asker) {
+    const auto silent = [=] { guarded(asker, [&] { show(*asker, silent_health()); }); };
+    const auto& state = context.self->state;
     if (!state.actors.health) return silent();
-    desk.self->request(state.actors.health, state.limits.health_max, ReadHealth{})
-        .then([=](const HealthReport& report) { guarded(ticket, [&] { show(*ticket, report); }); },
+    context.self->request(state.actors.health, state.limits.health_max, ReadHealth{})
+        .then([=](const HealthReport& report) { guarded(asker, [&] { show(*asker, report); }); },
               [=](caf::error&) { silent(); });
   };
 }
 
 Task in_short(Call&) {
-  return ask_health([](Ticket& ticket, const HealthReport& report) {
-    answer_json(ticket, 200, [&](std::string& out) { append_health(out, report, false); });
+  return ask_health([](PendingRequest& asker, const HealthReport& report) {
+    answer_json(asker, 200, [&](std::string& out) { append_health(out, report, false); });
   });
 }
 
@@ -54,9 +54,9 @@ std::string concerns_json(const std::vector<Concern>& all, Lang lang) {
 
 Task list_concerns(Call&) {
   return ask<ConcernList>(
-      &FrontActors::concerns, ReadConcerns{}, [](Ticket& ticket, const ConcernList& list) {
-        answer_json(ticket, 200, [&](std::string& out) {
-          out = R"({"data":)" + concerns_json(list.all, ticket.lang);
+      &FrontActors::concerns, ReadConcerns{}, [](PendingRequest& asker, const ConcernList& list) {
+        answer_json(asker, 200, [&](std::string& out) {
+          out = R"({"data":)" + concerns_json(list.all, asker.lang);
           append_json_nullable(out, "next_cursor", "");
           append_json_bool(out, "needs_a_person", std::ranges::any_of(list.all, &Concern::needs_a_person));
           append_json_time(out, "database_read_at", list.database_read_at);
@@ -65,8 +65,8 @@ Task list_concerns(Call&) {
       });
 }
 
-void show_in_detail(Ticket& ticket, const HealthReport& report) {
-  answer_json(ticket, 200, [&](std::string& out) { append_health(out, report, true); });
+void show_in_detail(PendingRequest& asker, const HealthReport& report) {
+  answer_json(asker, 200, [&](std::string& out) { append_health(out, report, true); });
 }
 
 /// Each concern that wakes a person, and is no item already, becomes one.
@@ -81,21 +81,22 @@ HealthReport with_grave_concerns(const ConcernList& list) {
 }
 
 Task in_detail(Call&) {
-  return [](Desk desk, const TicketPtr& ticket) {
-    const auto& state = desk.self->state;
-    const auto without_concerns = [=](const caf::error&) { ask_health(show_in_detail)(desk, ticket); };
+  return [](FrontContext context, const PendingPtr& asker) {
+    const auto& state = context.self->state;
+    const auto without_concerns = [=](const caf::error&) { ask_health(show_in_detail)(context, asker); };
     if (!state.actors.concerns) return without_concerns({});
-    desk.self->request(state.actors.concerns, state.limits.health_max, ReadConcerns{.asks_database = false})
+    context.self
+        ->request(state.actors.concerns, state.limits.health_max, ReadConcerns{.asks_database = false})
         .then(
             [=](const ConcernList& list) {
-              guarded(ticket, [&] { show_in_detail(*ticket, with_grave_concerns(list)); });
+              guarded(asker, [&] { show_in_detail(*asker, with_grave_concerns(list)); });
             },
             without_concerns);
   };
 }
 
 Task ready(Call&) {
-  return ask_health([](Ticket& ticket, const HealthReport& report) {
+  return ask_health([](PendingRequest& asker, const HealthReport& report) {
     auto response = json_response(report.ready ? 200 : 503);
     std::string& out = response.body;
     if (report.ready) {
@@ -111,7 +112,7 @@ Task ready(Call&) {
       fmt::format_to(std::back_inserter(out), "],\"recovering\":{}}}", report.recovering);
       response.headers.emplace_back("Retry-After", "2");
     }
-    ticket.answer(std::move(response));
+    asker.answer(std::move(response));
   });
 }
 
@@ -123,14 +124,14 @@ std::optional<Response> not_ready_while_stopping(const Request&, const FrontStat
 }
 
 Task node_serves(Call&) {
-  const auto show = [](Ticket& ticket, const ClusterView& cluster) {
-    answer_json(ticket, cluster.serves ? 200 : 503, [&](std::string& out) {
+  const auto show = [](PendingRequest& asker, const ClusterView& cluster) {
+    answer_json(asker, cluster.serves ? 200 : 503, [&](std::string& out) {
       out = cluster.serves ? R"({"status":"ready"})" : R"({"status":"not_ready"})";
     });
   };
-  return [show](Desk desk, const TicketPtr& ticket) {
-    if (!desk.self->state.actors.cluster) return show(*ticket, {});
-    desk.ask<ClusterView>(&FrontActors::cluster, ReadCluster{}, ticket, show, &FrontLimits::health_max);
+  return [show](FrontContext context, const PendingPtr& asker) {
+    if (!context.self->state.actors.cluster) return show(*asker, {});
+    context.ask<ClusterView>(&FrontActors::cluster, ReadCluster{}, asker, show, &FrontLimits::health_max);
   };
 }
 

@@ -1,9 +1,9 @@
 // Incidents: outages of banks, with an owner and notes for the next shift.
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/decisions.hpp"
 
 namespace settled {
@@ -51,17 +51,17 @@ Task list_incidents(Call& call) {
   question.limit = limit_of(call, *query);
   question.before = cursor_of(call, *query);
   return ask<IncidentPage>(
-      &FrontActors::reader, std::move(question), [](Ticket& ticket, const IncidentPage& page) {
+      &FrontActors::reader, std::move(question), [](PendingRequest& asker, const IncidentPage& page) {
         answer_page(
-            ticket, page.incidents, page.next ? base32(page.next) : "",
-            [&](std::string& out, const IncidentView& view) { append_incident(out, view, ticket.lang); });
+            asker, page.incidents, page.next ? base32(page.next) : "",
+            [&](std::string& out, const IncidentView& view) { append_incident(out, view, asker.lang); });
       });
 }
 
-void show_one(Ticket& ticket, const IncidentPage& page, IncidentId id) {
-  if (page.incidents.empty()) return ticket.refuse(nothing_here(say_decision("no_incident", id.text())));
-  answer_json(ticket, 200,
-              [&](std::string& out) { append_incident(out, page.incidents.front(), ticket.lang); });
+void show_one(PendingRequest& asker, const IncidentPage& page, IncidentId id) {
+  if (page.incidents.empty()) return asker.refuse(nothing_here(say_decision("no_incident", id.text())));
+  answer_json(asker, 200,
+              [&](std::string& out) { append_incident(out, page.incidents.front(), asker.lang); });
 }
 
 Task show_incident(Call& call) {
@@ -70,18 +70,19 @@ Task show_incident(Call& call) {
   if (!id) return {};
   return ask<IncidentPage>(
       &FrontActors::reader, ListIncidents{.state = {}, .connector = {}, .id = *id},
-      [id = *id](Ticket& ticket, const IncidentPage& page) { show_one(ticket, page, id); });
+      [id = *id](PendingRequest& asker, const IncidentPage& page) { show_one(asker, page, id); });
 }
 
 /// Changes the incident, and shows it with its sums.
 Task change(ChangeIncident request) {
-  return [request = std::move(request)](Desk desk, const TicketPtr& ticket) {
-    desk.ask<IncidentFound>(
-        &FrontActors::ledger, request, ticket, [=, id = request.id](Ticket& t, const IncidentFound& changed) {
+  return [request = std::move(request)](FrontContext context, const PendingPtr& asker) {
+    context.ask<IncidentFound>(
+        &FrontActors::ledger, request, asker,
+        [=, id = request.id](PendingRequest& t, const IncidentFound& changed) {
           if (refused(t, changed.refusal)) return;
-          desk.ask<IncidentPage>(&FrontActors::reader, ListIncidents{.state = {}, .connector = {}, .id = id},
-                                 ticket,
-                                 [id](Ticket& last, const IncidentPage& page) { show_one(last, page, id); });
+          context.ask<IncidentPage>(
+              &FrontActors::reader, ListIncidents{.state = {}, .connector = {}, .id = id}, asker,
+              [id](PendingRequest& last, const IncidentPage& page) { show_one(last, page, id); });
         });
   };
 }

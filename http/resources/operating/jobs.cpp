@@ -1,8 +1,8 @@
 // What the service does by itself: the jobs, the check of the books, and the recovery of the last start.
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/accounts.hpp"
 
 #include <fmt/format.h>
@@ -29,24 +29,25 @@ void append_job(std::string& out, const JobView& job) {
 
 Task list_jobs(Call& call) {
   query_of(call);
-  return ask<JobsReport>(&FrontActors::scheduler, ReadJobs{}, [](Ticket& ticket, const JobsReport& report) {
-    if (refused(ticket, report.refusal)) return;
-    answer_list(ticket, "jobs", report.jobs, append_job);
-  });
+  return ask<JobsReport>(&FrontActors::scheduler, ReadJobs{},
+                         [](PendingRequest& asker, const JobsReport& report) {
+                           if (refused(asker, report.refusal)) return;
+                           answer_list(asker, "jobs", report.jobs, append_job);
+                         });
 }
 
 Task run(Call& call) {
   const auto name = name_in_path(call);
   for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
-  const auto show = [name](Ticket& ticket, const JobsReport& report) {
-    if (refused(ticket, report.refusal)) return;
+  const auto show = [name](PendingRequest& asker, const JobsReport& report) {
+    if (refused(asker, report.refusal)) return;
     const auto job = std::find_if(report.jobs.begin(), report.jobs.end(),
                                   [&](const JobView& each) { return each.name == name; });
     if (job == report.jobs.end()) {
-      refused(ticket, {Errc::not_found, "path:id", say_account("no_job", name), say_account("a_job")});
+      refused(asker, {Errc::not_found, "path:id", say_account("no_job", name), say_account("a_job")});
       return;
     }
-    answer_json(ticket, 200, [&](std::string& out) { append_job(out, *job); });
+    answer_json(asker, 200, [&](std::string& out) { append_job(out, *job); });
   };
   return ask<JobsReport>(&FrontActors::scheduler, RunJob{call.acting(), name}, show, &FrontLimits::job_max);
 }
@@ -73,8 +74,8 @@ void append_recovery(std::string& out, const RecoveryReport& report) {
 Task recovery(Call& call) {
   query_of(call);
   return ask<RecoveryReport>(
-      &FrontActors::intake, ReadRecovery{}, [](Ticket& ticket, const RecoveryReport& report) {
-        answer_json(ticket, 200, [&](std::string& out) { append_recovery(out, report); });
+      &FrontActors::intake, ReadRecovery{}, [](PendingRequest& asker, const RecoveryReport& report) {
+        answer_json(asker, 200, [&](std::string& out) { append_recovery(out, report); });
       });
 }
 
@@ -103,8 +104,8 @@ void append_invariants(std::string& out, const InvariantReport& report) {
 Task invariants(Call& call) {
   query_of(call);
   return ask<InvariantReport>(
-      &FrontActors::scheduler, ReadInvariants{}, [](Ticket& ticket, const InvariantReport& report) {
-        answer_json(ticket, 200, [&](std::string& out) { append_invariants(out, report); });
+      &FrontActors::scheduler, ReadInvariants{}, [](PendingRequest& asker, const InvariantReport& report) {
+        answer_json(asker, 200, [&](std::string& out) { append_invariants(out, report); });
       });
 }
 }  // namespace

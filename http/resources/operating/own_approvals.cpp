@@ -1,9 +1,9 @@
 // Payments that wait for a participant's own second person (domain/access/mandate.hpp).
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/controls.hpp"
 
 namespace settled {
@@ -29,11 +29,13 @@ Task list_own_approvals(Call& call) {
   if (!query) return {};
   const ReadOwnApprovals question{
       call.acting().participant, {cursor_of(call, *query)}, limit_of(call, *query)};
-  return ask<OwnApprovals>(&FrontActors::ledger, question, [](Ticket& ticket, const OwnApprovals& found) {
-    answer_page(
-        ticket, found.all, found.next ? base32(found.next.uuid) : "",
-        [&](std::string& out, const OwnApprovals::One& one) { append_own_approval(out, one, ticket.lang); });
-  });
+  return ask<OwnApprovals>(&FrontActors::ledger, question,
+                           [](PendingRequest& asker, const OwnApprovals& found) {
+                             answer_page(asker, found.all, found.next ? base32(found.next.uuid) : "",
+                                         [&](std::string& out, const OwnApprovals::One& one) {
+                                           append_own_approval(out, one, asker.lang);
+                                         });
+                           });
 }
 
 Task decide_as_participant(Call& call, ApproveAction decision) {
@@ -44,8 +46,8 @@ Task decide_as_participant(Call& call, ApproveAction decision) {
                     say_control("two_of_house_decide")}};
   if (!call.errors.empty()) return {};
   return ask<ActionAnswered>(&FrontActors::intake, std::move(decision),
-                             [](Ticket& ticket, const ActionAnswered& answered) {
-                               if (!refused(ticket, answered.refusal)) ticket.answer(json_response(204));
+                             [](PendingRequest& asker, const ActionAnswered& answered) {
+                               if (!refused(asker, answered.refusal)) asker.answer(json_response(204));
                              });
 }
 

@@ -1,10 +1,10 @@
 // What people at the desk ask: where is this payment, and what happened in the last shift?
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_out.hpp"
 #include "http/json/sums.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
@@ -47,8 +47,8 @@ Task find(Call& call) {
     call.errors.push_back(not_allowed("text", question.text, say("characters", 1, longest)));
   return search<FoundThings>(
       std::move(question),
-      [](Ticket& ticket, const FoundThings& found) {
-        answer_json(ticket, 200, [&](std::string& out) { append_found(out, found); });
+      [](PendingRequest& asker, const FoundThings& found) {
+        answer_json(asker, 200, [&](std::string& out) { append_found(out, found); });
       },
       say_request("whole_id"));
 }
@@ -140,8 +140,8 @@ Task report_shift(Call& call) {
         not_allowed("since", rfc3339(period.from), say_request("before_time", rfc3339(period.to))));
   return search<ShiftReport>(
       period,
-      [period](Ticket& ticket, const ShiftReport& found) {
-        answer_json(ticket, 200, [&](std::string& out) { append_report(out, period, found); });
+      [period](PendingRequest& asker, const ShiftReport& found) {
+        answer_json(asker, 200, [&](std::string& out) { append_report(out, period, found); });
       },
       say_request("shorter_period"));
 }
@@ -152,8 +152,8 @@ Task note_shift(Call& call) {
   const auto note = JsonObject{}.text("by", call.caller()).text("text", *text).done();
   return ask<EventNoted>(&FrontActors::ledger,
                          NoteEvent{.kind = "shift.noted", .payload = note, .caller = call.acting()},
-                         [note](Ticket& ticket, const EventNoted&) {
-                           answer_json(ticket, 201, [&](std::string& out) { out += note; });
+                         [note](PendingRequest& asker, const EventNoted&) {
+                           answer_json(asker, 201, [&](std::string& out) { out += note; });
                          });
 }
 }  // namespace

@@ -1,12 +1,12 @@
 // The timeline of a settlement or an account: its events, oldest first.
 #pragma once
 #include "http/call.hpp"
-#include "http/desk.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 
 Task ask_timeline(Call& call, const Query& query, Uuid subject);
-void answer_timeline(Ticket& ticket, const EventPage& page);
+void answer_timeline(PendingRequest& asker, const EventPage& page);
 
 template <class Id>
 Task read_timeline(Call& call) {

@@ -1,9 +1,9 @@
 #include "http/resources/operating/work_lists.hpp"
 
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/sums.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/requests.hpp"
 
 #include <algorithm>
@@ -24,7 +24,7 @@ std::string state_of(Call& call, const Query& query, const std::vector<std::stri
 }
 
 /// The filters that this list has. `paged`: also a limit and a cursor.
-std::optional<ListRecords> read_filters(Call& call, const WorkList& list, bool paged) {
+std::optional<ListWorkItems> read_filters(Call& call, const WorkList& list, bool paged) {
   std::vector<std::string_view> known;
   if (paged) known = {"limit", "cursor"};
   if (!list.states.empty()) known.emplace_back("state");
@@ -33,7 +33,7 @@ std::optional<ListRecords> read_filters(Call& call, const WorkList& list, bool p
   if (list.by_connector) known.insert(known.end(), {"connector", "bank"});
   const auto query = query_of(call, known);
   if (!query) return std::nullopt;
-  ListRecords question;
+  ListWorkItems question;
   question.kind = list.kind;
   question.state = state_of(call, *query, list.states);
   question.subject = id_in_query<SettlementId>(call, *query, "settlement", say_request("settlement_id"));
@@ -71,10 +71,10 @@ Task sums(Call& call) {
 Task list_records(Call& call, const WorkList& list) {
   auto question = read_filters(call, list, true);
   if (!question) return {};
-  return search<RecordPage>(
+  return search<WorkItemPage>(
       std::move(*question),
-      [](Ticket& ticket, const RecordPage& page) {
-        answer_page(ticket, page.items, page.next ? base32(page.next) : "",
+      [](PendingRequest& asker, const WorkItemPage& page) {
+        answer_page(asker, page.items, page.next ? base32(page.next) : "",
                     [](std::string& out, const std::string& item) { out += item; });
       },
       list.narrower);
@@ -85,8 +85,8 @@ Task sum_records(Call& call, const WorkList& list) {
   if (!question) return {};
   return search<GroupSums>(
       SumRecords{std::move(*question)},
-      [](Ticket& ticket, const GroupSums& sums) {
-        answer_json(ticket, 200, [&](std::string& out) { append_sums(out, sums); });
+      [](PendingRequest& asker, const GroupSums& sums) {
+        answer_json(asker, 200, [&](std::string& out) { append_sums(out, sums); });
       },
       list.narrower);
 }

@@ -3,9 +3,9 @@
 
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/resources/payouts/payout_json.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 namespace {
@@ -42,27 +42,29 @@ Task list_bank_files(Call& call) {
   if (!question.state.empty() && !file_state_from(question.state))
     call.errors.push_back(not_allowed(
         "state", question.state, verbatim("written, in_doubt, delivered, withdrawn, read, quarantined")));
-  return ask<BankFilePage>(&FrontActors::payouts, question, [](Ticket& ticket, const BankFilePage& page) {
-    answer_page(ticket, page.files, page.next ? base32(page.next) : "",
-                [&](std::string& out, const BankFile& one) { append_bank_file(out, one, ticket.lang); });
-  });
+  return ask<BankFilePage>(
+      &FrontActors::payouts, question, [](PendingRequest& asker, const BankFilePage& page) {
+        answer_page(asker, page.files, page.next ? base32(page.next) : "",
+                    [&](std::string& out, const BankFile& one) { append_bank_file(out, one, asker.lang); });
+      });
 }
 
-Task with_file(Call& call, const std::function<void(Desk, const TicketPtr&, const BankFile&)>& then) {
-  return
-      [then, id = id_in_path<BankFileId>(call).value_or(BankFileId{})](Desk desk, const TicketPtr& ticket) {
-        desk.ask<BankFilePage>(
-            &FrontActors::payouts, ListBankFiles{id}, ticket, [=](Ticket&, const BankFilePage& found) {
-              !id || found.files.empty() ? ticket->decline(not_found(say_bank_file("no_such_bank_file")))
-                                         : then(desk, ticket, found.files.front());
-            });
-      };
+Task with_file(Call& call,
+               const std::function<void(FrontContext, const PendingPtr&, const BankFile&)>& then) {
+  return [then, id = id_in_path<BankFileId>(call).value_or(BankFileId{})](FrontContext context,
+                                                                          const PendingPtr& asker) {
+    context.ask<BankFilePage>(
+        &FrontActors::payouts, ListBankFiles{id}, asker, [=](PendingRequest&, const BankFilePage& found) {
+          !id || found.files.empty() ? asker->decline(not_found(say_bank_file("no_such_bank_file")))
+                                     : then(context, asker, found.files.front());
+        });
+  };
 }
 
 Task show_bank_file(Call& call) {
   query_of(call);
-  return with_file(call, [](Desk, const TicketPtr& ticket, const BankFile& file) {
-    answer_json(*ticket, 200, [&](std::string& out) { append_bank_file(out, file, ticket->lang); });
+  return with_file(call, [](FrontContext, const PendingPtr& asker, const BankFile& file) {
+    answer_json(*asker, 200, [&](std::string& out) { append_bank_file(out, file, asker->lang); });
   });
 }
 
@@ -70,9 +72,9 @@ Task list_filed_payments(Call& call) {
   const auto query = query_of(call, {"limit", "cursor"});
   if (!query) return {};
   return with_file(call, [before = cursor_of(call, *query), limit = limit_of(call, *query)](
-                             Desk desk, const TicketPtr& ticket, const BankFile& file) {
-    desk.ask<SlicePage>(&FrontActors::payouts, ListFiledPayments{file.id, before, limit}, ticket,
-                        answer_slices);
+                             FrontContext context, const PendingPtr& asker, const BankFile& file) {
+    context.ask<SlicePage>(&FrontActors::payouts, ListFiledPayments{file.id, before, limit}, asker,
+                           answer_slices);
   });
 }
 
@@ -81,9 +83,9 @@ Task download_bank_file(Call& call) {
   const auto id = id_in_path<BankFileId>(call);
   if (!id) return {};
   return ask<BankFileBytes>(&FrontActors::payouts, ReadBankFileBytes{*id},
-                            [name = id->text()](Ticket& ticket, BankFileBytes& found) {
-                              if (!refused(ticket, found.refusal))
-                                answer_bytes(ticket, name, std::move(found.bytes));
+                            [name = id->text()](PendingRequest& asker, BankFileBytes& found) {
+                              if (!refused(asker, found.refusal))
+                                answer_bytes(asker, name, std::move(found.bytes));
                             });
 }
 

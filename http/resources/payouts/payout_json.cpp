@@ -59,7 +59,7 @@ void append_payout_head(std::string& out, const Settlement& first, const Settlem
   out += order.metadata.empty() ? "{}" : order.metadata;
 }
 
-void append_way(std::string& out, const FiledPayment& filed, Lang lang) {
+void append_route(std::string& out, const FiledPayment& filed, Lang lang) {
   append_json_member(out, "connector", filed.settlement->connector);
   append_json_member(out, "treasury_account", filed.settlement->credit_account.text());
   append_json_nullable(out, "file", filed.file ? filed.file.text() : "");
@@ -107,7 +107,7 @@ void append_slice(std::string& out, const SliceView& slice, const Viewer& viewer
                        was_refused && s.returned == 0 ? slice.filed.code : s.return_reason);
   append_json_member(out, "returned", format_amount(s.returned, s.order.amount.currency));
   append_json_time(out, "finalized_at", s.finalized_at);
-  if (viewer.of_the_house()) append_way(out, slice.filed, viewer.lang);
+  if (viewer.of_the_house()) append_route(out, slice.filed, viewer.lang);
   out += '}';
 }
 
@@ -140,9 +140,9 @@ void append_payout(std::string& out, const PayoutView& payout, const Viewer& vie
   out += '}';
 }
 
-void answer_slices(Ticket& ticket, const SlicePage& page) {
-  answer_page(ticket, page.slices, page.next ? base32(page.next) : "",
-              [&](std::string& out, const SliceView& one) { append_slice(out, one, ticket.viewer); });
+void answer_slices(PendingRequest& asker, const SlicePage& page) {
+  answer_page(asker, page.slices, page.next ? base32(page.next) : "",
+              [&](std::string& out, const SliceView& one) { append_slice(out, one, asker.viewer); });
 }
 
 const char* const payout_schemas = R"json({

@@ -5,12 +5,12 @@
 
 namespace settled {
 
-class Ticket;
+class PendingRequest;
 
 /// A function of the first commit alone, so that a repeated request gets the same bytes.
 void append_payout_receipt(std::string& out, const Settlement& first);
 void append_payout(std::string& out, const PayoutView& payout, const Viewer& viewer);
-void answer_slices(Ticket& ticket, const SlicePage& page);
+void answer_slices(PendingRequest& asker, const SlicePage& page);
 
 extern const char* const payout_schemas;
 }  // namespace settled

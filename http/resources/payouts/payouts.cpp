@@ -3,33 +3,33 @@
 
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/payouts/payout_body.hpp"
 #include "http/resources/payouts/payout_json.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/payments.hpp"
 
 namespace settled {
 namespace {
 
-void answer_new_payout(Desk desk, const TicketPtr& ticket, const Submission& submission) {
-  const SettlementPtr first = as_seen(ticket->viewer, submission.settlement);
+void answer_new_payout(FrontContext context, const PendingPtr& asker, const Submission& submission) {
+  const SettlementPtr first = as_seen(asker->viewer, submission.settlement);
   const auto id = first->order.payout.id.text();
-  if (failed_at_once(*ticket, first, id)) return;
-  const auto patience = ticket->orders->wait;
+  if (failed_at_once(*asker, first, id)) return;
+  const auto patience = asker->orders->wait;
   const auto answer = [=, replayed = submission.kind == Submission::Kind::replayed](const PayoutView* now) {
     auto response = json_response(now && !open_slice_of(*now) ? 200 : 202);
     response.headers.emplace_back("Location", "/api/v1/payouts/" + id);
     if (now && patience)
       response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(patience->count()));
     if (replayed) mark_replayed(response);
-    now ? append_payout(response.body, *now, ticket->viewer) : append_payout_receipt(response.body, first);
-    ticket->answer(std::move(response));
+    now ? append_payout(response.body, *now, asker->viewer) : append_payout_receipt(response.body, first);
+    asker->answer(std::move(response));
   };
-  patience ? await_payout(desk, ticket, first->id, std::chrono::steady_clock::now() + *patience, answer)
+  patience ? await_payout(context, asker, first->id, std::chrono::steady_clock::now() + *patience, answer)
            : answer(nullptr);
 }
 
@@ -43,9 +43,9 @@ void order_payout(Call& call, NewOrders& orders) {
   orders.reply = answer_new_payout;
 }
 
-WithPayout shown_to(const TicketPtr& ticket, int status = 200) {
+WithPayout shown_to(const PendingPtr& asker, int status = 200) {
   return [=](const PayoutView& payout) {
-    answer_json(*ticket, status, [&](std::string& out) { append_payout(out, payout, ticket->viewer); });
+    answer_json(*asker, status, [&](std::string& out) { append_payout(out, payout, asker->viewer); });
   };
 }
 
@@ -57,8 +57,8 @@ Uuid payout_in_path(Call& call) {
 
 Task show_payout(Call& call) {
   query_of(call);
-  return [id = payout_in_path(call)](Desk desk, const TicketPtr& ticket) {
-    find_payout(desk, ticket, id, shown_to(ticket));
+  return [id = payout_in_path(call)](FrontContext context, const PendingPtr& asker) {
+    find_payout(context, asker, id, shown_to(asker));
   };
 }
 
@@ -66,11 +66,11 @@ Task payout_timeline(Call& call) {
   const auto query = query_of(call, {"limit", "cursor"});
   if (!query) return {};
   return [id = payout_in_path(call), after = number_cursor_of(call, *query), limit = limit_of(call, *query)](
-             Desk desk, const TicketPtr& ticket) {
-    find_payout(desk, ticket, id, [=](const PayoutView& payout) {
-      desk.ask<EventPage>(&FrontActors::payouts,
-                          ReadPayoutTimeline{payout.front().settlement().order.payout.id, after, limit},
-                          ticket, answer_timeline);
+             FrontContext context, const PendingPtr& asker) {
+    find_payout(context, asker, id, [=](const PayoutView& payout) {
+      context.ask<EventPage>(&FrontActors::payouts,
+                             ReadPayoutTimeline{payout.front().settlement().order.payout.id, after, limit},
+                             asker, answer_timeline);
     });
   };
 }
@@ -79,8 +79,9 @@ Task stop_payout(Call& call) {
   const auto id = id_in_path<PayoutId>(call);
   const auto reason = body_of(call, parse_cancellation(call.request.body));
   if (!id || !reason) return {};
-  return [wish = CancelSettlement{call.acting(), {id->uuid}, *reason}](Desk desk, const TicketPtr& ticket) {
-    cancel_payout(desk, ticket, wish, shown_to(ticket));
+  return [request = CancelSettlement{call.acting(), {id->uuid}, *reason}](FrontContext context,
+                                                                          const PendingPtr& asker) {
+    cancel_payout(context, asker, request, shown_to(asker));
   };
 }
 
@@ -95,9 +96,9 @@ Task list_payouts(Call& call) {
       .limit = limit_of(call, *query),
       .filter = filter_of(call, *query, "payout")};
   return ask_for_much<PayoutPage>(
-      &FrontActors::payouts, question, [](Ticket& ticket, const PayoutPage& page) {
-        answer_page(ticket, page.payouts, page.next ? base32(page.next) : "",
-                    [&](std::string& out, const PayoutView& one) { append_payout(out, one, ticket.viewer); });
+      &FrontActors::payouts, question, [](PendingRequest& asker, const PayoutPage& page) {
+        answer_page(asker, page.payouts, page.next ? base32(page.next) : "",
+                    [&](std::string& out, const PayoutView& one) { append_payout(out, one, asker.viewer); });
       });
 }
 
@@ -113,9 +114,9 @@ Task replay(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   const auto correction = body_of(call, parse_correction(call.request.body));
   if (!id || !correction) return {};
-  return [wish = Replay{call.acting(), *id, *correction, call.request.trace_id}](Desk desk,
-                                                                                 const TicketPtr& ticket) {
-    replay_dead_letter(desk, ticket, wish, shown_to(ticket, 202));
+  return [request = Replay{call.acting(), *id, *correction, call.request.trace_id}](FrontContext context,
+                                                                                    const PendingPtr& asker) {
+    replay_dead_letter(context, asker, request, shown_to(asker, 202));
   };
 }
 
@@ -123,8 +124,9 @@ Task dismiss(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   const auto reason = body_of(call, parse_cancellation(call.request.body));
   if (!id || !reason) return {};
-  return [wish = CancelSettlement{call.acting(), *id, *reason}](Desk desk, const TicketPtr& ticket) {
-    dismiss_dead_letter(desk, ticket, wish, shown_to(ticket));
+  return [request = CancelSettlement{call.acting(), *id, *reason}](FrontContext context,
+                                                                   const PendingPtr& asker) {
+    dismiss_dead_letter(context, asker, request, shown_to(asker));
   };
 }
 

@@ -1,11 +1,11 @@
 // Files with the statements of banks and operators: importing them, reading them, and deciding what they
 // prove.
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/reconciliation/reconciliation_json.hpp"
 #include "http/resources/reconciliation/statement_decisions.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "http/upload.hpp"
 #include "text/catalogue/banks/proof.hpp"
 #include "text/catalogue/requests.hpp"
@@ -28,20 +28,20 @@ const std::vector<std::string_view>& import_settings() {
   return all;
 }
 
-void set_for_import(ImportStatement& wish, std::string_view name, const std::string& value, Call& call) {
+void set_for_import(ImportStatement& request, std::string_view name, const std::string& value, Call& call) {
   if (name == "account") {
-    wish.account = AccountId::from(value).value_or(AccountId{});
-    if (!wish.account) refuse_setting(call, name, value, say_request("account_id"));
+    request.account = AccountId::from(value).value_or(AccountId{});
+    if (!request.account) refuse_setting(call, name, value, say_request("account_id"));
   } else if (name == "mapping") {
-    wish.mapping = value;
+    request.mapping = value;
   } else if (name == "read_by_bank") {
-    wish.read_by_bank = value == "true";
+    request.read_by_bank = value == "true";
     if (value != "true" && value != "false") refuse_setting(call, name, value, verbatim("true, false"));
   } else if (name == "file_name") {
-    wish.file_name = shown_file_name(value);
+    request.file_name = shown_file_name(value);
   } else if (std::ranges::count(mapping_choices(), name) == 0) {
-    set_file_choice(wish.choices.table, name, value, call);
-  } else if (auto wrong = set_choice(wish.choices, name, value)) {
+    set_file_choice(request.choices.table, name, value, call);
+  } else if (auto wrong = set_choice(request.choices, name, value)) {
     call.errors.push_back(about_field(std::string(name), std::move(*wrong)));
   }
 }
@@ -51,18 +51,18 @@ template <class Question>
 Task change_statements(Question question, int status) {
   return ask<StatementImported>(
       &FrontActors::reconciler, std::move(question),
-      [status](Ticket& ticket, const StatementImported& done) {
-        if (refused(ticket, done.refusal)) return;
+      [status](PendingRequest& asker, const StatementImported& done) {
+        if (refused(asker, done.refusal)) return;
         auto response = json_response(done.duplicate ? 200 : status);
         if (done.duplicate) mark_replayed(response);
         if (response.status == 201)
           response.headers.emplace_back("Location", "/api/v1/bank-statements/" + done.file.id.text());
-        begin_file_json(response.body, done.file, ticket.lang);
+        begin_file_json(response.body, done.file, asker.lang);
         append_json_bool(response.body, "duplicate", done.duplicate);
         append_json_nullable(response.body, "replaces", done.replaces ? done.replaces.text() : "");
         append_reports_json(response.body, done.reports);
         response.body += '}';
-        ticket.answer(std::move(response));
+        asker.answer(std::move(response));
       },
       &FrontLimits::statement_max);
 }
@@ -70,12 +70,12 @@ Task change_statements(Question question, int status) {
 Task import_file(Call& call) {
   const auto upload = upload_of(call, import_settings());
   if (!upload) return {};
-  ImportStatement wish{.caller = call.acting(), .content = upload->content};
-  for (const auto& [name, value] : upload->said) set_for_import(wish, name, value, call);
-  if (wish.content.size() == 0 && call.errors.empty())
+  ImportStatement request{.caller = call.acting(), .content = upload->content};
+  for (const auto& [name, value] : upload->said) set_for_import(request, name, value, call);
+  if (request.content.size() == 0 && call.errors.empty())
     call.errors.push_back(
         {Errc::missing_field, "file", say_proof("no_file_sent"), say_proof("a_file_of_the_bank")});
-  return call.errors.empty() ? change_statements(std::move(wish), 201) : Task{};
+  return call.errors.empty() ? change_statements(std::move(request), 201) : Task{};
 }
 
 Task fetch_file(Call& call) {
@@ -84,8 +84,8 @@ Task fetch_file(Call& call) {
     const auto day = read_date(fields, "date", true);
     return FetchStatement{call.acting(), account, day ? to_string(*day) : ""};
   };
-  auto wish = body_of(call, parse_object<FetchStatement>(call.request.body, {"account", "date"}, read));
-  return wish ? change_statements(std::move(*wish), 201) : Task{};
+  auto request = body_of(call, parse_object<FetchStatement>(call.request.body, {"account", "date"}, read));
+  return request ? change_statements(std::move(*request), 201) : Task{};
 }
 
 Task withdraw_file(Call& call) {
@@ -101,10 +101,10 @@ Task list_statement_files(Call& call) {
       cursor_of(call, *query),
       limit_of(call, *query)};
   return ask_for_much<StatementFilesFound>(
-      &FrontActors::statements, question, [](Ticket& ticket, const StatementFilesFound& found) {
-        answer_page(ticket, found.files, found.next ? base32(found.next) : "",
+      &FrontActors::statements, question, [](PendingRequest& asker, const StatementFilesFound& found) {
+        answer_page(asker, found.files, found.next ? base32(found.next) : "",
                     [&](std::string& out, const ImportedFile& file) {
-                      begin_file_json(out, file, ticket.lang);
+                      begin_file_json(out, file, asker.lang);
                       out += '}';
                     });
       });
@@ -115,10 +115,10 @@ Task show_statement_file(Call& call) {
   const auto id = id_in_path<StatementFileId>(call);
   if (!id) return {};
   return ask_for_much<StatementFilesFound>(&FrontActors::statements, ReadStatementFile{*id},
-                                           [](Ticket& ticket, const StatementFilesFound& found) {
-                                             if (refused(ticket, found.refusal)) return;
-                                             answer_json(ticket, 200, [&](std::string& out) {
-                                               begin_file_json(out, found.files.at(0), ticket.lang);
+                                           [](PendingRequest& asker, const StatementFilesFound& found) {
+                                             if (refused(asker, found.refusal)) return;
+                                             answer_json(asker, 200, [&](std::string& out) {
+                                               begin_file_json(out, found.files.at(0), asker.lang);
                                                out += '}';
                                              });
                                            });
@@ -131,9 +131,9 @@ Task list_lines(Call& call) {
   return ask<StatementLinesFound>(
       &FrontActors::statements,
       ReadStatementLines{*id, number_cursor_of(call, *query), limit_of(call, *query)},
-      [](Ticket& ticket, const StatementLinesFound& found) {
-        if (refused(ticket, found.refusal)) return;
-        answer_page(ticket, found.lines, found.next ? std::to_string(found.next) : "", append_line_json);
+      [](PendingRequest& asker, const StatementLinesFound& found) {
+        if (refused(asker, found.refusal)) return;
+        answer_page(asker, found.lines, found.next ? std::to_string(found.next) : "", append_line_json);
       });
 }
 
@@ -148,8 +148,8 @@ Task send_bytes(Call& call) {
   }
   return ask<StatementBytesFound>(
       &FrontActors::statements, question,
-      [name = id->text()](Ticket& ticket, StatementBytesFound& found) {
-        if (!refused(ticket, found.refusal)) answer_bytes(ticket, name, std::move(found.bytes));
+      [name = id->text()](PendingRequest& asker, StatementBytesFound& found) {
+        if (!refused(asker, found.refusal)) answer_bytes(asker, name, std::move(found.bytes));
       },
       &FrontLimits::job_max);
 }

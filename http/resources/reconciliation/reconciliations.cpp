@@ -1,10 +1,10 @@
 // The comparison of our accounts with their statements: its reports, its matches, and the proof of a day.
-#include "http/desk.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/reconciliation/proof_page.hpp"
 #include "http/resources/reconciliation/reconciliation_json.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/banks/proof.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/general.hpp"
@@ -25,13 +25,13 @@ Task run_comparison(Call& call) {
     return Reconcile{call.acting(), read_account_id(fields, "account", false),
                      fields.boolean("fetch").value_or(false)};
   };
-  auto wish = body_of(call, parse_object<Reconcile>(call.request.body, {"account", "fetch"}, read));
-  if (!wish) return {};
+  auto request = body_of(call, parse_object<Reconcile>(call.request.body, {"account", "fetch"}, read));
+  if (!request) return {};
   return ask<ReportsFound>(
-      &FrontActors::reconciler, std::move(*wish),
-      [](Ticket& ticket, const ReportsFound& found) {
-        if (refused(ticket, found.refusal)) return;
-        answer_json(ticket, 200, [&](std::string& out) {
+      &FrontActors::reconciler, std::move(*request),
+      [](PendingRequest& asker, const ReportsFound& found) {
+        if (refused(asker, found.refusal)) return;
+        answer_json(asker, 200, [&](std::string& out) {
           out += '{';
           append_reports_json(out, found.reports);
           append_json_nullable(out, "trouble", found.trouble);
@@ -46,9 +46,10 @@ Task list_reports(Call& call) {
   if (!query) return {};
   const ListReports question{account_filter(call, *query), number_cursor_of(call, *query),
                              limit_of(call, *query)};
-  return ask<ReportsFound>(&FrontActors::statements, question, [](Ticket& ticket, const ReportsFound& found) {
-    answer_page(ticket, found.reports, cursor_text(found.next), append_report_json);
-  });
+  return ask<ReportsFound>(&FrontActors::statements, question,
+                           [](PendingRequest& asker, const ReportsFound& found) {
+                             answer_page(asker, found.reports, cursor_text(found.next), append_report_json);
+                           });
 }
 
 Task show_proof(Call& call) {
@@ -59,12 +60,12 @@ Task show_proof(Call& call) {
   if (!day.empty() && !date_from(day)) call.errors.push_back(not_allowed("date", day, say_order("day_form")));
   return ask_for_much<ProofFound>(
       &FrontActors::statements, ReadProof{*id, day},
-      [form = report_form_of(call, *query), now = call.now](Ticket& ticket, const ProofFound& found) {
-        if (refused(ticket, found.refusal)) return;
+      [form = report_form_of(call, *query), now = call.now](PendingRequest& asker, const ProofFound& found) {
+        if (refused(asker, found.refusal)) return;
         const Proof& proof = found.proof;
         if (form.format == ReportForm::Format::json)
-          return answer_json(ticket, 200, [&](std::string& out) { append_proof_json(out, proof); });
-        answer_report(ticket, form, "proof-" + proof.account.id.text() + '-' + proof.day,
+          return answer_json(asker, 200, [&](std::string& out) { append_proof_json(out, proof); });
+        answer_report(asker, form, "proof-" + proof.account.id.text() + '-' + proof.day,
                       form.format == ReportForm::Format::csv ? proof_csv(proof, form.lang)
                                                              : proof_html(proof, form.lang, now));
       });
@@ -81,10 +82,10 @@ Task list_matches(Call& call) {
                              .before = number_cursor_of(call, *query),
                              .limit = limit_of(call, *query)};
   return ask_for_much<MatchesFound>(
-      &FrontActors::statements, question, [](Ticket& ticket, const MatchesFound& found) {
+      &FrontActors::statements, question, [](PendingRequest& asker, const MatchesFound& found) {
         answer_page(
-            ticket, found.matches, cursor_text(found.next),
-            [&](std::string& out, const MatchView& match) { append_match_json(out, match, ticket.lang); });
+            asker, found.matches, cursor_text(found.next),
+            [&](std::string& out, const MatchView& match) { append_match_json(out, match, asker.lang); });
       });
 }
 
@@ -101,13 +102,13 @@ template <class Actor, class Question>
 Task ask_for_match(Actor FrontActors::*whom, Question question, int status) {
   return ask<MatchesFound>(
       whom, std::move(question),
-      [status](Ticket& ticket, const MatchesFound& found) {
-        if (refused(ticket, found.refusal)) return;
+      [status](PendingRequest& asker, const MatchesFound& found) {
+        if (refused(asker, found.refusal)) return;
         if (const auto waiting = found.proposal.proposals(); !waiting.empty())
-          return answer_changed_record(ticket, found.proposal, waiting.front()->kind, waiting.front()->name,
+          return answer_changed_record(asker, found.proposal, waiting.front()->kind, waiting.front()->name,
                                        waiting.front()->at);
-        answer_json(ticket, status,
-                    [&](std::string& out) { append_match_json(out, found.matches.at(0), ticket.lang); });
+        answer_json(asker, status,
+                    [&](std::string& out) { append_match_json(out, found.matches.at(0), asker.lang); });
       },
       &FrontLimits::statement_max);
 }
@@ -151,9 +152,9 @@ Task match_by_hand(Call& call) {
       fields.refuse("lines", {Errc::missing_field, "", say("field_missing"), say_proof("ids_of_items")});
     return MatchByHand{call.acting(), std::move(match)};
   };
-  auto wish =
+  auto request =
       body_of(call, parse_object<MatchByHand>(call.request.body, {"account", "lines", "entries"}, read));
-  return wish ? ask_for_match(&FrontActors::reconciler, std::move(*wish), 201) : Task{};
+  return request ? ask_for_match(&FrontActors::reconciler, std::move(*request), 201) : Task{};
 }
 
 constexpr std::string_view comparison_schemas = R"json({

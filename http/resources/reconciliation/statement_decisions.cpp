@@ -55,23 +55,23 @@ Task propose_about_file(Call& call, const RecordType& kind, FileObjection object
   const auto id = id_in_path<StatementFileId>(call);
   const auto reason = body_of(call, parse_reason(call.request.body));
   if (!id || !reason) return {};
-  const ChangeRecord wish{
+  const ChangeRecord request{
       .caller = call.acting(), .kind = std::string(kind.name), .name = id->text(), .reason = *reason};
-  const auto show = [wish, now = call.now](Ticket& ticket, const RecordsFound& found) {
-    if (!found.refusals.empty()) return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
-    answer_changed_record(ticket, found.records, wish.kind, wish.name, now);
+  const auto show = [request, now = call.now](PendingRequest& asker, const RecordsFound& found) {
+    if (!found.refusals.empty()) return asker.refuse(problem_of(found.refusals, MoneyState::untouched));
+    answer_changed_record(asker, found.records, request.kind, request.name, now);
   };
-  return [=](Desk desk, const TicketPtr& ticket) {
-    desk.ask<StatementFilesFound>(&FrontActors::statements, ReadStatementFile{*id}, ticket,
-                                  [=](Ticket& t, const StatementFilesFound& found) {
-                                    if (refused(t, found.refusal)) return;
-                                    if (auto objection = objection_to(found.files.at(0)))
-                                      return t.decline(std::move(*objection));
-                                    auto change = wish;
-                                    change.value = facts_of_file(found.files.at(0));
-                                    desk.ask<RecordsFound>(&FrontActors::ledger, std::move(change), ticket,
-                                                           show);
-                                  });
+  return [=](FrontContext context, const PendingPtr& asker) {
+    context.ask<StatementFilesFound>(&FrontActors::statements, ReadStatementFile{*id}, asker,
+                                     [=](PendingRequest& t, const StatementFilesFound& found) {
+                                       if (refused(t, found.refusal)) return;
+                                       if (auto objection = objection_to(found.files.at(0)))
+                                         return t.decline(std::move(*objection));
+                                       auto change = request;
+                                       change.value = facts_of_file(found.files.at(0));
+                                       context.ask<RecordsFound>(&FrontActors::ledger, std::move(change),
+                                                                 asker, show);
+                                     });
   };
 }
 }  // namespace

@@ -1,7 +1,7 @@
 // Two people accept a file of statements as the bank's word, or take it back.
 #pragma once
 #include "http/call.hpp"
-#include "http/desk.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 

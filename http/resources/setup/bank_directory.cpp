@@ -2,8 +2,8 @@
 #include "domain/beneficiaries/bank_directory.hpp"
 
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 
 namespace settled {
 namespace {
@@ -16,9 +16,9 @@ Task show_directory(Call& call) {
   }
   return ask<RecordsFound>(
       &FrontActors::ledger, ReadRecords{std::string(bank_directory_type.name), country},
-      [country, now = call.now](Ticket& ticket, const RecordsFound& found) {
+      [country, now = call.now](PendingRequest& asker, const RecordsFound& found) {
         const Record* record = found.records.in_force(bank_directory_type.name, country, now);
-        answer_json(ticket, 200,
+        answer_json(asker, 200,
                     [&](std::string& out) { out = record ? record->value : BankDirectory(country).json(); });
       });
 }

@@ -16,8 +16,8 @@ void append_bank(std::string& out, const BankProfile& bank) {
 
 Task list_banks(Call& call) {
   query_of(call);
-  return ask_rules([](Ticket& ticket, const Rules& rules) {
-    answer_list(ticket, "banks", rules.banks,
+  return ask_rules([](PendingRequest& asker, const Rules& rules) {
+    answer_list(asker, "banks", rules.banks,
                 [](std::string& out, const auto& entry) { append_bank(out, entry.second); });
   });
 }
@@ -32,8 +32,8 @@ Task put_bank(Call& call) {
   const auto bank = body_of(call, parse_bank(call.request.body, std::move(*bic)));
   if (!bank) return {};
   return change_rules(call, bank_type, bank->bic, {.put_bank = *bank},
-                      [bank = *bank](Ticket& ticket, const Rules&) {
-                        answer_json(ticket, 200, [&](std::string& out) { append_bank(out, bank); });
+                      [bank = *bank](PendingRequest& asker, const Rules&) {
+                        answer_json(asker, 200, [&](std::string& out) { append_bank(out, bank); });
                       });
 }
 }  // namespace

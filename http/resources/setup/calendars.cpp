@@ -26,8 +26,8 @@ void append_calendar(std::string& out, const Calendar& calendar, int year) {
 
 Task list_calendars(Call& call) {
   query_of(call);
-  return ask_rules([year = call.year()](Ticket& ticket, const Rules& rules) {
-    answer_list(ticket, "calendars", rules.calendars,
+  return ask_rules([year = call.year()](PendingRequest& asker, const Rules& rules) {
+    answer_list(asker, "calendars", rules.calendars,
                 [&](std::string& out, const Calendar& calendar) { append_calendar(out, calendar, year); });
   });
 }
@@ -38,8 +38,8 @@ Task put_calendar(Call& call) {
   const auto calendar = body_of(call, parse_calendar(call.request.body, std::move(name)));
   if (!calendar) return {};
   return change_rules(call, calendar_type, calendar->name, {.put_calendar = *calendar},
-                      [calendar = *calendar, year = call.year()](Ticket& ticket, const Rules&) {
-                        answer_json(ticket, 200,
+                      [calendar = *calendar, year = call.year()](PendingRequest& asker, const Rules&) {
+                        answer_json(asker, 200,
                                     [&](std::string& out) { append_calendar(out, calendar, year); });
                       });
 }
@@ -50,9 +50,9 @@ Task add_holiday(Call& call) {
   const auto holiday = body_of(call, parse_holiday(call.request.body));
   if (!holiday) return {};
   return change_rules(call, calendar_type, name, {.calendar = name, .put_holiday = *holiday},
-                      [name, year = call.year()](Ticket& ticket, const Rules& rules) {
+                      [name, year = call.year()](PendingRequest& asker, const Rules& rules) {
                         const auto* calendar = find_calendar(rules.calendars, name);
-                        answer_json(ticket, 201, [&](std::string& out) {
+                        answer_json(asker, 201, [&](std::string& out) {
                           append_calendar(out, calendar ? *calendar : Calendar{name, {}}, year);
                         });
                       });

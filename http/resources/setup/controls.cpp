@@ -2,9 +2,9 @@
 #include "domain/access/identity.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/front/gate.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/levels.hpp"
 
 namespace settled {
@@ -21,7 +21,7 @@ class ControlsReview {
           for (const Record& version : more.history(type.name, name)) records_.add(version);
   }
 
-  void answer(Ticket& ticket, const KeyRing& keys, const GroupSums& play_money) {
+  void answer(PendingRequest& asker, const KeyRing& keys, const GroupSums& play_money) {
     if (!gate_.development) {
       if (gate_.controls < 2) name_holes();
       name_keys();
@@ -40,10 +40,10 @@ class ControlsReview {
       return JsonObject{}
           .text("kind", one.kind)
           .text("name", one.name)
-          .text("detail", one.words.in(ticket.lang))
+          .text("detail", one.words.in(asker.lang))
           .done();
     };
-    answer_json(ticket, 200, [&](std::string& out) {
+    answer_json(asker, 200, [&](std::string& out) {
       out = JsonObject{}
                 .number("level", gate_.controls)
                 .text("environment", gate_.environment)
@@ -118,28 +118,30 @@ class ControlsReview {
 };
 
 /// Reads the kinds one after the other, and then answers.
-void review_controls(const Desk& desk, const TicketPtr& ticket, const std::shared_ptr<ControlsReview>& review,
+void review_controls(const FrontContext& context, const PendingPtr& asker,
+                     const std::shared_ptr<ControlsReview>& review,
                      std::span<const RecordType* const> kinds) {
   if (kinds.empty())
-    return desk.search<GroupSums>(SumPlayMoney{}, ticket,
-                                  [review, keys = desk.self->state.keys](Ticket& t, const GroupSums& sums) {
-                                    review->answer(t, *keys, sums);
-                                  },
-                                  {});
-  desk.ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(kinds.front()->name), ""}, ticket,
-                         [=](Ticket&, const RecordsFound& found) {
-                           review->learn(found.records);
-                           review_controls(desk, ticket, review, kinds.subspan(1));
-                         });
+    return context.search<GroupSums>(
+        SumPlayMoney{}, asker,
+        [review, keys = context.self->state.keys](PendingRequest& t, const GroupSums& sums) {
+          review->answer(t, *keys, sums);
+        },
+        {});
+  context.ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(kinds.front()->name), ""}, asker,
+                            [=](PendingRequest&, const RecordsFound& found) {
+                              review->learn(found.records);
+                              review_controls(context, asker, review, kinds.subspan(1));
+                            });
 }
 
 Task show_controls(Call& call) {
   query_of(call);
-  return
-      [review = std::make_shared<ControlsReview>(call.gate, call.now)](Desk desk, const TicketPtr& ticket) {
-        static constexpr std::array kinds{&key_type, &identity_type, &connector_record_type};
-        review_controls(desk, ticket, review, kinds);
-      };
+  return [review = std::make_shared<ControlsReview>(call.gate, call.now)](FrontContext context,
+                                                                          const PendingPtr& asker) {
+    static constexpr std::array kinds{&key_type, &identity_type, &connector_record_type};
+    review_controls(context, asker, review, kinds);
+  };
 }
 }  // namespace
 

@@ -1,10 +1,10 @@
 // How a key ends. A plain revocation names what the key has made, which goes on. One for theft ends that,
 // too.
 #include "api/webhooks.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/keys.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/controls.hpp"
 
 #include <set>
@@ -30,20 +30,20 @@ struct Offspring {
   std::vector<SettlementId> to_recall = {};
   std::set<SettlementId> to_cancel = {};
 
-  std::vector<AccessKey> living_keys(const Revocation& wish) const {
+  std::vector<AccessKey> living_keys(const Revocation& asked) const {
     std::vector<AccessKey> keys;
     for (const auto& one : in_ledger.made.keys)
-      if (one.key.id != wish.key && !one.key.has_ended(wish.now)) keys.push_back(one.key);
+      if (one.key.id != asked.key && !one.key.has_ended(asked.now)) keys.push_back(one.key);
     return keys;
   }
 };
-using ShowOffspring = void (*)(Ticket&, const Revocation&, const Offspring&);
+using ShowOffspring = void (*)(PendingRequest&, const Revocation&, const Offspring&);
 
-void show_in_body(Ticket& ticket, const Revocation& wish, const Offspring& found) {
+void show_in_body(PendingRequest& asker, const Revocation& asked, const Offspring& found) {
   const MadeWithKey& made = found.in_ledger.made;
   const auto key_json = [&](const AccessKey& key) {
     std::string out;
-    append_key(out, key, 0, wish.now);
+    append_key(out, key, 0, asked.now);
     return out;
   };
   const auto webhook_json = [](const Webhook& one) {
@@ -58,12 +58,12 @@ void show_in_body(Ticket& ticket, const Revocation& wish, const Offspring& found
   };
   const auto id_json = [](auto id) { return json_string(id.text()); };
   // Records name only their client, so they would all stand in a list that has no beginning.
-  const auto if_stolen = [&](std::string list) { return wish.stolen_since ? std::move(list) : "[]"; };
-  answer_json(ticket, 200, [&](std::string& out) {
+  const auto if_stolen = [&](std::string list) { return asked.stolen_since ? std::move(list) : "[]"; };
+  answer_json(asker, 200, [&](std::string& out) {
     out = JsonObject{}
-              .text("key", wish.key)
-              .raw("all_ended", wish.ends_all() ? "true" : "false")
-              .raw("keys", json_array(found.living_keys(wish), key_json))
+              .text("key", asked.key)
+              .raw("all_ended", asked.ends_all() ? "true" : "false")
+              .raw("keys", json_array(found.living_keys(asked), key_json))
               .raw("webhooks", json_array(found.webhooks, webhook_json))
               .raw("identities", if_stolen(json_strings(made.identities)))
               .raw("proposals", if_stolen(json_array(made.proposals, record_json)))
@@ -78,7 +78,7 @@ void show_in_body(Ticket& ticket, const Revocation& wish, const Offspring& found
   });
 }
 
-void show_in_headers(Ticket& ticket, const Revocation& wish, const Offspring& found) {
+void show_in_headers(PendingRequest& asker, const Revocation& asked, const Offspring& found) {
   auto response = json_response(204);
   const auto name_all = [&](const char* header, const auto& things, auto id_of) {
     constexpr std::size_t named_max = 50;
@@ -87,58 +87,58 @@ void show_in_headers(Ticket& ticket, const Revocation& wish, const Offspring& fo
       ids.append(ids.empty() ? "" : ", ").append(id_of(one));
     if (!ids.empty()) response.headers.emplace_back(header, std::move(ids));
   };
-  name_all("Left-Keys", found.living_keys(wish), [](const AccessKey& key) { return key.id; });
+  name_all("Left-Keys", found.living_keys(asked), [](const AccessKey& key) { return key.id; });
   name_all("Left-Webhooks", found.webhooks, [](const Webhook& one) { return one.id.text(); });
-  ticket.answer(std::move(response));
+  asker.answer(std::move(response));
 }
 
 /// All at once, so that few commits take them. One that cannot be cancelled may have left.
-void cancel_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+void cancel_orders(const FrontContext& context, const PendingPtr& asker, const Revocation& asked,
                    const std::shared_ptr<Offspring>& found) {
   const auto& open = found->to_cancel;
-  if (open.empty()) return show_in_body(*ticket, wish, *found);
+  if (open.empty()) return show_in_body(*asker, asked, *found);
   const auto unanswered = std::make_shared<std::size_t>(open.size());
-  const auto reason = say_control("key_was_stolen", wish.key).in(Lang::en);
+  const auto reason = say_control("key_was_stolen", asked.key).in(Lang::en);
   for (const SettlementId id : open)
-    desk.ask_besides<ActionAnswered>(&FrontActors::intake, CancelSettlement{wish.caller, id, reason}, ticket,
-                                     [=](Ticket& t, const ActionAnswered* answer) {
-                                       if (!answer || answer->refusal.code != Errc::ok)
-                                         found->sent_orders.insert(id);
-                                       if (--*unanswered == 0) show_in_body(t, wish, *found);
-                                     });
+    context.ask_besides<ActionAnswered>(&FrontActors::intake, CancelSettlement{asked.caller, id, reason},
+                                        asker, [=](PendingRequest& t, const ActionAnswered* answer) {
+                                          if (!answer || answer->refusal.code != Errc::ok)
+                                            found->sent_orders.insert(id);
+                                          if (--*unanswered == 0) show_in_body(t, asked, *found);
+                                        });
 }
 
 /// In portions, so that other clients' orders get commits in between.
-void recall_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+void recall_orders(const FrontContext& context, const PendingPtr& asker, const Revocation& asked,
                    const std::shared_ptr<Offspring>& found) {
   constexpr std::ptrdiff_t portion = 500;
   auto& rest = found->to_recall;
   const auto first = rest.end() - std::min(std::ssize(rest), portion);
-  RevokeStolenKey some{wish.caller, wish.key, found->in_ledger.made.keys.front().since};
+  RevokeStolenKey some{asked.caller, asked.key, found->in_ledger.made.keys.front().since};
   some.further_orders.assign(first, rest.end());
   rest.erase(first, rest.end());
-  desk.ask<KeyRevoked>(&FrontActors::ledger, some, ticket, [=](Ticket&, const KeyRevoked& stopped) {
+  context.ask<KeyRevoked>(&FrontActors::ledger, some, asker, [=](PendingRequest&, const KeyRevoked& stopped) {
     found->to_cancel.insert(stopped.still_open.begin(), stopped.still_open.end());
-    if (found->to_recall.empty()) return cancel_orders(desk, ticket, wish, found);
-    recall_orders(desk, ticket, wish, found);
+    if (found->to_recall.empty()) return cancel_orders(context, asker, asked, found);
+    recall_orders(context, asker, asked, found);
   });
 }
 
-void follow_orders(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+void follow_orders(const FrontContext& context, const PendingPtr& asker, const Revocation& asked,
                    const std::shared_ptr<Offspring>& found) {
   const KeyRevoked& first = found->in_ledger;
   found->orders.insert(first.waiting_orders.begin(), first.waiting_orders.end());
   FindHandledOrders question{.clients = {}, .since = first.made.keys.front().since};
   for (const auto& stolen : first.made.keys) question.clients.push_back(stolen.key.client);
-  desk.ask<HandledOrders>(
-      &FrontActors::payouts, question, ticket,
-      [=](Ticket& t, const HandledOrders& handled) {
+  context.ask<HandledOrders>(
+      &FrontActors::payouts, question, asker,
+      [=](PendingRequest& t, const HandledOrders& handled) {
         for (const auto& one : handled.all)
           if (found->in_ledger.made.is_by_thief(one.client, one.at) &&
               (one.paid ? found->paid_orders : found->orders).insert(one.order).second)
             found->to_recall.push_back(one.order);
-        if (!wish.ends_all()) return show_in_body(t, wish, *found);
-        recall_orders(desk, ticket, wish, found);
+        if (!asked.ends_all()) return show_in_body(t, asked, *found);
+        recall_orders(context, asker, asked, found);
       },
       &FrontLimits::job_max);
 }
@@ -154,75 +154,79 @@ bool has_signed(const MadeWithKey& thief, const BulkJob& job, Micros now) {
 }
 
 /// Stops the files from this place on. One that is being checked is refused at the end of its check.
-void halt_files(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+void halt_files(const FrontContext& context, const PendingPtr& asker, const Revocation& asked,
                 const std::shared_ptr<Offspring>& found, std::size_t place) {
-  if (!wish.ends_all() || place == found->files.size()) return follow_orders(desk, ticket, wish, found);
+  if (!asked.ends_all() || place == found->files.size()) return follow_orders(context, asker, asked, found);
   const BulkJob& job = found->files[place];
   const ChangeBulk halt{.job = job.id,
                         .step = BulkStep::stop,
-                        .caller = wish.caller,
-                        .note = say_control("key_was_stolen", wish.key)};
-  desk.ask<BulkFound>(
-      &FrontActors::bulk, halt, ticket,
-      [=](Ticket&, const BulkFound&) { halt_files(desk, ticket, wish, found, place + 1); },
+                        .caller = asked.caller,
+                        .note = say_control("key_was_stolen", asked.key)};
+  context.ask<BulkFound>(
+      &FrontActors::bulk, halt, asker,
+      [=](PendingRequest&, const BulkFound&) { halt_files(context, asker, asked, found, place + 1); },
       &FrontLimits::job_max);
 }
 
-void follow_files(const Desk& desk, const TicketPtr& ticket, const Revocation& wish,
+void follow_files(const FrontContext& context, const PendingPtr& asker, const Revocation& asked,
                   const std::shared_ptr<Offspring>& found, Uuid before = {}) {
   const ListBulks page_of_all{.before = before, .limit = 200, .after_changes = true};
-  desk.ask<BulkPage>(
-      &FrontActors::bulk, page_of_all, ticket,
-      [=](Ticket&, const BulkPage& page) {
+  context.ask<BulkPage>(
+      &FrontActors::bulk, page_of_all, asker,
+      [=](PendingRequest&, const BulkPage& page) {
         for (const BulkView& one : page.jobs)
           if ((one.job.state == BulkState::CHECKING || next(one.job.state, BulkStep::stop)) &&
-              has_signed(found->in_ledger.made, one.job, wish.now))
+              has_signed(found->in_ledger.made, one.job, asked.now))
             found->files.push_back(one.job);
-        if (page.next) return follow_files(desk, ticket, wish, found, page.next);
-        halt_files(desk, ticket, wish, found, 0);
+        if (page.next) return follow_files(context, asker, asked, found, page.next);
+        halt_files(context, asker, asked, found, 0);
       },
       &FrontLimits::job_max);
 }
 
 /// Keys end first, so that they make no further webhook. If a later step fails, the request can be
 /// repeated.
-void follow_offspring(const Desk& desk, const TicketPtr& ticket, const Revocation& wish, ShowOffspring show) {
-  const RevokeStolenKey request{wish.caller, wish.key,
-                                wish.stolen_since ? std::max<Micros>(*wish.stolen_since, 1) : 0,
-                                !wish.ends_all()};
-  desk.ask<KeyRevoked>(&FrontActors::ledger, request, ticket, [=](Ticket&, const KeyRevoked& revoked) {
-    desk.ask_besides<WebhookPage>(
-        &FrontActors::webhooks, EndWebhooksOfKeys{revoked.made.keys, request.only_list}, ticket,
-        [=](Ticket& t, const WebhookPage* page) {
-          if (!page) return wish.stolen_since ? t.fail(NoAnswer::away) : show(t, wish, {revoked, {}});
-          if (wish.ends_all())
-            for (const Webhook& one : page->webhooks)
-              note_webhook(desk, wish.caller, one.state == "removed" ? "webhook.removed" : "webhook.changed",
-                           one);
-          const auto found = std::make_shared<Offspring>(Offspring{revoked, page->webhooks});
-          if (!wish.stolen_since) return show(t, wish, *found);
-          follow_files(desk, ticket, wish, found);
-        });
-  });
+void follow_offspring(const FrontContext& context, const PendingPtr& asker, const Revocation& asked,
+                      ShowOffspring show) {
+  const RevokeStolenKey request{asked.caller, asked.key,
+                                asked.stolen_since ? std::max<Micros>(*asked.stolen_since, 1) : 0,
+                                !asked.ends_all()};
+  context.ask<KeyRevoked>(
+      &FrontActors::ledger, request, asker, [=](PendingRequest&, const KeyRevoked& revoked) {
+        context.ask_besides<WebhookPage>(
+            &FrontActors::webhooks, EndWebhooksOfKeys{revoked.made.keys, request.only_list}, asker,
+            [=](PendingRequest& t, const WebhookPage* page) {
+              if (!page) return asked.stolen_since ? t.fail(NoAnswer::away) : show(t, asked, {revoked, {}});
+              if (asked.ends_all())
+                for (const Webhook& one : page->webhooks)
+                  note_webhook(context, asked.caller,
+                               one.state == "removed" ? "webhook.removed" : "webhook.changed", one);
+              const auto found = std::make_shared<Offspring>(Offspring{revoked, page->webhooks});
+              if (!asked.stolen_since) return show(t, asked, *found);
+              follow_files(context, asker, asked, found);
+            });
+      });
 }
 
-Task revoke_key(const Call& call, Revocation wish, ShowOffspring show) {
-  wish.caller = call.acting();
-  wish.now = call.now;
-  const Task task = [=](Desk desk, const TicketPtr& ticket) {
-    if (wish.stolen_since || wish.dry_run) return follow_offspring(desk, ticket, wish, show);
-    const ChangeRecord removal{.caller = wish.caller,
+Task revoke_key(const Call& call, Revocation asked, ShowOffspring show) {
+  asked.caller = call.acting();
+  asked.now = call.now;
+  const Task task = [=](FrontContext context, const PendingPtr& asker) {
+    if (asked.stolen_since || asked.dry_run) return follow_offspring(context, asker, asked, show);
+    const ChangeRecord removal{.caller = asked.caller,
                                .kind = std::string(key_type.name),
-                               .name = wish.key,
+                               .name = asked.key,
                                .value = {},
                                .reason = "revoked"};
-    desk.ask<RecordsFound>(&FrontActors::ledger, removal, ticket, [=](Ticket& t, const RecordsFound& found) {
-      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
-      follow_offspring(desk, ticket, wish, show);
-    });
+    context.ask<RecordsFound>(&FrontActors::ledger, removal, asker,
+                              [=](PendingRequest& t, const RecordsFound& found) {
+                                if (!found.refusals.empty())
+                                  return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+                                follow_offspring(context, asker, asked, show);
+                              });
   };
   return with_key(
-      call.client(), wish.key, [task](const auto&...) { return task; }, wish.stolen_since || wish.dry_run);
+      call.client(), asked.key, [task](const auto&...) { return task; }, asked.stolen_since || asked.dry_run);
 }
 
 Task revoke_plainly(Call& call) {
@@ -233,21 +237,21 @@ Task revoke_plainly(Call& call) {
 Task revoke_as_asked(Call& call) {
   const auto id = name_in_path(call);
   const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
-    Revocation wish{.key = id, .dry_run = fields.boolean("dry_run").value_or(false)};
+    Revocation asked{.key = id, .dry_run = fields.boolean("dry_run").value_or(false)};
     const auto since = fields.text("stolen_since", false);
-    if (!since) return wish;
-    wish.stolen_since = time_from(*since);
-    if (!wish.stolen_since)
+    if (!since) return asked;
+    asked.stolen_since = time_from(*since);
+    if (!asked.stolen_since)
       fields.refuse("stolen_since", {Errc::invalid_value, "", say("not_allowed", excerpt(*since)),
                                      say_request("day_or_time")});
-    else if (*wish.stolen_since > call.now)
+    else if (*asked.stolen_since > call.now)
       fields.refuse("stolen_since", {Errc::invalid_value, "", say_control("stolen_since_future"),
                                      say_request("day_or_time")});
-    return wish;
+    return asked;
   };
-  const auto wish =
+  const auto asked =
       body_of(call, parse_object<Revocation>(call.request.body, {"stolen_since", "dry_run"}, read));
-  return call.errors.empty() ? revoke_key(call, *wish, show_in_body) : Task();
+  return call.errors.empty() ? revoke_key(call, *asked, show_in_body) : Task();
 }
 }  // namespace
 

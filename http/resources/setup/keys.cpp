@@ -2,11 +2,11 @@
 // records (http/resources/setup/records.cpp).
 #include "http/resources/setup/keys.hpp"
 
-#include "http/desk.hpp"
 #include "http/front/gate.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/access.hpp"
@@ -29,12 +29,12 @@ ChangeRecord change_of(const Call& call, const std::string& id, std::string valu
           .reason = std::move(reason)};
 }
 
-bool refused(Ticket& ticket, const RecordsFound& found) {
+bool refused(PendingRequest& asker, const RecordsFound& found) {
   if (found.refusals.empty()) return false;
   auto errors = found.refusals;
   for (Refusal& error : errors)  // the body of the request has no "value"
     if (error.field.starts_with("/value")) error.field.erase(0, std::string_view("/value").size());
-  ticket.refuse(problem_of(std::move(errors), MoneyState::untouched));
+  asker.refuse(problem_of(std::move(errors), MoneyState::untouched));
   return true;
 }
 
@@ -51,12 +51,12 @@ AccessKey new_key(const NewKey& made, const std::string& client, const Caller& m
 }
 
 /// The only answer that has the key itself, or its first half.
-void show_new(Ticket& ticket, const RecordsFound& found, const NewKey& made, Micros now) {
+void show_new(PendingRequest& asker, const RecordsFound& found, const NewKey& made, Micros now) {
   const auto key = access_key_from(found.records, made.id).value();
   auto response = json_response(key.proposed ? 202 : 201);
   response.headers.emplace_back("Cache-Control", "no-store");
   append_key(response.body, key, 0, now, made.text);
-  ticket.answer(std::move(response));
+  asker.answer(std::move(response));
 }
 
 NewKey make_key_for(const Call& call) { return make_access_key(call.gate.environment != "production"); }
@@ -94,15 +94,16 @@ Task list_keys(Call& call) {
   // A program of an earlier release takes the whole list for its own keys.
   const bool whole_team =
       call.gate.controls >= 2 || !client.empty() || call.client().scopes.has(Scope::clients_write);
-  return [=, caller = call.acting(), now = call.now](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(&FrontActors::ledger, all_keys(), ticket,
-                           [=, keys = desk.self->state.keys](Ticket& t, const RecordsFound& found) {
-                             const auto all = keys_seen_by(caller, found.records, whole_team);
-                             answer_list(t, "keys", client.empty() ? all : keys_of(client, all),
-                                         [&](std::string& out, const AccessKey& key) {
-                                           append_key(out, key, keys->last_used(key.id), now);
-                                         });
-                           });
+  return [=, caller = call.acting(), now = call.now](FrontContext context, const PendingPtr& asker) {
+    context.ask<RecordsFound>(
+        &FrontActors::ledger, all_keys(), asker,
+        [=, keys = context.self->state.keys](PendingRequest& t, const RecordsFound& found) {
+          const auto all = keys_seen_by(caller, found.records, whole_team);
+          answer_list(t, "keys", client.empty() ? all : keys_of(client, all),
+                      [&](std::string& out, const AccessKey& key) {
+                        append_key(out, key, keys->last_used(key.id), now);
+                      });
+        });
   };
 }
 
@@ -130,24 +131,24 @@ Task create(Call& call) {
     auto stored = change;
     stored.value = value_of(fresh);
     return ask<RecordsFound>(&FrontActors::ledger, stored,
-                             [made, now](Ticket& ticket, const RecordsFound& found) {
-                               if (!refused(ticket, found)) show_new(ticket, found, made, now);
+                             [made, now](PendingRequest& asker, const RecordsFound& found) {
+                               if (!refused(asker, found)) show_new(asker, found, made, now);
                              });
   };
   if (call.acting().participant.empty()) return store(key);
-  return [=, caller = call.acting()](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(&FrontActors::ledger, all_keys(), ticket,
-                           [=](Ticket& t, const RecordsFound& found) {
-                             const auto own = keys_seen_by(caller, found.records, false);
-                             if (auto refusal = cannot_decide_about_keys(caller, own, true))
-                               return t.decline(std::move(*refusal));
-                             auto limited = key;
-                             // Only the house prolongs an access.
-                             if (const auto maker = std::ranges::find(own, caller.key, &AccessKey::id);
-                                 maker != own.end() && maker->made_until != 0)
-                               limited.end_by(maker->made_until);
-                             store(limited)(desk, ticket);
-                           });
+  return [=, caller = call.acting()](FrontContext context, const PendingPtr& asker) {
+    context.ask<RecordsFound>(&FrontActors::ledger, all_keys(), asker,
+                              [=](PendingRequest& t, const RecordsFound& found) {
+                                const auto own = keys_seen_by(caller, found.records, false);
+                                if (auto refusal = cannot_decide_about_keys(caller, own, true))
+                                  return t.decline(std::move(*refusal));
+                                auto limited = key;
+                                // Only the house prolongs an access.
+                                if (const auto maker = std::ranges::find(own, caller.key, &AccessKey::id);
+                                    maker != own.end() && maker->made_until != 0)
+                                  limited.end_by(maker->made_until);
+                                store(limited)(context, asker);
+                              });
   };
 }
 
@@ -162,36 +163,39 @@ bool overtaken(const Records& records, const std::string& new_id) {
 }
 
 /// If this rotation of `old` was overtaken, its key is revoked before anybody has seen it.
-void unless_overtaken(const Desk& desk, const TicketPtr& ticket, ChangeRecord stored, const std::string& old,
-                      const std::function<void()>& then) {
+void unless_overtaken(const FrontContext& context, const PendingPtr& asker, ChangeRecord stored,
+                      const std::string& old, const std::function<void()>& then) {
   stored.value.clear();
   stored.reason = "never given out";
-  desk.ask<RecordsFound>(
-      &FrontActors::ledger, ReadRecords{stored.kind, ""}, ticket, [=](Ticket&, const RecordsFound& all) {
+  context.ask<RecordsFound>(
+      &FrontActors::ledger, ReadRecords{stored.kind, ""}, asker,
+      [=](PendingRequest&, const RecordsFound& all) {
         if (!overtaken(all.records, stored.name)) return then();
-        desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [old](Ticket& t, const RecordsFound&) {
-          t.decline({Errc::already_resolved, "path:name", say_access("key_is_over", old),
-                     say_access("your_newest_key")});
-        });
+        context.ask<RecordsFound>(
+            &FrontActors::ledger, stored, asker, [old](PendingRequest& t, const RecordsFound&) {
+              t.decline({Errc::already_resolved, "path:name", say_access("key_is_over", old),
+                         say_access("your_newest_key")});
+            });
       });
 }
 
 /// Stores the new key of a rotation, and then the end of the old one.
 Task store_rotation(const ChangeRecord& stored, const ChangeRecord& ended, const NewKey& made, Micros now) {
-  return [=](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(&FrontActors::ledger, stored, ticket, [=](Ticket& t, const RecordsFound& kept) {
-      if (refused(t, kept)) return;
-      // The approval ends the old key.
-      if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
-      const auto end_old = [=] {
-        desk.ask<RecordsFound>(&FrontActors::ledger, ended, ticket,
-                               [=, records = kept](Ticket& last, const RecordsFound& found) {
-                                 if (!refused(last, found)) show_new(last, records, made, now);
-                               });
-      };
-      stored.caller.participant.empty() ? end_old()
-                                        : unless_overtaken(desk, ticket, stored, ended.name, end_old);
-    });
+  return [=](FrontContext context, const PendingPtr& asker) {
+    context.ask<RecordsFound>(
+        &FrontActors::ledger, stored, asker, [=](PendingRequest& t, const RecordsFound& kept) {
+          if (refused(t, kept)) return;
+          // The approval ends the old key.
+          if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
+          const auto end_old = [=] {
+            context.ask<RecordsFound>(&FrontActors::ledger, ended, asker,
+                                      [=, records = kept](PendingRequest& last, const RecordsFound& found) {
+                                        if (!refused(last, found)) show_new(last, records, made, now);
+                                      });
+          };
+          stored.caller.participant.empty() ? end_old()
+                                            : unless_overtaken(context, asker, stored, ended.name, end_old);
+        });
   };
 }
 
@@ -214,26 +218,27 @@ Task rotate(Call& call) {
   auto store = change_of(call, made.id, "", "replaces " + id);
   store.two_people = in->two_people;
   const auto end = change_of(call, id, "", "replaced by " + made.id);
-  return with_key(call.client(), id,
-                  [=, overlap = in->overlap_hours * one_hour, now = call.now](
-                      AccessKey old, const std::vector<AccessKey>& seen) {
-                    const bool own = !store.caller.participant.empty();
-                    if (auto refusal = own ? cannot_rotate_own(old, seen, now) : std::nullopt)
-                      return Task([why = *refusal](Desk, const TicketPtr& ticket) { ticket->decline(why); });
-                    auto fresh = new_key(made, old.client, store.caller);
-                    fresh.replaces = old.id;
-                    fresh.overlap = overlap;
-                    auto stored = store;
-                    // A key for 90 days is followed by one for 90 days, but only the house prolongs an
-                    // access.
-                    if (old.made_until != 0)
-                      fresh.expires_at = own ? old.made_until : now + (old.made_until - old.created_at);
-                    stored.value = value_of(fresh);
-                    old.end_by(now + overlap);
-                    auto ended = end;
-                    ended.value = value_of(old);
-                    return store_rotation(stored, ended, made, now);
-                  });
+  return with_key(
+      call.client(), id,
+      [=, overlap = in->overlap_hours * one_hour, now = call.now](AccessKey old,
+                                                                  const std::vector<AccessKey>& seen) {
+        const bool own = !store.caller.participant.empty();
+        if (auto refusal = own ? cannot_rotate_own(old, seen, now) : std::nullopt)
+          return Task([why = *refusal](FrontContext, const PendingPtr& asker) { asker->decline(why); });
+        auto fresh = new_key(made, old.client, store.caller);
+        fresh.replaces = old.id;
+        fresh.overlap = overlap;
+        auto stored = store;
+        // A key for 90 days is followed by one for 90 days, but only the house prolongs an
+        // access.
+        if (old.made_until != 0)
+          fresh.expires_at = own ? old.made_until : now + (old.made_until - old.created_at);
+        stored.value = value_of(fresh);
+        old.end_by(now + overlap);
+        auto ended = end;
+        ended.value = value_of(old);
+        return store_rotation(stored, ended, made, now);
+      });
 }
 
 constexpr Route::OtherAnswer waits_for_second_half{202, "The key waits for a second person", "Key"};
@@ -262,11 +267,11 @@ void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros
   out += '}';
 }
 
-Task with_key(const Client& asker, const std::string& id, const WithKey& next, bool also_revoked) {
-  return [=, caller = asker.acting, whole_team = asker.scopes.has(Scope::clients_write)](
-             Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(
-        &FrontActors::ledger, all_keys(), ticket, [=](Ticket& t, const RecordsFound& found) {
+Task with_key(const Client& client, const std::string& id, const WithKey& next, bool also_revoked) {
+  return [=, caller = client.acting, whole_team = client.scopes.has(Scope::clients_write)](
+             FrontContext context, const PendingPtr& asker) {
+    context.ask<RecordsFound>(
+        &FrontActors::ledger, all_keys(), asker, [=](PendingRequest& t, const RecordsFound& found) {
           const auto seen = keys_seen_by(caller, found.records, whole_team);
           const auto key = std::ranges::find(seen, id, &AccessKey::id);
           const auto refuse = [&](Refusal why) {
@@ -281,7 +286,7 @@ Task with_key(const Client& asker, const std::string& id, const WithKey& next, b
             return refuse({Errc::already_resolved, "path:name", say_request("key_was_revoked", id)});
           if (auto refusal = cannot_decide_about_keys(caller, seen, whole_team))
             return t.decline(std::move(*refusal));
-          next(*key, keys_of(key->client, seen))(desk, ticket);
+          next(*key, keys_of(key->client, seen))(context, asker);
         });
   };
 }

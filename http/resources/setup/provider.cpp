@@ -4,11 +4,11 @@
 // it. The provider sends the browser back to the console, which posts the code. No token ever reaches the
 // page.
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_fields.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/session.hpp"
+#include "http/tasks.hpp"
 #include "security/hmac.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/controls.hpp"
@@ -101,18 +101,18 @@ struct ReturnedBrowser {
                          keys.sessions().use_login(person.credential.key, person.logged_in_at));
   }
 
-  void answer(Ticket& ticket, const Result<std::string>& id_token, const KeyRing& keys) const {
+  void answer(PendingRequest& asker, const Result<std::string>& id_token, const KeyRing& keys) const {
     const auto person = id_token ? check_id_token(*id_token, secret.nonce(), names, facts->keys, keys, at)
                                  : id_token.refusal();
-    if (!person) return ticket.refuse(problem_of(person.refusal(), MoneyState::none));
+    if (!person) return asker.refuse(problem_of(person.refusal(), MoneyState::none));
     if (!takes_login(*person, keys))
-      return ticket.refuse(problem_of({Errc::unauthorized, "", say_control("login_not_fresh"),
-                                       say_access("sign_in_again", names.redirect_uri)},
-                                      MoneyState::none));
+      return asker.refuse(problem_of({Errc::unauthorized, "", say_control("login_not_fresh"),
+                                      say_access("sign_in_again", names.redirect_uri)},
+                                     MoneyState::none));
     auto response = json_response(204);
     open_session(response, request, person->credential.key, keys, at);
     set_cookie(response, request, SignInSecret::cookie(request), "", 0);
-    ticket.answer(std::move(response));
+    asker.answer(std::move(response));
   }
 };
 
@@ -140,14 +140,14 @@ Task end_sign_in(Call& call) {
   const ReturnedBrowser browser{
       call.request, secret,   rules.names,
       *facts,       call.now, rules.strict_for_people ? std::optional(secret.begun_at(rules)) : std::nullopt};
-  // The ticket keeps its task, and the provider keeps the ticket. So the task must not keep the provider.
-  return [browser, code = in->code, weak = std::weak_ptr(rules.provider)](Desk desk,
-                                                                          const TicketPtr& ticket) {
+  // The request keeps its task, and the provider keeps the request. So the task must not keep the provider.
+  return [browser, code = in->code, weak = std::weak_ptr(rules.provider)](FrontContext context,
+                                                                          const PendingPtr& asker) {
     const auto provider = weak.lock();
-    if (!provider) return ticket->fail(NoAnswer::away);
+    if (!provider) return asker->fail(NoAnswer::away);
     provider->redeem(*browser.facts, code, browser.secret.verifier,
-                     [browser, ticket, keys = desk.self->state.keys](const Result<std::string>& id_token) {
-                       guarded(ticket, [&] { browser.answer(*ticket, id_token, *keys); });
+                     [browser, asker, keys = context.self->state.keys](const Result<std::string>& id_token) {
+                       guarded(asker, [&] { browser.answer(*asker, id_token, *keys); });
                      });
   };
 }

@@ -9,12 +9,12 @@
 #include "domain/records/decisions.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_values.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/reconciliation/compare_again.hpp"
 #include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/controls.hpp"
@@ -91,8 +91,8 @@ const RecordType* type_in_path(Call& call, bool for_a_decision = false) {
   return nullptr;
 }
 
-void answer_with_records(Ticket& ticket, const std::vector<const Record*>& records) {
-  answer_list(ticket, "records", records,
+void answer_with_records(PendingRequest& asker, const std::vector<const Record*>& records) {
+  answer_list(asker, "records", records,
               [](std::string& out, const Record* record) { append_record(out, *record); });
 }
 
@@ -111,8 +111,8 @@ Records records_seen_by(const Caller& caller, const Records& records) {
 Task list_proposals(Call& call) {
   query_of(call);
   return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{},
-                           [caller = call.acting()](Ticket& ticket, const RecordsFound& found) {
-                             answer_with_records(ticket, records_seen_by(caller, found.records).proposals());
+                           [caller = call.acting()](PendingRequest& asker, const RecordsFound& found) {
+                             answer_with_records(asker, records_seen_by(caller, found.records).proposals());
                            });
 }
 
@@ -120,11 +120,12 @@ Task list_records(Call& call) {
   query_of(call);
   const RecordType* type = type_in_path(call);
   if (!type) return {};
-  return ask<RecordsFound>(
-      &FrontActors::ledger, ReadRecords{std::string(type->name), ""},
-      [kind = type->name, caller = call.acting(), now = call.now](Ticket& ticket, const RecordsFound& found) {
-        answer_with_records(ticket, records_seen_by(caller, found.records).in_force(kind, now));
-      });
+  return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(type->name), ""},
+                           [kind = type->name, caller = call.acting(), now = call.now](
+                               PendingRequest& asker, const RecordsFound& found) {
+                             answer_with_records(asker,
+                                                 records_seen_by(caller, found.records).in_force(kind, now));
+                           });
 }
 
 Task show_record(Call& call) {
@@ -133,37 +134,41 @@ Task show_record(Call& call) {
   const auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
   const ReadRecords question{std::string(type->name), name};
-  return [=, kind = type->name, caller = call.acting(), now = call.now](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(&FrontActors::ledger, question, ticket, [=](Ticket& t, const RecordsFound& found) {
-      const auto records = std::make_shared<const Records>(records_seen_by(caller, found.records));
-      const Record* proposal = records->proposed(kind, name);
-      if (records->history(kind, name).empty() || (type->own_routes && !proposal))
-        return t.refuse(problem_of({Errc::not_found, "path:name", say_decision("no_such_record", kind, name),
-                                    say_decision("name_of_record", kind)},
-                                   MoneyState::none));
-      const auto show = [=](Ticket& last, const InWords* words) {
-        answer_json(last, 200, [&](std::string& out) {
-          append_story(out, *records, kind, name, now, words, last.lang);
+  return [=, kind = type->name, caller = call.acting(), now = call.now](FrontContext context,
+                                                                        const PendingPtr& asker) {
+    context.ask<RecordsFound>(
+        &FrontActors::ledger, question, asker, [=](PendingRequest& t, const RecordsFound& found) {
+          const auto records = std::make_shared<const Records>(records_seen_by(caller, found.records));
+          const Record* proposal = records->proposed(kind, name);
+          if (records->history(kind, name).empty() || (type->own_routes && !proposal))
+            return t.refuse(
+                problem_of({Errc::not_found, "path:name", say_decision("no_such_record", kind, name),
+                            say_decision("name_of_record", kind)},
+                           MoneyState::none));
+          const auto show = [=](PendingRequest& last, const InWords* words) {
+            answer_json(last, 200, [&](std::string& out) {
+              append_story(out, *records, kind, name, now, words, last.lang);
+            });
+          };
+          if (!proposal) return show(t, nullptr);
+          if (is_about_the_books(*proposal))
+            return context.ask_besides<InWords>(&FrontActors::statements, DescribeProposal{*proposal}, asker,
+                                                show);
+          const InWords words = setting_in_words(*proposal, *records);
+          show(t, &words);
         });
-      };
-      if (!proposal) return show(t, nullptr);
-      if (is_about_the_books(*proposal))
-        return desk.ask_besides<InWords>(&FrontActors::statements, DescribeProposal{*proposal}, ticket, show);
-      const InWords words = setting_in_words(*proposal, *records);
-      show(t, &words);
-    });
   };
 }
 
 template <class Actor, class Question>
 Task ask_change(Micros now, Actor FrontActors::*actor, Question question,
-                Desk::LimitOf most = &FrontLimits::answer_max) {
+                FrontContext::LimitOf most = &FrontLimits::answer_max) {
   const auto kind = question.kind, name = question.name;
   return ask<RecordsFound>(
       actor, std::move(question),
-      [kind, name, now](Ticket& ticket, const RecordsFound& found) {
-        if (!found.refusals.empty()) return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
-        answer_changed_record(ticket, found.records, kind, name, now);
+      [kind, name, now](PendingRequest& asker, const RecordsFound& found) {
+        if (!found.refusals.empty()) return asker.refuse(problem_of(found.refusals, MoneyState::untouched));
+        answer_changed_record(asker, found.records, kind, name, now);
       },
       most);
 }
@@ -222,8 +227,8 @@ Task approve_key(const Call& call, DecideRecord decision) {
   const auto half = make_second_half();
   decision.second_half = sha256(half);
   return ask<RecordsFound>(
-      &FrontActors::ledger, decision, [=, now = call.now](Ticket& ticket, const RecordsFound& found) {
-        if (!found.refusals.empty()) return ticket.refuse(problem_of(found.refusals, MoneyState::untouched));
+      &FrontActors::ledger, decision, [=, now = call.now](PendingRequest& asker, const RecordsFound& found) {
+        if (!found.refusals.empty()) return asker.refuse(problem_of(found.refusals, MoneyState::untouched));
         auto response = json_response(200);
         response.headers.emplace_back("Cache-Control", "no-store");
         append_story(response.body, found.records, decision.kind, decision.name,
@@ -231,51 +236,55 @@ Task approve_key(const Call& call, DecideRecord decision) {
         response.body.pop_back();
         append_json_member(response.body, "second_half", half);
         response.body += '}';
-        ticket.answer(std::move(response));
+        asker.answer(std::move(response));
       });
 }
 
 /// An approved notice goes on to the hub. If it does not get there, the same notice can be sent again, and
 /// then needs no approval.
 Task approve_notice(const Call& call, const DecideRecord& decision) {
-  return [=, now = call.now](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(&FrontActors::ledger, decision, ticket, [=](Ticket& t, const RecordsFound& found) {
-      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
-      desk.ask<HubNoticeAnswered>(
-          &FrontActors::hub,
-          SubmitHubNotice{notice_from(found.records.history(decision.kind, decision.name).back())}, ticket,
-          [=](Ticket& last, const HubNoticeAnswered& answered) {
-            if (!refused(last, answered.refusal))
-              answer_changed_record(last, found.records, decision.kind, decision.name, now);
-          });
-    });
+  return [=, now = call.now](FrontContext context, const PendingPtr& asker) {
+    context.ask<RecordsFound>(
+        &FrontActors::ledger, decision, asker, [=](PendingRequest& t, const RecordsFound& found) {
+          if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+          context.ask<HubNoticeAnswered>(
+              &FrontActors::hub,
+              SubmitHubNotice{notice_from(found.records.history(decision.kind, decision.name).back())}, asker,
+              [=](PendingRequest& last, const HubNoticeAnswered& answered) {
+                if (!refused(last, answered.refusal))
+                  answer_changed_record(last, found.records, decision.kind, decision.name, now);
+              });
+        });
   };
 }
 
 /// An accepted file can end doubts, and the booking of a break is matched with its line.
 Task approve_and_compare(const Call& call, const DecideRecord& decision) {
-  return [=, now = call.now](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(&FrontActors::ledger, decision, ticket, [=](Ticket& t, const RecordsFound& found) {
-      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
-      compare_again(desk);
-      answer_changed_record(t, found.records, decision.kind, decision.name, now);
-    });
+  return [=, now = call.now](FrontContext context, const PendingPtr& asker) {
+    context.ask<RecordsFound>(&FrontActors::ledger, decision, asker,
+                              [=](PendingRequest& t, const RecordsFound& found) {
+                                if (!found.refusals.empty())
+                                  return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+                                compare_again(context);
+                                answer_changed_record(t, found.records, decision.kind, decision.name, now);
+                              });
   };
 }
 
-/// The answer waits for the rail yard, so that the next order finds the connector. The approval holds without
-/// it.
+/// The answer waits for the connector manager, so that the next order finds the connector. The approval holds
+/// without it.
 Task approve_connector(const Call& call, const DecideRecord& decision) {
-  return [=, now = call.now](Desk desk, const TicketPtr& ticket) {
-    desk.ask<RecordsFound>(&FrontActors::ledger, decision, ticket, [=](Ticket& t, const RecordsFound& found) {
-      if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
-      const auto answer = [=] {
-        answer_changed_record(*ticket, found.records, decision.kind, decision.name, now);
-      };
-      const FrontState& front = desk.self->state;
-      desk.self->request(front.actors.rail_yard, front.limits.answer_max, FollowRecords{})
-          .then([answer](const YardAnswer&) { answer(); }, [answer](const caf::error&) { answer(); });
-    });
+  return [=, now = call.now](FrontContext context, const PendingPtr& asker) {
+    context.ask<RecordsFound>(
+        &FrontActors::ledger, decision, asker, [=](PendingRequest& t, const RecordsFound& found) {
+          if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
+          const auto answer = [=] {
+            answer_changed_record(*asker, found.records, decision.kind, decision.name, now);
+          };
+          const FrontState& front = context.self->state;
+          context.self->request(front.actors.connector_manager, front.limits.answer_max, FollowRecords{})
+              .then([answer](const ManagerAnswer&) { answer(); }, [answer](const caf::error&) { answer(); });
+        });
   };
 }
 
@@ -322,21 +331,22 @@ Task reject(Call& call) {
 Task withdraw_proposal(Call& call) {
   const auto asked = decision_of(call, false);
   if (!asked) return {};
-  return [wish = *asked, now = call.now](Desk desk, const TicketPtr& ticket) {
-    const auto end_if_own = [=](Ticket& t, const RecordsFound& found) {
-      const Records seen = records_seen_by(wish.caller, found.records);
-      const Record* proposal = seen.proposed(wish.kind, wish.name);
+  return [request = *asked, now = call.now](FrontContext context, const PendingPtr& asker) {
+    const auto end_if_own = [=](PendingRequest& t, const RecordsFound& found) {
+      const Records seen = records_seen_by(request.caller, found.records);
+      const Record* proposal = seen.proposed(request.kind, request.name);
       if (!proposal)
         return t.decline(
-            {Errc::already_resolved, "path:name", say_decision("no_proposal", wish.kind, wish.name)});
-      if (proposal->changed_by != wish.caller.client)
+            {Errc::already_resolved, "path:name", say_decision("no_proposal", request.kind, request.name)});
+      if (proposal->changed_by != request.caller.client)
         return t.decline(
             {Errc::forbidden, "path:name", say_office("not_your_proposal", proposal->changed_by)});
-      DecideRecord decision = wish;
+      DecideRecord decision = request;
       decision.digest = sha256(shown_text(*proposal, found.records));
-      ask_decision(now, std::move(decision))(desk, ticket);
+      ask_decision(now, std::move(decision))(context, asker);
     };
-    desk.ask<RecordsFound>(&FrontActors::ledger, ReadRecords{wish.kind, wish.name}, ticket, end_if_own);
+    context.ask<RecordsFound>(&FrontActors::ledger, ReadRecords{request.kind, request.name}, asker,
+                              end_if_own);
   };
 }
 
@@ -346,11 +356,11 @@ const std::vector<Errc> decision_refusals{
     Errc::reference_exists, Errc::hub_mismatch,       Errc::connector_in_use};
 }  // namespace
 
-void answer_changed_record(Ticket& ticket, const Records& records, std::string_view kind,
+void answer_changed_record(PendingRequest& asker, const Records& records, std::string_view kind,
                            std::string_view name, Micros now) {
   // The change may be a moment younger than the request.
   const auto at = std::max(now, records.history(kind, name).back().at);
-  answer_json(ticket, records.proposed(kind, name) ? 202 : 200,
+  answer_json(asker, records.proposed(kind, name) ? 202 : 200,
               [&](std::string& out) { append_story(out, records, kind, name, at); });
 }
 

@@ -1,14 +1,14 @@
 // What all routes share that change a record.
 #pragma once
 #include "domain/records/record.hpp"
+#include "http/pending_request.hpp"
 #include "http/routes.hpp"
-#include "http/ticket.hpp"
 #include "messages/records.hpp"
 
 namespace settled {
 
 /// Answers with the record and its history after a change: 202 if the change waits for a second person.
-void answer_changed_record(Ticket& ticket, const Records& records, std::string_view kind,
+void answer_changed_record(PendingRequest& asker, const Records& records, std::string_view kind,
                            std::string_view name, Micros now);
 
 /// Asks the ledger writer, and answers in this way.

@@ -10,8 +10,8 @@ void append_window(std::string& out, const WindowDefinition& window) { out += va
 
 Task list_windows(Call& call) {
   query_of(call);
-  return ask_rules([](Ticket& ticket, const Rules& rules) {
-    answer_list(ticket, "windows", rules.windows, append_window);
+  return ask_rules([](PendingRequest& asker, const Rules& rules) {
+    answer_list(asker, "windows", rules.windows, append_window);
   });
 }
 
@@ -44,9 +44,10 @@ Task next(Call& call) {
     if (!method) call.errors.push_back(not_allowed("method", text, verbatim("SWIFT, SEPA, LOCAL_ACH, MOCK")));
     question.method = method.value_or(question.method);
   }
-  return ask<WindowFound>(&FrontActors::intake, question, [](Ticket& ticket, const WindowFound& found) {
-    answer_json(ticket, 200, [&](std::string& out) { append_answer(out, found.answer, ticket.lang); });
-  });
+  return ask<WindowFound>(
+      &FrontActors::intake, question, [](PendingRequest& asker, const WindowFound& found) {
+        answer_json(asker, 200, [&](std::string& out) { append_answer(out, found.answer, asker.lang); });
+      });
 }
 
 Task put_window(Call& call) {
@@ -55,8 +56,8 @@ Task put_window(Call& call) {
   const auto window = body_of(call, parse_window(call.request.body, std::move(name)));
   if (!window) return {};
   return change_rules(call, window_type, window->name, {.put_window = *window},
-                      [window = *window](Ticket& ticket, const Rules&) {
-                        answer_json(ticket, 200, [&](std::string& out) { append_window(out, window); });
+                      [window = *window](PendingRequest& asker, const Rules&) {
+                        answer_json(asker, 200, [&](std::string& out) { append_window(out, window); });
                       });
 }
 

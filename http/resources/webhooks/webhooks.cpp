@@ -2,11 +2,11 @@
 #include "api/webhooks.hpp"
 
 #include "http/call.hpp"
-#include "http/desk.hpp"
 #include "http/json/json_fields.hpp"
 #include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/webhooks/webhook_json.hpp"
+#include "http/tasks.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/requests.hpp"
@@ -67,12 +67,11 @@ ChangeWebhook read_webhook(Call& call, const OwnWebhook& which, bool is_new) {
 }
 
 Task task_to_change(const Call& call, const char* event, const ChangeWebhook& change) {
-  return [=, caller = call.acting()](Desk desk, const TicketPtr& ticket) {
-    change_webhook(desk, ticket, caller, event, change, [ticket](const WebhookPage& changed) {
-      auto response = json_response(ticket->route.status);
-      if (!ticket->route.answer.empty())
-        append_webhook(response.body, changed.webhooks.at(0), changed.secret);
-      ticket->answer(std::move(response));
+  return [=, caller = call.acting()](FrontContext context, const PendingPtr& asker) {
+    change_webhook(context, asker, caller, event, change, [asker](const WebhookPage& changed) {
+      auto response = json_response(asker->route.status);
+      if (!asker->route.answer.empty()) append_webhook(response.body, changed.webhooks.at(0), changed.secret);
+      asker->answer(std::move(response));
     });
   };
 }
@@ -115,8 +114,8 @@ Task list_webhooks(Call& call) {
       {{}, call.client().only_owner()}, cursor_of(call, *query), limit_of(call, *query)};
   return ask<WebhookPage>(
       &FrontActors::webhooks, question,
-      [append = webhook_writer_for(call.client())](Ticket& ticket, const WebhookPage& page) {
-        answer_page(ticket, page.webhooks, page.next ? base32(page.next) : "", append);
+      [append = webhook_writer_for(call.client())](PendingRequest& asker, const WebhookPage& page) {
+        answer_page(asker, page.webhooks, page.next ? base32(page.next) : "", append);
       });
 }
 
@@ -124,9 +123,9 @@ Task show_webhook(Call& call) {
   query_of(call);
   return ask<WebhookPage>(
       &FrontActors::webhooks, ListWebhooks{webhook_in_path(call)},
-      [append = webhook_writer_for(call.client())](Ticket& ticket, const WebhookPage& page) {
-        if (!refused(ticket, page.refusal))
-          answer_json(ticket, 200, [&](std::string& out) { append(out, page.webhooks.at(0)); });
+      [append = webhook_writer_for(call.client())](PendingRequest& asker, const WebhookPage& page) {
+        if (!refused(asker, page.refusal))
+          answer_json(asker, 200, [&](std::string& out) { append(out, page.webhooks.at(0)); });
       });
 }
 
@@ -138,18 +137,20 @@ Task list_deliveries(Call& call) {
     call.errors.push_back(not_allowed("state", state, verbatim("all, pending, delivered, failed")));
   const ListDeliveries question{webhook_in_path(call), state, number_cursor_of(call, *query),
                                 limit_of(call, *query)};
-  return ask<DeliveryPage>(&FrontActors::webhooks, question, [](Ticket& ticket, const DeliveryPage& page) {
-    if (!refused(ticket, page.refusal))
-      answer_page(ticket, page.deliveries, page.next == 0 ? "" : std::to_string(page.next), append_delivery);
-  });
+  return ask<DeliveryPage>(&FrontActors::webhooks, question,
+                           [](PendingRequest& asker, const DeliveryPage& page) {
+                             if (!refused(asker, page.refusal))
+                               answer_page(asker, page.deliveries,
+                                           page.next == 0 ? "" : std::to_string(page.next), append_delivery);
+                           });
 }
 
 Task send_test_event(Call& call) {
   return ask<DeliveryPage>(
       &FrontActors::webhooks, QueueTestEvent{webhook_in_path(call)},
-      [](Ticket& ticket, const DeliveryPage& page) {
-        if (!refused(ticket, page.refusal))
-          answer_json(ticket, 202, [&](std::string& out) { append_delivery(out, page.deliveries.at(0)); });
+      [](PendingRequest& asker, const DeliveryPage& page) {
+        if (!refused(asker, page.refusal))
+          answer_json(asker, 202, [&](std::string& out) { append_delivery(out, page.deliveries.at(0)); });
       });
 }
 
@@ -165,11 +166,12 @@ Task resend_deliveries(Call& call) {
   const ResendDeliveries question{
       webhook_in_path(call),
       body_of(call, parse_object<std::int64_t>(call.request.body, {"delivery"}, read)).value_or(0)};
-  return ask<DeliveryPage>(&FrontActors::webhooks, question, [](Ticket& ticket, const DeliveryPage& page) {
-    if (!refused(ticket, page.refusal))
-      answer_json(ticket, 202,
-                  [&](std::string& out) { out = JsonObject{}.number("queued", page.queued).done(); });
-  });
+  return ask<DeliveryPage>(
+      &FrontActors::webhooks, question, [](PendingRequest& asker, const DeliveryPage& page) {
+        if (!refused(asker, page.refusal))
+          answer_json(asker, 202,
+                      [&](std::string& out) { out = JsonObject{}.number("queued", page.queued).done(); });
+      });
 }
 
 Task list_client_events(Call& call) {
@@ -187,9 +189,9 @@ Task list_client_events(Call& call) {
   Client reader = call.client();
   reader.scopes = {};  // so that each event is as in a webhook
   return ask_for_much<ClientEventPage>(
-      &FrontActors::webhooks, question, [reader](Ticket& ticket, const ClientEventPage& page) {
-        if (refused(ticket, page.refusal)) return;
-        answer_json(ticket, 200, [&](std::string& out) {
+      &FrontActors::webhooks, question, [reader](PendingRequest& asker, const ClientEventPage& page) {
+        if (refused(asker, page.refusal)) return;
+        answer_json(asker, 200, [&](std::string& out) {
           out += "{\"data\":[";
           for (std::size_t i = 0; i < page.events.size(); ++i)
             append_client_event(out += i == 0 ? "" : ",", page.events[i], page.objects[i], reader);

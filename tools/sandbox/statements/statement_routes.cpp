@@ -12,9 +12,9 @@ std::optional<std::int64_t> in_minor_units(BankAmount amount, Currency currency)
   return amount.is_negative() ? -*size : *size;
 }
 
-class StatementDesk {
+class StatementRoutes {
  public:
-  StatementDesk(StatementBook& book, BankAccess access) : book_(book), access_(std::move(access)) {}
+  StatementRoutes(StatementBook& book, BankAccess access) : book_(book), access_(std::move(access)) {}
 
   /// The id of a statement is its day, or what an upload has answered.
   Answer transactions(const Request& request) const {
@@ -111,14 +111,16 @@ class StatementDesk {
 }  // namespace
 
 void add_statement_routes(HttpServer& server, Bank& bank, StatementBook& book, const BankAccess& access) {
-  const auto desk = std::make_shared<StatementDesk>(book, access);
-  server.route("GET", "/statements/{path}",
-               signing(access, written(bank, [desk](const Request& r) { return desk->transactions(r); })));
+  const auto routes = std::make_shared<StatementRoutes>(book, access);
+  server.route(
+      "GET", "/statements/{path}",
+      signing(access, written(bank, [routes](const Request& r) { return routes->transactions(r); })));
   server.route("POST", "/statements/upload",
-               signing(access, [desk](const Request& r) { return desk->upload(r); }));
+               signing(access, [routes](const Request& r) { return routes->upload(r); }));
   server.route("GET", "/sandbox/statements",
-               written(bank, [desk](const Request& r) { return desk->download(r); }));
-  server.route("POST", "/sandbox/statement-lines", [desk](const Request& r) { return desk->add_line(r); });
+               written(bank, [routes](const Request& r) { return routes->download(r); }));
+  server.route("POST", "/sandbox/statement-lines",
+               [routes](const Request& r) { return routes->add_line(r); });
 }
 
 }  // namespace settled::sandbox

@@ -1,0 +1,31 @@
+#include "api/front/front_context.hpp"
+
+#include "domain/archived.hpp"
+
+namespace settled {
+
+NoAnswer no_answer(const caf::error& why) {
+  return why == not_recorded                ? NoAnswer::not_recorded
+         : why == caf::sec::request_timeout ? NoAnswer::silent
+                                            : NoAnswer::away;
+}
+
+void FrontContext::await(SettlementId id, std::chrono::milliseconds patience,
+                         const std::function<void(const SettlementPtr*)>& then) const {
+  if (self->state.waits_ended) return then(nullptr);
+  self->state.waits.emplace(++self->state.last_wait, then);
+  const auto end = [front = self, number = self->state.last_wait](const SettlementPtr* now) {
+    if (const auto wait = front->state.waits.extract(number)) wait.mapped()(now);
+  };
+  self->request(self->state.actors.intake, patience + self->state.limits.answer_max,
+                AwaitSettlement{id, patience})
+      .then([end](const SettlementFound& found) { end(found.found ? &found.settlement : nullptr); },
+            [end](caf::error&) { end(nullptr); });
+}
+
+void answer_error(Requester& asker, const caf::error& why) {
+  if (why == search_too_long) return asker.decline(FrontContext::too_long({}));
+  if (why != in_archive) return asker.fail(no_answer(why));
+  asker.decline(in_the_archive());
+}
+}  // namespace settled

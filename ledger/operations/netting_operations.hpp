@@ -1,0 +1,54 @@
+// Netting: many obligations are replaced by one net amount per bank, all or none. The obligations are given
+// by the client, or they are orders that wait here.
+#pragma once
+#include "domain/rules/rules.hpp"
+#include "ledger/checks/on_behalf.hpp"
+#include "ledger/checks/screener.hpp"
+#include "ledger/ledger_book_settings.hpp"
+#include "ledger/operations/settlement_steps.hpp"
+#include "ledger/state/ledger_core.hpp"
+#include "ledger/state/open_orders.hpp"
+
+namespace settled {
+
+class NettingOperations {
+ public:
+  NettingOperations(const LedgerBookSettings& settings, LedgerCore& core, const Rules& rules,
+                    OpenOrders& open, const Screener& screener, OnBehalf& on_behalf, SettlementSteps& steps)
+      : settings_(settings),
+        core_(core),
+        rules_(rules),
+        open_(open),
+        screener_(screener),
+        on_behalf_(on_behalf),
+        steps_(steps) {}
+
+  /// What each bank could pay now.
+  MeansFound means() const;
+  NettingWindowFound netting_window(const NettingWindow& window) const;
+  NettingBooked book_netting(JournalId journal, const BookNetting& request, LedgerBatch& batch);
+
+ private:
+  /// REQUIRES: the bank has a vostro in this currency.
+  const AccountRow& vostro_of(std::string_view bank, Currency currency) const;
+  std::optional<Refusal> barred(const BookNetting& request) const;
+  /// What the netting takes from participants' vostros, by currency.
+  std::map<Currency, std::int64_t> netted_on_behalf(const Caller& caller, const DryRun& plan,
+                                                    const std::vector<Settlement>& orders,
+                                                    std::string& whose) const;
+  std::optional<Refusal> why_infeasible(const DryRun& plan, bool by_window) const;
+  /// The oldest first. Without orders that `batch` opens, because their clients have no answer yet.
+  std::vector<Settlement> waiting_in(const NettingWindow& window, const LedgerBatch& batch) const;
+  std::vector<SettlementPtr> settle_netted(JournalId journal, std::vector<Settlement> orders, Micros at,
+                                           LedgerBatch& batch);
+
+  const LedgerBookSettings& settings_;
+  LedgerCore& core_;
+  const Rules& rules_;
+  OpenOrders& open_;
+  const Screener& screener_;
+  OnBehalf& on_behalf_;
+  SettlementSteps& steps_;
+};
+
+}  // namespace settled

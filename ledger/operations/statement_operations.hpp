@@ -1,0 +1,43 @@
+// What follows in the ledger from the statement of a bank: a doubt ends, money that came in funds an account,
+// and a difference becomes a break. The reconciler has found each. This checks it against the books as they
+// are now, and leaves out what does not fit any more.
+#pragma once
+#include "ledger/operations/break_operations.hpp"
+#include "messages/differences.hpp"
+
+namespace settled {
+
+class StatementOperations {
+ public:
+  StatementOperations(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
+                      Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, const FactBook& facts,
+                      BreakOperations& break_operations)
+      : settings_(settings),
+        core_(core),
+        records_(records),
+        breaks_(breaks),
+        funds_(funds),
+        steps_(steps),
+        facts_(facts),
+        break_operations_(break_operations) {}
+
+  /// Returns the settlement as completed if it was in doubt, otherwise an empty one.
+  SettlementPtr prove(AccountId account, const PaidAtBank& paid, PastPayment past, LedgerBatch& batch);
+  /// False if it needs two people. REQUIRES: its beneficiary has no funding with its reference.
+  bool fund(AccountId account, const IncomingMoney& credit, LedgerBatch& batch);
+  Count report(const ReportDifferences& request, LedgerBatch& batch);
+
+ private:
+  BreakSubject subject_of(AccountId account, const StatementBreak& found) const;
+
+  const LedgerBookSettings& settings_;
+  LedgerCore& core_;
+  const RecordBook& records_;
+  Breaks& breaks_;
+  const FundsCheck& funds_;
+  SettlementSteps& steps_;
+  const FactBook& facts_;
+  BreakOperations& break_operations_;
+};
+
+}  // namespace settled

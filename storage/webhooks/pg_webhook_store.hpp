@@ -1,0 +1,22 @@
+// WEBHOOK STORE: does what clients ask about their webhooks, deliveries and events. It sends nothing.
+//
+// Spawned by   runtime/, detached, because it blocks on the database.
+// Remembers    its connection.
+// On failure   answers the question with an error and goes on.
+#pragma once
+#include "messages/webhooks.hpp"
+#include "storage/database_url.hpp"
+
+namespace settled {
+
+struct WebhookStoreSettings {
+  DatabaseUrl database;
+  std::string own_key;  // of which secrets are made
+  HubPolicy hub_policy;
+  Ids ids;
+  std::function<std::optional<Refusal>(const std::string& url)> check_url;
+  /// After each commit that the sender must know of, also if it is in doubt.
+  std::function<void()> on_change;
+};
+WebhookStoreActor spawn_webhook_store(caf::actor_system& system, const WebhookStoreSettings& settings);
+}  // namespace settled
