@@ -8,6 +8,6 @@
 
 namespace settled {
 
-caf::actor spawn_webhook_sender(caf::actor_system& system,
-                                const std::shared_ptr<WebhookDispatcher>& dispatcher);
+WebhookSenderActor spawn_webhook_sender(caf::actor_system& system,
+                                        const std::shared_ptr<WebhookDispatcher>& dispatcher);
 }  // namespace settled

@@ -84,6 +84,10 @@ struct ClientEventPage {
   Refusal refusal = {};
 };
 
+/// Store to sender, after each commit that it must know of, also if that is in doubt.
+struct WebhooksChanged {};
+using WebhookSenderActor = caf::typed_actor<caf::reacts_to<WebhooksChanged>>;
+
 using WebhookStoreActor = caf::typed_actor<
     caf::replies_to<ChangeWebhook>::with<WebhookPage>, caf::replies_to<ListWebhooks>::with<WebhookPage>,
     caf::replies_to<EndWebhooksOfKeys>::with<WebhookPage>,

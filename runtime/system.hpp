@@ -2,6 +2,7 @@
 #pragma once
 #include "config/config.hpp"
 
+#include <functional>
 #include <memory>
 #include <stdexcept>
 #include <string>
@@ -14,6 +15,10 @@ struct StartFailure : std::runtime_error {
   int code;
 };
 
+/// Gives each exception of `start` its exit code.
+void or_start_failure(const std::function<void()>& start);
+
+struct PartContext;
 struct Process;
 class Node;
 
@@ -34,13 +39,10 @@ class System {
   /// Blocks until SIGTERM or SIGINT comes, or until the process cannot continue. Returns the exit code.
   int wait_for_end();
 
-  /// One actor system with its actors.
-  struct Impl;
-
  private:
   std::unique_ptr<Process> process_;
   // One of the two.
-  std::unique_ptr<Impl> alone_;
+  std::unique_ptr<PartContext> alone_;
   std::unique_ptr<Node> node_;
 };
 

@@ -11,9 +11,10 @@
 namespace settled {
 
 void WebhookDispatcher::load() {
+  const auto records = links_.records();
   std::set<WebhookId> enabled;
   for (Webhook& webhook : store_->enabled_webhooks()) {
-    auto audience = links_.audience_of(webhook.participant);
+    auto audience = links_.audience_of(*records, webhook.participant);
     if (!audience) continue;
     enabled.insert(webhook.id);
     Lane& lane = lanes_.try_emplace(webhook.id, line_).first->second;
@@ -33,7 +34,7 @@ void WebhookDispatcher::load() {
     lane.webhook = std::move(webhook);
   }
   std::erase_if(lanes_, [&](const auto& one) { return !enabled.contains(one.first); });
-  loaded_ = true;
+  loaded_with_ = records;
 }
 
 // One reading serves each webhook whose cursor is in the page.
@@ -106,7 +107,7 @@ void WebhookDispatcher::judge(Lane& lane, const WebhookReceiver::Progress& progr
   log_warning("webhook_switched_off",
               {{"webhook", webhook.id.text()}, {"participant", webhook.participant}, {"why", webhook.state}});
   lane.rests_until = std::numeric_limits<Micros>::max();
-  loaded_ = false;
+  load_again();
 }
 
 void WebhookDispatcher::hand_over(Lane& lane, const std::vector<std::int64_t>& under_way, std::size_t most) {
@@ -156,7 +157,7 @@ LogReaders::Place WebhookDispatcher::slowest() const {
 std::chrono::milliseconds WebhookDispatcher::round() {
   using namespace std::chrono_literals;
   try {
-    if (links_.has_changed() || !loaded_) load();
+    if (loaded_with_ != links_.records()) load();
     bool busy = read_log();
     for (auto& [id, lane] : lanes_) {
       try {
@@ -179,7 +180,7 @@ std::chrono::milliseconds WebhookDispatcher::round() {
     // A commit may have happened or not. The store knows which.
     if (!std::exchange(in_trouble_, true)) log_warning("webhooks_wait", {{"why", e.what()}});
     lanes_.clear();
-    loaded_ = false;
+    load_again();
     return 1s;
   }
 }

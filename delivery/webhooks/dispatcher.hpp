@@ -7,6 +7,7 @@
 #pragma once
 #include "delivery/webhooks/receiver.hpp"
 #include "messages/delivery_store.hpp"
+#include "messages/records.hpp"
 #include "telemetry/log_readers.hpp"
 
 #include <map>
@@ -23,10 +24,9 @@ struct DispatcherLinks {
   Clock clock, steady;
   bool only_public = true;
   std::string own_key, former_key;  // of which secrets are made; the second may be empty
-  /// True once after each change of a webhook or a participant.
-  std::function<bool()> has_changed;
+  std::function<std::shared_ptr<const Records>()> records;  // they have the participants
   /// Nothing: there is no such participant, and its events wait.
-  std::function<std::optional<EventAudience>(const std::string& participant)> audience_of;
+  std::function<std::optional<EventAudience>(const Records&, const std::string& participant)> audience_of;
   std::function<void(const WebhookDelivery&)> on_tried;
   std::function<void(const LogReaders::Place&)> on_slowest;
 };
@@ -39,6 +39,8 @@ class WebhookDispatcher {
 
   /// Does what is due, and returns the pause until the next round.
   std::chrono::milliseconds round();
+  /// A webhook has changed in the store.
+  void load_again() { loaded_with_.reset(); }
 
  private:
   struct Lane {
@@ -72,7 +74,8 @@ class WebhookDispatcher {
   const DispatcherLinks links_;
   ReceiverLine line_;
   std::map<WebhookId, Lane> lanes_;  // behind the line, so that they close before it goes
-  bool loaded_ = false, in_trouble_ = false;
+  std::shared_ptr<const Records> loaded_with_;
+  bool in_trouble_ = false;
   Micros purge_at_ = 0;
 };
 }  // namespace settled

@@ -4,7 +4,7 @@
 #include "http/problem.hpp"
 #include "rpc/gate.hpp"
 #include "runtime/cluster/repeat.hpp"
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/parts.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/cluster.hpp"
@@ -48,10 +48,10 @@ Node::Node(Process& process)
     : process_(process),
 
       follower_(process, [this](const Records& records) { reader_->front->know(records); }),
-      reader_(std::make_unique<System::Impl>(process, "", this)),
+      reader_(std::make_unique<PartContext>(process, "", this)),
       lease_(process, follower_, mesh_, [this] {
         const auto owner = owner_.get();
-        return owner ? std::optional(owner->board.open_breakers()) : std::nullopt;
+        return owner ? std::optional(owner->connectors.health.open_breakers()) : std::nullopt;
       }) {}
 
 MeshSettings Node::mesh_settings() {
@@ -84,9 +84,8 @@ MeshSettings Node::mesh_settings() {
 }
 
 void Node::start() {
-  reader_->start_secret_watch();
-  reader_->open_port(reader_->start_as_reader());
-  const auto grpc_address = reader_->open_grpc_port();
+  reader_->start(parts_of_node);
+  const auto grpc_address = open_grpc_port(*reader_);
   lease_.start();
   follower_.start();
   certificates_ = repeat(10s, [this] { look_at_certificates(); });

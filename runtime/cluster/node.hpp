@@ -40,17 +40,17 @@ class Node {
   // On the thread of the terms.
   void serve_term(const Term& term);
   /// Returns why the actors did not start; empty: they take requests.
-  std::string begin_term(const Term& term, System::Impl& owner);
+  std::string begin_term(const Term& term, PartContext& owner);
   /// Returns the address of the successor, if there is one.
-  std::string await_end_of_term(System::Impl& owner);
-  void answer_open_requests(System::Impl& owner);
+  std::string await_end_of_term(PartContext& owner);
+  void answer_open_requests(PartContext& owner);
 
   Process& process_;
   Follower follower_;
   OwnerGate gate_;
   Mesh mesh_{gate_, mesh_settings()};
-  const std::unique_ptr<System::Impl> reader_;
-  SharedValue<std::shared_ptr<System::Impl>> owner_;  // once it has started
+  const std::unique_ptr<PartContext> reader_;
+  SharedValue<std::shared_ptr<PartContext>> owner_;  // once it has started
   LeaseWatch lease_;
   SharedText hand_over_to_;
   std::atomic<Micros> certificate_ends_at_{0};

@@ -1,7 +1,7 @@
 // A node's time as the owner, from the claim to the release.
 #include "runtime/cluster/node.hpp"
 #include "runtime/cluster/repeat.hpp"
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/parts.hpp"
 #include "telemetry/log.hpp"
 
 #include <caf/send.hpp>
@@ -10,7 +10,7 @@ namespace settled {
 using namespace std::chrono_literals;
 
 void Node::serve_term(const Term& term) {
-  const auto owner = std::make_shared<System::Impl>(process_, term.owner, this);
+  const auto owner = std::make_shared<PartContext>(process_, term.owner, this);
   hand_over_to_.set("");
   // On another thread, because a start may block.
   auto watch = repeat(20ms, [&] {
@@ -28,7 +28,7 @@ void Node::serve_term(const Term& term) {
     answer_open_requests(*owner);
   }
   // The next owner need not wait for an actor that hangs, because the epoch fences it.
-  watch = repeat(100ms, [&, due = std::chrono::steady_clock::now() + owner->sends_grace + 2s] {
+  watch = repeat(100ms, [&, due = std::chrono::steady_clock::now() + owner->sends_grace() + 2s] {
     const auto late = std::chrono::steady_clock::now() - due;
     if (late > 0s) lease_.release(successor);
     if (late < 60s) return;
@@ -43,25 +43,26 @@ void Node::serve_term(const Term& term) {
   log_info("standby", {{"successor", successor}});
 }
 
-std::string Node::begin_term(const Term& term, System::Impl& owner) {
-  for (const auto& connector : term.open_breakers) owner.board.breaker(connector, BreakerState::OPEN);
+std::string Node::begin_term(const Term& term, PartContext& owner) {
+  for (const auto& connector : term.open_breakers)
+    owner.connectors.health.breaker(connector, BreakerState::OPEN);
   try {
     or_start_failure([&] {
-      auto actors = owner.start_as_owner();
-      owner.front->connect(std::move(actors));
+      owner.start(parts_of_owner);
+      owner.front->connect(owner.actors);
     });
   } catch (const StartFailure& failure) {
     log_error("takeover_failed", {{"why", failure.what()}});
     if (failure.code != EX_UNAVAILABLE) process_.end_process(failure.code);
     return failure.what();
   }
-  gate_.open(term.number, std::bind_front(&System::Impl::take, &owner));
+  gate_.open(term.number, std::bind_front(&PartContext::take, &owner));
   mesh_.gate_changed();
   log_info("owner", {{"term", term.number}});
   return {};
 }
 
-std::string Node::await_end_of_term(System::Impl& owner) {
+std::string Node::await_end_of_term(PartContext& owner) {
   for (; !owner.books.lost(); std::this_thread::sleep_for(20ms)) {
     const auto state = lease_.state();
     if (process_.ending) {
@@ -75,7 +76,7 @@ std::string Node::await_end_of_term(System::Impl& owner) {
   return {};
 }
 
-void Node::answer_open_requests(System::Impl& owner) {
+void Node::answer_open_requests(PartContext& owner) {
   const auto wait_for_none = [&](int (OwnerGate::*open)() const, std::chrono::milliseconds most) {
     const auto until = std::chrono::steady_clock::now() + most;
     while ((gate_.*open)() > 0 && !owner.books.lost() && std::chrono::steady_clock::now() < until)

@@ -1,7 +1,7 @@
-// Files of payments: their store, and the desk that has them paid.
+// Files of payments: their store, and the supervisor that has them paid.
 #include "actors/bulk/bulk_supervisor.hpp"
 #include "domain/bulk/bulk_limits.hpp"
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/parts.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk.hpp"
 #include "storage/bulk/pg_bulk_files.hpp"
@@ -13,22 +13,21 @@ namespace settled {
 namespace {
 /// An operator that was never asked answers after this time, we guess.
 constexpr int usual_answer_ms = 500;
-}  // namespace
 
-std::int64_t System::Impl::payments_per_second(const WalletRail& rail) const {
-  const auto running = rails.find(rail.connector);
+std::int64_t payments_per_second(PartContext& context, const WalletRail& rail) {
+  const auto running = context.connectors.registry.find(rail.connector);
   const auto at_once = running ? static_cast<std::int64_t>(running->config.in_flight_max) : 1;
   return std::max<std::int64_t>(
       1, at_once * 1'000 / std::max(10, rail.answer_ms > 0 ? rail.answer_ms : usual_answer_ms));
 }
 
-BulkFacts System::Impl::bulk_facts(Currency currency) {
-  const auto published = records.get();
+BulkFacts bulk_facts(PartContext& context, Currency currency) {
+  const auto published = context.records.get();
   const Records& all = *published;
-  const Micros now = clock();
+  const Micros now = context.clock();
   BulkFacts facts{.currency = currency,
                   .country = {},
-                  .limits = process.house_policy->limits,
+                  .limits = context.process.house_policy->limits,
                   .operators = {},
                   .in_house_fees = fee_schedule(all, currency, now, Charged::transfer),
                   .payout_fees = fee_schedule(all, currency, now, Charged::payout)};
@@ -36,70 +35,63 @@ BulkFacts System::Impl::bulk_facts(Currency currency) {
     facts.tiers[tier] = wallet_limits(all, currency, static_cast<std::int16_t>(tier), now);
   facts.plans = number_plans(all);
   const auto known = operators(all, now);
-  for (const WalletRail& rail : board.now())
+  for (const WalletRail& rail : context.connectors.health.now())
     for (const auto& code : rail.operators) {
       const auto one =
           std::find_if(known.begin(), known.end(), [&](const Operator& o) { return o.code == code; });
-      if (one != known.end()) facts.operators.push_back({*one, payments_per_second(rail), rail.any_party});
+      if (one != known.end())
+        facts.operators.push_back({*one, payments_per_second(context, rail), rail.any_party});
     }
   return facts;
 }
+}  // namespace
 
-BulkSupervisorActor System::Impl::start_bulk() {
-  const auto start_store = [this](const char* name) {
-    return caf::actor_cast<BulkStoreActor>(supervised(
-        ActorKind::bulk_store,
-        [url = database_url](caf::event_based_actor* self) {
-          return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_bulk, url));
-        },
-        name));
+void start_bulk(PartContext& context) {
+  const auto start_store = [&context](const char* name) {
+    return context.supervision.start<caf::detached>({ActorKind::bulk_store, name}, pg_bulk,
+                                                    context.database_url);
   };
   const auto store = start_store("bulk_store");
-  const auto recorder = caf::actor_cast<BulkRecorderActor>(
-      supervised(ActorKind::bulk_recorder,
-                 [settings = BulkRecorderSettings{store, ledger}](caf::event_based_actor* self) {
-                   return caf::actor_cast<caf::actor>(self->spawn(bulk_recorder, settings));
-                 }));
-  const bool production = has_production_rules(config.environment);
+  const auto recorder = context.supervision.start(ActorKind::bulk_recorder, bulk_recorder,
+                                                  BulkRecorderSettings{store, context.actors.ledger});
+  const bool production = has_production_rules(context.config.environment);
   BulkSupervisorSettings settings{
       .store = store,
       .answers = start_store("bulk_answers"),
       .recorder = recorder,
       .reader = {.store = store,
-                 .ledger = ledger,
-                 .clock = clock,
-                 .ids = ids,
-                 .facts = [this](Currency currency) { return bulk_facts(currency); },
+                 .ledger = context.actors.ledger,
+                 .clock = context.clock,
+                 .ids = context.ids,
+                 .facts = [&context](Currency currency) { return bulk_facts(context, currency); },
                  .digest = sha256_of_file,
                  .stored_file =
-                     [this](const BulkJob& job) {
-                       return process.cipher->content_of(stored_bulk_file(database_url.text(), job.id),
-                                                         static_cast<std::size_t>(job.file_size), job.digest);
+                     [&context](const BulkJob& job) {
+                       return context.process.cipher->content_of(
+                           stored_bulk_file(context.database_url.text(), job.id),
+                           static_cast<std::size_t>(job.file_size), job.digest);
                      },
-                 .stored_form = std::bind_front(&FileCipher::stored_form, process.cipher)},
-      .job = {.store = store, .intake = intake_actor, .process_start = clock()},
+                 .stored_form = std::bind_front(&FileCipher::stored_form, context.process.cipher)},
+      .job = {.store = store, .intake = context.actors.intake, .process_start = context.clock()},
       .alone_max =
-          [this, production](Currency currency) {
-            return bulk_alone_max(*records.get(), currency, clock())
+          [&context, production](Currency currency) {
+            return bulk_alone_max(*context.records.get(), currency, context.clock())
                 .value_or(production ? 0 : largest_balance);
           },
-      .quarantined = [this] { return books.quarantined(); },
-      .drafts_before = [this] { return believed.now() - micros(config.jobs.keep_drafts); },
-      .restarts = config.supervision.of(ActorKind::bulk_job),
+      .quarantined = [&context] { return context.books.quarantined(); },
+      .drafts_before =
+          [&context] { return context.believed.now() - micros(context.config.jobs.keep_drafts); },
+      .restarts = context.config.supervision.of(ActorKind::bulk_job),
       .on_failure =
-          [this](BulkId job, const std::string& why, bool given_up) {
+          [&context](BulkId job, const std::string& why, bool given_up) {
             log_error("bulk_job_restarts", {{"job", job.text()}, {"why", why}});
-            actor_failed(ActorKind::bulk_job, "bulk_job", job.text() + ": " + why, given_up);
+            context.supervision.failed(ActorKind::bulk_job, job.text() + ": " + why, given_up);
           }};
-  bulk_slot = supervised(ActorKind::bulk_supervisor, [settings](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(bulk_supervisor, settings));
-  });
-  supervised_by(ActorKind::bulk_supervisor, ActorKind::bulk_job);
-  return caf::actor_cast<BulkSupervisorActor>(bulk_slot);
+  context.actors.bulk = context.supervision.start(ActorKind::bulk_supervisor, bulk_supervisor, settings);
+  context.supervision.add_children(ActorKind::bulk_supervisor, ActorKind::bulk_job);
+  // From then on, no row of a file is sent.
+  context.before_stop.emplace_back(
+      [slot = context.actors.bulk] { caf::anon_send_exit(slot, caf::exit_reason::user_shutdown); });
 }
 
-void System::Impl::stop_bulk() {
-  if (bulk_slot) caf::anon_send_exit(bulk_slot, caf::exit_reason::user_shutdown);
-  bulk_slot = nullptr;
-}
 }  // namespace settled

@@ -1,6 +1,6 @@
 #include "actors/concerns.hpp"
 
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/parts.hpp"
 #include "storage/read/pg_concerns.hpp"
 #include "text/catalogue/concerns.hpp"
 
@@ -23,43 +23,41 @@ void show_in_metric(Metrics& metrics, const std::vector<Concern>& all) {
 }
 }  // namespace
 
-FrontActors System::Impl::with_concerns(FrontActors others) {
+void start_concerns(PartContext& context) {
+  const FrontActors& others = context.actors;
   ConcernSources sources{
-      .health = others.health, .scheduler = others.scheduler, .ledger = others.ledger, .clock = [this] {
-        return believed.now();
+      .health = others.health, .scheduler = others.scheduler, .ledger = others.ledger, .clock = [&context] {
+        return context.believed.now();
       }};
   if (others.ledger) {
-    const ConcernsConfig& from = config.concerns;
-    const ConcernLimits limits{from.large_break,          from.break_age,
-                               from.statement_age,        from.backup_age,
-                               config.history.seal_every, has_production_rules(config.environment)};
-    const auto spawn_reader = [url = database_url, limits](caf::event_based_actor* self) {
-      return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_concern_reader, url, limits));
-    };
-    sources.database =
-        caf::actor_cast<ConcernReaderActor>(supervised(ActorKind::reader, spawn_reader, "concern_reader"));
-    sources.of_process = [this] {
+    const ConcernsConfig& from = context.config.concerns;
+    const ConcernLimits limits{from.large_break,
+                               from.break_age,
+                               from.statement_age,
+                               from.backup_age,
+                               context.config.history.seal_every,
+                               has_production_rules(context.config.environment)};
+    sources.database = context.supervision.start<caf::detached>(
+        {ActorKind::reader, "concern_reader"}, pg_concern_reader, context.database_url, limits);
+    sources.of_process = [&context] {
       std::vector<Concern> all;
-      add_proposals(*records.get(), all);
-      if (believed.has_jumped())
-        all.push_back({ConcernKind::clock, "jump",
-                       say_concern("clock_has_jumped", rfc3339(clock()), rfc3339(believed.now()))});
-      for (const RailPtr& rail : rails.running())
-        if (!holds.why_held(rail->name()).empty())
+      add_proposals(*context.records.get(), all);
+      if (context.believed.has_jumped())
+        all.push_back(
+            {ConcernKind::clock, "jump",
+             say_concern("clock_has_jumped", rfc3339(context.clock()), rfc3339(context.believed.now()))});
+      for (const RailPtr& rail : context.connectors.registry.running())
+        if (!context.connectors.holds.why_held(rail->name()).empty())
           all.push_back({ConcernKind::connector, "rail:" + rail->name() + ":held",
                          say_concern("held_by_people", rail->name())});
-      if (auto fault = process.seals->fault(); !fault.empty())
-        all.push_back(books.quarantined()
+      if (auto fault = context.process.seals->fault(); !fault.empty())
+        all.push_back(context.books.quarantined()
                           ? Concern{ConcernKind::sends_stopped, "seals", say_concern("lift_would_reseal")}
                           : Concern{ConcernKind::seals, "", std::move(fault)});
       return all;
     };
-    sources.on_list = std::bind_front(show_in_metric, std::ref(metrics));
+    sources.on_list = std::bind_front(show_in_metric, std::ref(context.metrics));
   }
-  const auto spawn = [sources](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(concerns, sources));
-  };
-  others.concerns = caf::actor_cast<ConcernsActor>(supervised(ActorKind::health, spawn, "concerns"));
-  return others;
+  context.actors.concerns = context.supervision.start({ActorKind::health, "concerns"}, concerns, sources);
 }
 }  // namespace settled

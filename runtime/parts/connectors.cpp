@@ -1,16 +1,17 @@
 // What people see and change of connectors: their state, their settings, their exchanges and their
 // certification.
+#include "runtime/parts/connectors.hpp"
+
 #include "actors/rails/bank_watch.hpp"
 #include "runtime/rails/certifier.hpp"
-#include "runtime/system_impl.hpp"
 #include "security/tls.hpp"
 #include "storage/connectors/pg_exchange_log.hpp"
 
 namespace settled {
 namespace {
-std::vector<BankConnection> connections_of(const Rails& rails) {
+std::vector<BankConnection> connections_of(const Rails& now) {
   std::vector<BankConnection> all;
-  for (const RailPtr& rail : rails.all) {
+  for (const RailPtr& rail : now.all) {
     const ConnectorConfig& c = rail->config;
     auto banks = c.banks;
     std::erase(banks, "*");
@@ -29,62 +30,59 @@ std::vector<BankConnection> connections_of(const Rails& rails) {
 }
 }  // namespace
 
-BankWatchActor System::Impl::start_bank_watch() {
+void start_bank_watch(PartContext& context) {
   const BankWatchSettings settings{
-      .connections = [this] { return connections_of(*rails.now()); },
-      .ledger = ledger,
-      .reader = reader,
-      .clock = clock,
-      .hold = [this](const std::string& connector) { return holds.of(connector); },
+      .connections = [&context] { return connections_of(*context.connectors.registry.now()); },
+      .ledger = context.actors.ledger,
+      .reader = context.actors.reader,
+      .clock = context.clock,
+      .hold = [&context](const std::string& connector) { return context.connectors.holds.of(connector); },
       // People may have decided payments while the bank was away. This job asks it whether they were right.
       .on_back =
-          [jobs = scheduler_actor] {
+          [jobs = context.actors.scheduler] {
             caf::anon_send(jobs, RunJob{"bank_watch", "retry"});
           },
-      .on_look = [this](const std::string& connector, bool reached) { board.reached(connector, reached); }};
-  return caf::actor_cast<BankWatchActor>(
-      supervised(ActorKind::bank_watch, [settings](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn(bank_watch, settings));
-      }));
+      .on_look = [&context](const std::string& connector,
+                            bool reached) { context.connectors.health.reached(connector, reached); }};
+  context.actors.banks = context.supervision.start(ActorKind::bank_watch, bank_watch, settings);
 }
 
-ConnectorManagerActor System::Impl::start_connector_manager() {
-  return caf::actor_cast<ConnectorManagerActor>(
-      supervised(ActorKind::connector_manager, [owner = manager](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(spawn_connector_manager(self->system(), owner));
-      }));
+void start_connector_manager(PartContext& context) {
+  context.actors.connector_manager = context.supervision.start_with(
+      ActorKind::connector_manager, [kept = context.connectors.manager](caf::actor_system& in) {
+        return spawn_connector_manager(in, kept);
+      });
 }
 
-ExchangeLogActor System::Impl::start_exchange_log() {
-  const auto keep = config.jobs.keep_exchanges;
-  const ExchangeLogSettings settings{database_url, exchanges,
-                                     [this, keep] { return believed.now() - micros(keep); },
-                                     config.archive.is_set_up() && keep.count() > 0,
-                                     [this](std::size_t calls) { metrics.exchanges_dropped(calls); }};
-  return caf::actor_cast<ExchangeLogActor>(
-      supervised(ActorKind::exchange_log, [settings](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(spawn_exchange_log(self->system(), settings));
-      }));
+void start_exchange_log(PartContext& context) {
+  const auto keep = context.config.jobs.keep_exchanges;
+  const ExchangeLogSettings settings{
+      context.database_url, context.connectors.exchanges,
+      [&context, keep] { return context.believed.now() - micros(keep); },
+      context.config.archive.is_set_up() && keep.count() > 0,
+      [&context](std::size_t calls) { context.metrics.exchanges_dropped(calls); }};
+  context.actors.exchanges = context.supervision.start_with(
+      ActorKind::exchange_log,
+      [settings](caf::actor_system& in) { return spawn_exchange_log(in, settings); });
 }
 
-CertifierActor System::Impl::start_certifier() {
-  const CertifierSettings settings{.rails = &rails,
-                                   .database = database_url,
-                                   .ledger = ledger,
-                                   .ids = ids,
-                                   .real_money = config.environment == Environment::production,
-                                   .operators = [this] { return operators(*records.get(), clock()); },
-                                   .keep_going = [this] { return !ending.load(); }};
-  return caf::actor_cast<CertifierActor>(
-      supervised(ActorKind::certifier, [settings](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(spawn_certifier(self->system(), settings));
-      }));
+void start_certifier(PartContext& context) {
+  const CertifierSettings settings{
+      .rails = &context.connectors.registry,
+      .database = context.database_url,
+      .ledger = context.actors.ledger,
+      .ids = context.ids,
+      .real_money = context.config.environment == Environment::production,
+      .operators = [&context] { return operators(*context.records.get(), context.clock()); },
+      .keep_going = [&context] { return !context.ending.load(); }};
+  context.actors.certifier = context.supervision.start_with(
+      ActorKind::certifier, [settings](caf::actor_system& in) { return spawn_certifier(in, settings); });
 }
 
-void System::Impl::log_exchange(const CallRecord& call, const ConnectorFactory::Secrets& secrets) {
-  if (config.jobs.keep_exchanges.count() == 0 || !call.exchange) return;
+void log_exchange(PartContext& context, const CallRecord& call, const ConnectorFactory::Secrets& secrets) {
+  if (context.config.jobs.keep_exchanges.count() == 0 || !call.exchange) return;
   BankExchange one{
-      .at = clock() - call.duration.count(),
+      .at = context.clock() - call.duration.count(),
       .took = call.duration.count(),
       .connector = call.connector,
       .operation = std::string(call.operation),
@@ -98,30 +96,31 @@ void System::Impl::log_exchange(const CallRecord& call, const ConnectorFactory::
     one.request = call.exchange->sent;
     one.response = call.exchange->body;
   }
-  if (!exchanges->add({std::move(one), secrets})) metrics.exchanges_dropped(1);
+  if (!context.connectors.exchanges->add({std::move(one), secrets})) context.metrics.exchanges_dropped(1);
 }
 
-void System::Impl::show_setups_in_metrics() {
+void show_setups_in_metrics(PartContext& context) {
   std::vector<Metrics::OfSetting> ages, ends;
   std::size_t troubled = 0;
-  for (const RailPtr& rail : rails.running()) {
+  for (const RailPtr& rail : context.connectors.registry.running()) {
     troubled += rail->setup.trouble.empty() ? 0U : 1U;
     for (const SecretInUse& secret : rail->setup.secrets)
       if (secret.ends_at != 0)
         ends.push_back({rail->name(), secret.setting, static_cast<double>(secret.ends_at) / 1e6});
       else if (secret.made_at != 0)
-        ages.push_back({rail->name(), secret.setting, static_cast<double>(clock() - secret.made_at) / 1e6});
+        ages.push_back(
+            {rail->name(), secret.setting, static_cast<double>(context.clock() - secret.made_at) / 1e6});
   }
-  metrics.connector_setups(ages, ends, troubled);
+  context.metrics.connector_setups(ages, ends, troubled);
 }
 
-std::vector<HealthItem> System::Impl::health_of_setups() const {
+std::vector<HealthItem> health_of_setups(PartContext& context) {
   std::vector<HealthItem> items;
-  for (const RailPtr& rail : rails.running()) {
+  for (const RailPtr& rail : context.connectors.registry.running()) {
     const auto name = "setup:" + rail->name();
     if (!rail->setup.trouble.empty()) items.push_back({name, false, rail->setup.trouble.in(Lang::en)});
     for (const SecretInUse& secret : rail->setup.secrets)
-      if (secret.ends_at != 0 && secret.ends_at - clock() < micros(certificate_notice))
+      if (secret.ends_at != 0 && secret.ends_at - context.clock() < micros(certificate_notice))
         items.push_back(
             {name, false,
              secret.setting + " ends at " + rfc3339(secret.ends_at) + ": renew it in " + secret.reference});

@@ -1,7 +1,7 @@
 #include "actors/health.hpp"
 
 #include "runtime/cluster/node.hpp"
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/connectors.hpp"
 
 #include <cerrno>
 #include <filesystem>
@@ -40,68 +40,70 @@ void add_cluster(const ClusterView& cluster, std::vector<HealthItem>& items) {
 }
 }  // namespace
 
-ClusterActor System::Impl::start_cluster_desk() {
-  if (!node) return {};
-  const auto desk = [this]() -> ClusterActor::behavior_type {
-    return {[this](const ReadCluster&) { return node->view(); },
-            [this](const HandOver& request) { return node->hand_over(request); }};
+void start_cluster_view(PartContext& context) {
+  if (!context.node) return;
+  const auto view = [&context]() -> ClusterActor::behavior_type {
+    return {[&context](const ReadCluster&) { return context.node->view(); },
+            [&context](const HandOver& request) { return context.node->hand_over(request); }};
   };
-  const auto spawn = [desk](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(desk));
-  };
-  return caf::actor_cast<ClusterActor>(supervised(ActorKind::health, spawn, "cluster_desk"));
+  context.actors.cluster = context.supervision.start({ActorKind::health, "cluster_desk"}, view);
+}
+
+void start_supervisor(PartContext& context) {
+  context.actors.supervisor = context.supervision.start_supervisor();
 }
 
 // It is asked only if the owner cannot be.
-HealthActor System::Impl::start_standby_health() {
-  const auto report = [this](const ReadHealth&) {
-    const auto cluster = node->view();
+void start_standby_health(PartContext& context) {
+  const auto report = [&context](const ReadHealth&) {
+    const auto cluster = context.node->view();
     HealthReport out{
-        .items = {{"owner", false, process.ending ? "this node is stopping" : "this node reaches none"}}};
+        .items = {
+            {"owner", false, context.process.ending ? "this node is stopping" : "this node reaches none"}}};
     if (!cluster.database_trouble.empty())
       out.items.push_back({"database", false, "this node cannot use it"});
     add_cluster(cluster, out.items);
     return out;
   };
-  return caf::actor_cast<HealthActor>(supervised(ActorKind::health, [report](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(
-        self->spawn([report]() -> HealthActor::behavior_type { return {report}; }));
-  }));
+  context.actors.health = context.supervision.start(
+      ActorKind::health, [report]() -> HealthActor::behavior_type { return {report}; });
 }
 
-HealthActor System::Impl::start_health() {
-  HealthSources sources{
-      .intake = intake_actor,
-      .reader = health_reader,
-      .hub = hub,
-      .ledger_trouble = [this] { return ledger_trouble.get(); },
-      .sends_stopped = [this] { return books.sends_stopped(); },
-      .sends_wait = [this] { return books.waits_for_first_check(); },
-      .disk_trouble = [this] { return disk_trouble(config.storage.data_dir); },
-      .secrets_trouble = [this] { return process.secrets_trouble.get(); },
-      .lost_in_restore =
-          [this] { return books.quarantined() ? books.records_seen().lost() : std::vector<std::string>(); },
-      .parked_actors = [this] { return tree.parked(); },
-      .clock = clock,
-      .ending = [this] { return ending.load(); }};
-  if (process.certificate) sources.certificate = [this] { return process.certificate->health(clock()); };
-  sources.side_parts = [this] {
-    auto items = health_of_setups();
-    add_lag(log_readers, items);
-    if (node) add_cluster(node->view(), items);
-    if (auto why = process.grpc_trouble.get(); !why.empty()) items.push_back({"grpc", false, std::move(why)});
+void start_health(PartContext& context) {
+  HealthSources sources{.intake = context.actors.intake,
+                        .reader = context.health_reader,
+                        .hub = context.actors.hub,
+                        .ledger_trouble = [&context] { return context.ledger_trouble.get(); },
+                        .sends_stopped = [&context] { return context.books.sends_stopped(); },
+                        .sends_wait = [&context] { return context.books.waits_for_first_check(); },
+                        .disk_trouble = [&context] { return disk_trouble(context.config.storage.data_dir); },
+                        .secrets_trouble = [&context] { return context.process.secrets_trouble.get(); },
+                        .lost_in_restore =
+                            [&context] {
+                              return context.books.quarantined() ? context.books.records_seen().lost()
+                                                                 : std::vector<std::string>();
+                            },
+                        .parked_actors = [&context] { return context.supervision.tree().parked(); },
+                        .clock = context.clock,
+                        .ending = [&context] { return context.ending.load(); }};
+  if (context.process.certificate)
+    sources.certificate = [&context] { return context.process.certificate->health(context.clock()); };
+  sources.side_parts = [&context] {
+    auto items = health_of_setups(context);
+    add_lag(context.log_readers, items);
+    if (context.node) add_cluster(context.node->view(), items);
+    if (auto why = context.process.grpc_trouble.get(); !why.empty())
+      items.push_back({"grpc", false, std::move(why)});
     if (lacks_descriptors())
       items.push_back({"ports", false, "no file descriptor is left for a new connection"});
     return items;
   };
-  sources.rails = [this] {
+  sources.rails = [&context] {
     std::vector<RailActor> breakers;
-    for (const RailPtr& rail : rails.running())
+    for (const RailPtr& rail : context.connectors.registry.running())
       if (rail->breaker) breakers.push_back(rail->context->rail);
     return breakers;
   };
-  return caf::actor_cast<HealthActor>(supervised(ActorKind::health, [sources](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(self->spawn(health, sources));
-  }));
+  context.actors.health = context.supervision.start(ActorKind::health, health, sources);
 }
 }  // namespace settled

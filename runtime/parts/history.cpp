@@ -1,5 +1,9 @@
+#include "actors/scheduler.hpp"
 #include "runtime/bucket.hpp"
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/parts.hpp"
+#include "runtime/policy.hpp"
+#include "security/hmac.hpp"
+#include "storage/check/pg_books_checker.hpp"
 #include "storage/history/pg_archivist.hpp"
 #include "telemetry/log.hpp"
 
@@ -57,6 +61,28 @@ std::shared_ptr<ArchiveStore> archive_store_of(const ArchiveConfig& archive) {
   if (!archive.s3_url.empty()) return make_s3_archive(s3_settings_of(archive));
   return archive.folder.empty() ? nullptr : std::make_shared<ArchiveFolder>(archive.folder);
 }
+
+ArchivistActor start_archivist(PartContext& context, const char* name) {
+  const ArchiveConfig& archive = context.config.archive;
+  const ArchivistSettings settings{
+      .database_url = context.database_url,
+      .key = context.process.seal_key(),
+      .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
+                  archive.retain, [&context] { return context.goes_on(); },
+                  context.config.storage.encrypt_for,
+                  hmac_sha256_hex(context.process.secret_key, "archive files")},
+      .folder = archive.folder,
+      .statements = context.config.statements.s3_url.empty()
+                        ? nullptr
+                        : make_s3_archive(s3_settings_of(context.config.statements)),
+      .seals = context.process.seals,
+      .quarantined = [&context] { return context.books.quarantined(); },
+      .note =
+          [writer = context.actors.ledger](const std::string& kind, const std::string& payload) {
+            caf::anon_send(writer, NoteEvent{.kind = kind, .payload = payload});
+          }};
+  return context.supervision.start<caf::detached>({ActorKind::archivist, name}, pg_archivist, settings);
+}
 }  // namespace
 
 SealKey Process::seal_key() const { return SealKey(secret_key, config.history.former_keys); }
@@ -72,28 +98,44 @@ void Process::guard_seals() {
       config.history.anchor_in_archive ? archive_store_of(config.archive) : nullptr);
 }
 
-ArchivistActor System::Impl::start_archivist(const char* name) {
-  const ArchiveConfig& archive = config.archive;
-  const ArchivistSettings settings{
-      .database_url = database_url,
-      .key = process.seal_key(),
-      .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
-                  archive.retain, [this] { return goes_on(); }, config.storage.encrypt_for,
-                  hmac_sha256_hex(process.secret_key, "archive files")},
-      .folder = archive.folder,
-      .statements =
-          config.statements.s3_url.empty() ? nullptr : make_s3_archive(s3_settings_of(config.statements)),
-      .seals = process.seals,
-      .quarantined = [this] { return books.quarantined(); },
-      .note =
-          [writer = ledger](const std::string& kind, const std::string& payload) {
-            caf::anon_send(writer, NoteEvent{.kind = kind, .payload = payload});
-          }};
-  return caf::actor_cast<ArchivistActor>(supervised(
-      ActorKind::archivist,
-      [settings](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_archivist, settings));
-      },
-      name));
+void start_scheduler(PartContext& context) {
+  const PgBooksCheckerSettings checking{.database_url = context.database_url,
+                                        .key = context.process.seal_key(),
+                                        .period_max = context.config.history.seal_every,
+                                        .seals = context.process.seals,
+                                        .seal_form = context.config.security.controls < 2 ? 1 : 2};
+  auto settings = scheduler_settings(context.config);
+  settings.intake = context.actors.intake;
+  settings.ledger = context.actors.ledger;
+  settings.books_checker =
+      context.supervision.start<caf::detached>(ActorKind::books_checker, pg_books_checker, checking);
+  settings.historian = start_archivist(context, "history");
+  settings.archivist = start_archivist(context, "archive");
+  settings.reconciler = context.actors.reconciler;
+  settings.clock = context.clock;
+  settings.steady = context.steady;
+  settings.believed = [&context] { return context.believed.now(); };
+  settings.on_unchecked = [&context](const std::string& why) { context.books.unchecked(why); };
+  settings.on_invariants = [&context](const InvariantReport& report) {
+    for (const auto& one : report.invariants) context.metrics.invariant(one.name, one.violations);
+    context.metrics.books_checked(static_cast<double>(report.at) / 1e6, report.seconds);
+    context.books.checked(report);
+  };
+  context.books.wait_for_first_check();
+  settings.on_job = [&context](const JobView& job) {
+    context.metrics.job_failing(job.name, !job.last_ok);
+    if (!job.last_ok) log_warning("job_failed", {{"job", job.name}, {"why", job.last_result}});
+  };
+  context.actors.scheduler = context.supervision.start(ActorKind::scheduler, scheduler, settings);
+}
+
+// Waits 0.5 s at most. If the ledger is small, its first check is then over, and the first order can leave
+// at once. If it is large, orders are accepted and leave after the check.
+void wait_for_the_first_check(PartContext& context) {
+  using namespace std::chrono_literals;
+  const auto until = std::chrono::steady_clock::now() + 500ms;
+  while (!context.books.waits_for_first_check().empty() && !context.ending &&
+         std::chrono::steady_clock::now() < until)
+    std::this_thread::sleep_for(5ms);
 }
 }  // namespace settled

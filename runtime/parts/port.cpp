@@ -4,8 +4,8 @@
 #include "config/sign_in.hpp"
 #include "rpc/gate.hpp"
 #include "runtime/cluster/node.hpp"
+#include "runtime/parts/parts.hpp"
 #include "runtime/process/port_holder.hpp"
-#include "runtime/system_impl.hpp"
 #include "security/digest.hpp"
 #include "security/hmac.hpp"
 #include "telemetry/log.hpp"
@@ -56,113 +56,117 @@ std::vector<ApiKey> configured_keys(const std::string& api_key, const std::strin
   if (!approver_key.empty()) all.push_back({.id = "approver", .digest = sha256(approver_key)});
   return all;
 }
+
+/// Runs on a thread of the port, so it must not wait. FIGURES has read the values of the database before.
+std::string exposition(PartContext& context) {
+  context.metrics.queue_depth(context.front->pending());
+  for (std::size_t i = 0; i < LogReaders::names.size(); ++i)
+    context.metrics.reader_lag(LogReaders::names.at(i),
+                               context.log_readers.lag_of(context.log_readers.get(i)));
+  context.metrics.nats_failing(!context.log_readers.get(LogReaders::nats).trouble.empty());
+  if (context.process.certificate)
+    context.metrics.certificate_ends(
+        static_cast<double>(context.process.certificate->now().certificate.ends_at) / 1e6);
+  if (context.node) context.metrics.cluster(context.node->figures());
+  return context.owner.empty() ? context.metrics.expose_as_standby() : context.metrics.expose();
+}
 }  // namespace
 
-void System::Impl::take(Request request, Responder responder) {
-  request.grpc ? rpc::take_call(request, responder, front->shared())
-               : front->take(std::move(request), std::move(responder));
-}
-
-void System::Impl::open_port(FrontActors asked) {
+void open_port(PartContext& context) {
   try {
-    front->start(std::move(asked));
-    process.own_url.set((process.certificate ? "https://" : "http://") +
-                        port_address(config.server, front->port()));
+    context.front->start(context.actors);
+    context.process.own_url.set((context.process.certificate ? "https://" : "http://") +
+                                port_address(context.config.server, context.front->port()));
   } catch (const std::system_error& e) {
-    throw StartFailure(EX_UNAVAILABLE, why_no_port(config.server, e.code()));
+    throw StartFailure(EX_UNAVAILABLE, why_no_port(context.config.server, e.code()));
   }
 }
 
-std::string System::Impl::open_grpc_port() {
-  ServerConfig server = config.server;
+std::string open_grpc_port(PartContext& context) {
+  ServerConfig server = context.config.server;
   if (!server.grpc_enabled) return {};
-  if (!process.certificate && !server.grpc_plain_text && !is_this_machine(server.http_host))
+  if (!context.process.certificate && !server.grpc_plain_text && !is_this_machine(server.http_host))
     server.http_host = "127.0.0.1";
   rpc::ServerSettings settings{
       .address = port_address(server, server.grpc_port),
       .admits = access_to(server, nullptr).admits,
-      .handle = std::bind_front(&Impl::take, this),
-      .share_of = [this](const Request& call) { return rpc::share_of(call, front->shared()); },
+      .handle = std::bind_front(&PartContext::take, &context),
+      .share_of = [&context](const Request& call) { return rpc::share_of(call, context.front->shared()); },
       .ask_readiness =
-          [this](const auto& tell) {
-            node ? tell(node->view().serves) : rpc::ask_readiness(front->shared(), tell);
+          [&context](const auto& tell) {
+            if (context.node) return tell(context.node->view().serves);
+            rpc::ask_readiness(context.front->shared(), tell);
           },
-      .grace = port_grace};
-  if (node) settings.handle = std::bind_front(&Node::pass_on, node);
-  if (process.certificate) settings.tls = [this] { return process.certificate->texts(); };
-  grpc = std::make_unique<rpc::Server>(settings);
-  if (grpc->port() == 0) {
+      .grace = context.port_grace()};
+  if (context.node) settings.handle = std::bind_front(&Node::pass_on, context.node);
+  if (context.process.certificate) settings.tls = [&context] { return context.process.certificate->texts(); };
+  context.grpc = std::make_unique<rpc::Server>(settings);
+  if (context.grpc->port() == 0) {
     const auto why = settings.address + " cannot be opened, or is taken by " + port_holder(server.grpc_port) +
                      ". Choose another with --grpc-port, or set server.grpc_enabled = false.";
     log_warning("grpc_closed", {{"why", why}});
-    if (server.grpc_port_is_set) process.grpc_trouble.set(why);
+    if (server.grpc_port_is_set) context.process.grpc_trouble.set(why);
     return {};
   }
-  auto address = port_address(server, grpc->port());
+  auto address = port_address(server, context.grpc->port());
   log_info("grpc", {{"address", address},
-                    {"tls", process.certificate      ? "on"
-                            : server.grpc_plain_text ? "off"
-                                                     : "off: for this machine only"}});
+                    {"tls", context.process.certificate ? "on"
+                            : server.grpc_plain_text    ? "off"
+                                                        : "off: for this machine only"}});
   return address;
 }
 
-void System::Impl::make_front() {
-  const bool development = config.environment == Environment::development;
+void make_front(PartContext& context) {
+  const bool development = context.config.environment == Environment::development;
   // A configured key has no id. Its payment tokens must end when it is replaced.
   const auto token_secret =
-      hmac_sha256_hex(process.secret_key, "payment tokens\n" + process.api_key + '\n' + process.approver_key);
+      hmac_sha256_hex(context.process.secret_key,
+                      "payment tokens\n" + context.process.api_key + '\n' + context.process.approver_key);
   FrontSettings settings{
-      .host = config.server.http_host,
-      .port = config.server.http_port,
-      .threads = config.server.http_threads,
-      .access = access_to(config.server, process.certificate.get()),
-      .gate = {.keys = configured_keys(process.api_key, process.approver_key),
+      .host = context.config.server.http_host,
+      .port = context.config.server.http_port,
+      .threads = context.config.server.http_threads,
+      .access = access_to(context.config.server, context.process.certificate.get()),
+      .gate = {.keys = configured_keys(context.process.api_key, context.process.approver_key),
                .first_clients_are_persons = development,
                .metrics_open_on_loopback = development,
                .development = development,
-               .environment = to_string(config.environment),
-               .tokens = token_rules(process, token_secret),
-               .controls = config.security.controls,
-               .of_keys = {controls_by_effect(config), config.environment == Environment::production},
-               .connector_secrets = config.security.connector_secrets},
-      .allowed_origins = allowed_origins(config.server),
-      .pages_folder = pages_folder(process.program_dir),
-      .upload_folder = config.storage.data_dir,
-      .metrics_text = [this] { return exposition(); },
+               .environment = to_string(context.config.environment),
+               .tokens = token_rules(context.process, token_secret),
+               .controls = context.config.security.controls,
+               .of_keys = {controls_by_effect(context.config),
+                           context.config.environment == Environment::production},
+               .connector_secrets = context.config.security.connector_secrets},
+      .allowed_origins = allowed_origins(context.config.server),
+      .pages_folder = pages_folder(context.process.program_dir),
+      .upload_folder = context.config.storage.data_dir,
+      .metrics_text = [&context] { return exposition(context); },
       .on_request =
-          [this](const RequestSeen& seen) {
-            metrics.http_request(seen.route, seen.method, seen.status,
-                                 std::chrono::duration<double>(seen.took).count());
-            if (seen.status == 503) metrics.shed();
-            if (process.traces) process.traces->answered(seen);
+          [&context](const RequestSeen& seen) {
+            context.metrics.http_request(seen.route, seen.method, seen.status,
+                                         std::chrono::duration<double>(seen.took).count());
+            if (seen.status == 503) context.metrics.shed();
+            if (context.process.traces) context.process.traces->answered(seen);
             if (seen.status == 500)
               log_error("request_failed", {{"route", seen.route}, {"trace_id", seen.trace_id}});
           },
       .on_slowest_stream =
-          [this](std::optional<std::int64_t> after) { log_readers.set(LogReaders::streams, {after}); },
-      .supervise =
-          [this](const std::function<caf::actor()>& spawn) {
-            return supervised(ActorKind::front, [spawn](caf::event_based_actor*) { return spawn(); });
+          [&context](std::optional<std::int64_t> after) {
+            context.log_readers.set(LogReaders::streams, {after});
           },
-      .now = clock,
-      .sign_in = process.sign_in};
-  if (node) {
-    settings.pass_on = std::bind_front(&Node::pass_on, node);
-    settings.knows_all_keys = std::bind_front(&Node::knows_all_keys, node);
+      .supervise =
+          [&context](const std::function<caf::actor()>& spawn) {
+            return context.supervision.start_with(ActorKind::front,
+                                                  [spawn](caf::actor_system&) { return spawn(); });
+          },
+      .now = context.clock,
+      .sign_in = context.process.sign_in};
+  if (context.node) {
+    settings.pass_on = std::bind_front(&Node::pass_on, context.node);
+    settings.knows_all_keys = std::bind_front(&Node::knows_all_keys, context.node);
   }
-  metrics.queue_limit(settings.front_limits.pending_max);
-  front = std::make_shared<Front>(*actors, std::move(settings));
-}
-
-std::string System::Impl::exposition() {
-  metrics.queue_depth(front->pending());
-  for (std::size_t i = 0; i < LogReaders::names.size(); ++i)
-    metrics.reader_lag(LogReaders::names.at(i), log_readers.lag_of(log_readers.get(i)));
-  metrics.nats_failing(!log_readers.get(LogReaders::nats).trouble.empty());
-  if (process.certificate)
-    metrics.certificate_ends(static_cast<double>(process.certificate->now().certificate.ends_at) / 1e6);
-  if (node) metrics.cluster(node->figures());
-  return owner.empty() ? metrics.expose_as_standby() : metrics.expose();
+  context.metrics.queue_limit(settings.front_limits.pending_max);
+  context.front = std::make_shared<Front>(context.supervision.system(), std::move(settings));
 }
 
 }  // namespace settled

@@ -2,7 +2,7 @@
 //
 // Spawned by   runtime/, one per process, on a thread of its own: no payment waits for Vault.
 // Remembers    when the secrets are due, and what could not be read.
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/parts.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "telemetry/log.hpp"
 
@@ -55,20 +55,19 @@ caf::behavior secret_watch(caf::event_based_actor* self, SecretWatch watch) {
 }
 }  // namespace
 
-void System::Impl::start_secret_watch() {
-  const SecretWatch watch{
-      .secrets = config.secrets,
-      .refresh = config.vault.refresh,
-      .databases = {{process.database_url, config.database}, {process.replica_url, config.cluster.replica}},
-      .current_url = std::bind_front(&Process::current_url_of, &process),
-      .on_trouble = [this](const std::string& why) {
-        metrics.secrets_readable(why.empty());
-        if (why == process.secrets_trouble.get()) return;
-        process.secrets_trouble.set(why);
-        why.empty() ? log_info("secrets_read_again") : log_warning("secrets_not_read", {{"why", why}});
-      }};
-  supervised(ActorKind::secret_watch, [watch](caf::event_based_actor* self) {
-    return self->spawn<caf::detached>(secret_watch, watch);
-  });
+void start_secret_watch(PartContext& context) {
+  const SecretWatch watch{.secrets = context.config.secrets,
+                          .refresh = context.config.vault.refresh,
+                          .databases = {{context.process.database_url, context.config.database},
+                                        {context.process.replica_url, context.config.cluster.replica}},
+                          .current_url = std::bind_front(&Process::current_url_of, &context.process),
+                          .on_trouble = [&context](const std::string& why) {
+                            context.metrics.secrets_readable(why.empty());
+                            if (why == context.process.secrets_trouble.get()) return;
+                            context.process.secrets_trouble.set(why);
+                            if (why.empty()) return log_info("secrets_read_again");
+                            log_warning("secrets_not_read", {{"why", why}});
+                          }};
+  context.supervision.start<caf::detached>(ActorKind::secret_watch, secret_watch, watch);
 }
 }  // namespace settled

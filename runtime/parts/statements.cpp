@@ -2,7 +2,7 @@
 #include "actors/statements/reconciler.hpp"
 #include "domain/bank.hpp"
 #include "runtime/bucket.hpp"
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/parts.hpp"
 #include "security/digest.hpp"
 #include "storage/statements/pg_statement_reader.hpp"
 #include "storage/statements/pg_statement_store.hpp"
@@ -44,54 +44,47 @@ std::shared_ptr<ObjectStore> object_store_of(const StatementsConfig& c) {
 }
 }  // namespace
 
-void System::Impl::start_statements() {
-  const auto objects = object_store_of(config.statements);
-  const auto source_for = [this](const std::string& bank) -> NamedSource {
+void start_statements(PartContext& context) {
+  const auto objects = object_store_of(context.config.statements);
+  const auto source_for = [&context](const std::string& bank) -> NamedSource {
     const auto serves = [&](const std::string& one) { return one == "*" || one_bank(one, bank); };
     // What a test system says is no evidence.
-    for (const RailPtr& rail : rails.running())
+    for (const RailPtr& rail : context.connectors.registry.running())
       if (rail->connector && rail->config.status != ConnectorStatus::testing &&
           std::ranges::any_of(rail->rule.banks, serves) && (rail->connector->statements() || !rail->usable))
         return {rail->name(), {rail->connector, rail->connector->statements()}};
     return {};
   };
   const ReconcilerSettings settings{
-      .open_store = [url = database_url] { return open_pg_statement_store(url); },
+      .open_store = [url = context.database_url] { return open_pg_statement_store(url); },
       .objects = objects,
       .source_for = source_for,
-      .records = [this] { return *records.get(); },
+      .records = [&context] { return *context.records.get(); },
       .digest = sha256_of_file,
-      .stored_form = std::bind_front(&FileCipher::stored_form, process.cipher),
-      .clock = clock,
-      .ids = ids,
-      .ledger = ledger,
-      .intake = intake_actor,
-      .two_people_end_breaks = controls_by_effect(config),
-      .keep_going = [this] { return !ending.load(); },
+      .stored_form = std::bind_front(&FileCipher::stored_form, context.process.cipher),
+      .clock = context.clock,
+      .ids = context.ids,
+      .ledger = context.actors.ledger,
+      .intake = context.actors.intake,
+      .two_people_end_breaks = controls_by_effect(context.config),
+      .keep_going = [&context] { return !context.ending.load(); },
       .on_compared =
-          [this, unmatched = std::make_shared<UnmatchedLines>(metrics)](
+          [&context, unmatched = std::make_shared<UnmatchedLines>(context.metrics)](
               const Account& account, const ReconciliationReport* report, std::size_t new_breaks) {
             unmatched->take(account, report);
-            metrics.reconciliation_discrepancy(new_breaks);
+            context.metrics.reconciliation_discrepancy(new_breaks);
           },
       .on_trouble =
           [](const std::string& why) {
             log_warning("reconciliation_failed", {{"why", why}});
           }};
-  reconciler_actor = caf::actor_cast<ReconcilerActor>(
-      supervised(ActorKind::reconciler, [settings](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(reconciler, settings));
-      }));
-  start_statement_reader();
+  context.actors.reconciler =
+      context.supervision.start<caf::detached>(ActorKind::reconciler, reconciler, settings);
 }
 
-void System::Impl::start_statement_reader() {
-  const auto objects = object_store_of(config.statements);
-  statement_reader = caf::actor_cast<StatementReaderActor>(supervised(
-      ActorKind::reader,
-      [url = database_url, files = StatementFiles{objects, process.cipher}](caf::event_based_actor* self) {
-        return caf::actor_cast<caf::actor>(self->spawn<caf::detached>(pg_statement_reader, url, files));
-      },
-      "statement_reader"));
+void start_statement_reader(PartContext& context) {
+  const StatementFiles files{object_store_of(context.config.statements), context.process.cipher};
+  context.actors.statements = context.supervision.start<caf::detached>(
+      {ActorKind::reader, "statement_reader"}, pg_statement_reader, context.database_url, files);
 }
 }  // namespace settled

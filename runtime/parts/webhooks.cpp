@@ -1,11 +1,11 @@
-// Webhooks: the desk that clients ask, and the sender.
+// Webhooks: the store that clients ask, and the sender.
 #include "api/webhooks.hpp"
 
 #include "actors/webhook_sender.hpp"
 #include "domain/access/participant_reader.hpp"
 #include "http/resources/webhooks/webhook_json.hpp"
 #include "runtime/clock.hpp"
-#include "runtime/system_impl.hpp"
+#include "runtime/parts/parts.hpp"
 #include "storage/webhooks/pg_delivery_store.hpp"
 #include "storage/webhooks/pg_webhook_store.hpp"
 
@@ -23,36 +23,37 @@ std::optional<EventAudience> audience_of(const Records& records, const std::stri
 }
 }  // namespace
 
-WebhookStoreActor System::Impl::start_webhooks() {
-  const bool only_public = has_production_rules(config.environment);
+void start_webhooks(PartContext& context) {
+  const bool only_public = has_production_rules(context.config.environment);
   const DispatcherLinks links{
-      .clock = clock,
-      .steady = steady,
+      .clock = context.clock,
+      .steady = context.steady,
       .only_public = only_public,
-      .own_key = process.secret_key,
-      .former_key = config.security.former_secret_key.reveal(),
-      .has_changed = [this] { return webhooks_changed.exchange(false); },
-      .audience_of =
-          [this](const std::string& participant) { return audience_of(*records.get(), participant); },
-      .on_tried = [this](const WebhookDelivery& one) { metrics.webhook_call(one.state); },
-      .on_slowest = [this](const LogReaders::Place& place) { log_readers.set(LogReaders::webhooks, place); }};
-  const auto sender = [this, links](caf::event_based_actor* self) {
-    return spawn_webhook_sender(
-        self->system(),
-        std::make_shared<WebhookDispatcher>(pg_delivery_store(database_url, config.hub.policy), links));
-  };
-  supervised(ActorKind::webhooks, sender, "webhook_sender");
+      .own_key = context.process.secret_key,
+      .former_key = context.config.security.former_secret_key.reveal(),
+      .records = [&context] { return context.records.get(); },
+      .audience_of = audience_of,
+      .on_tried = [&context](const WebhookDelivery& one) { context.metrics.webhook_call(one.state); },
+      .on_slowest =
+          [&context](const LogReaders::Place& place) {
+            context.log_readers.set(LogReaders::webhooks, place);
+          }};
+  const auto sender = context.supervision.start_with(
+      {ActorKind::webhooks, "webhook_sender"}, [&context, links](caf::actor_system& in) {
+        return spawn_webhook_sender(
+            in, std::make_shared<WebhookDispatcher>(
+                    pg_delivery_store(context.database_url, context.config.hub.policy), links));
+      });
 
   const WebhookStoreSettings settings{
-      .database = database_url,
-      .own_key = process.secret_key,
-      .hub_policy = config.hub.policy,
-      .ids = ids,
+      .database = context.database_url,
+      .own_key = context.process.secret_key,
+      .hub_policy = context.config.hub.policy,
+      .ids = context.ids,
       .check_url = [only_public](const std::string& url) { return check_receiver_url(url, only_public); },
-      .on_change = [this] { webhooks_changed = true; }};
-  const auto desk = [settings](caf::event_based_actor* self) {
-    return caf::actor_cast<caf::actor>(spawn_webhook_store(self->system(), settings));
-  };
-  return caf::actor_cast<WebhookStoreActor>(supervised(ActorKind::webhooks, desk, "webhook_desk"));
+      .sender = sender};
+  context.actors.webhooks = context.supervision.start_with(
+      {ActorKind::webhooks, "webhook_desk"},
+      [settings](caf::actor_system& in) { return spawn_webhook_store(in, settings); });
 }
 }  // namespace settled

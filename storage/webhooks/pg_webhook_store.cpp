@@ -12,6 +12,7 @@
 #include "text/json/json_text.hpp"
 
 #include <caf/actor_system.hpp>
+#include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>
 #include <fmt/format.h>
 
@@ -179,11 +180,11 @@ PgPolicy webhook_policy(const auto&) {
 }
 
 WebhookStoreActor::behavior_type webhook_store(const WebhookStoreSettings& settings) {
-  const auto answer = [store = std::make_shared<WebhookStore>(settings), on_change = settings.on_change](
+  const auto answer = [store = std::make_shared<WebhookStore>(settings), sender = settings.sender](
                           ActorSession& session, const auto& q) {
     const PgPolicy policy = webhook_policy(q);
     auto answered = answer_in(session, policy, [&](pqxx::work& tx) { return store->done(tx, q); });
-    if (!policy.may_repeat) on_change();
+    if (!policy.may_repeat) caf::anon_send(sender, WebhooksChanged{});
     return answered;
   };
   return database_actor<WebhookStoreActor>(ActorSession::by_keys(settings.database), answer);

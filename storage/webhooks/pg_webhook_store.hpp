@@ -15,8 +15,7 @@ struct WebhookStoreSettings {
   HubPolicy hub_policy;
   Ids ids;
   std::function<std::optional<Refusal>(const std::string& url)> check_url;
-  /// After each commit that the sender must know of, also if it is in doubt.
-  std::function<void()> on_change;
+  WebhookSenderActor sender;
 };
 WebhookStoreActor spawn_webhook_store(caf::actor_system& system, const WebhookStoreSettings& settings);
 }  // namespace settled

@@ -1,4 +1,4 @@
-// One settled process without its port. It has the actors that runtime/system.cpp starts, with their
+// One settled process without its port. It has the actors that runtime/parts/ starts, with their
 // supervisors, over a ledger in memory and a simulated bank. It can be killed and started again.
 #pragma once
 #include "actors/intake/intake.hpp"
