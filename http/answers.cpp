@@ -10,6 +10,12 @@ Response json_response(int status) {
   return response;
 }
 
+void answer_json(PendingRequest& asker, int status, std::string json) {
+  auto response = json_response(status);
+  response.body = std::move(json);
+  asker.answer(std::move(response));
+}
+
 void mark_replayed(Response& response) { response.headers.emplace_back("Idempotent-Replayed", "true"); }
 
 Problem refusal_of(const Route& route, Refusal refusal) {

@@ -14,28 +14,29 @@ Response json_response(int status);
 /// Of an answer that repeats the first one.
 void mark_replayed(Response& response);
 
-/// Answers with a body that `append(out)` writes.
-template <class Append>
-void answer_json(PendingRequest& asker, int status, Append append) {
-  auto response = json_response(status);
-  append(response.body);
-  asker.answer(std::move(response));
+void answer_json(PendingRequest& asker, int status, std::string json);
+void answer_with(PendingRequest& asker, int status, const auto& shape, const auto&... values) {
+  answer_json(asker, status, shaped(shape, values...));
 }
 
-/// {"data":[…],"next_cursor":…}; `next` is empty at the end.
-template <class Items, class Append>
-void answer_page(PendingRequest& asker, const Items& items, const std::string& next, Append append) {
-  answer_json(asker, 200, [&](std::string& out) { append_page(out, items, next, append); });
+// Each is empty at the end of a list.
+inline std::string cursor_text(const Uuid& next) { return next ? base32(next) : ""; }
+inline std::string cursor_text(std::int64_t next) { return next > 0 ? std::to_string(next) : ""; }
+
+/// {"data":[…],"next_cursor":…}
+void answer_page(PendingRequest& asker, const auto& items, const auto& next, const auto& shape) {
+  answer_with(asker, 200, [&](Shape out) {
+    out.list("data", items, shape);
+    out.text_or_null("next_cursor", cursor_text(next));
+  });
 }
 
 /// A list of one page. Released clients read its items under `name`, so they stand there, too.
-template <class Items, class Append>
-void answer_list(PendingRequest& asker, std::string_view name, const Items& items, Append append) {
-  answer_json(asker, 200, [&](std::string& out) {
-    append_page(out, items, "", append);
-    if (name == "data") return;
-    const auto begin = out.find('[');
-    out.insert(1, json_string(name) + ':' + out.substr(begin, out.rfind(']') + 1 - begin) + ',');
+void answer_list(PendingRequest& asker, std::string_view name, const auto& items, const auto& shape) {
+  answer_with(asker, 200, [&](Shape out) {
+    if (name != "data") out.list(name, items, shape);
+    out.list("data", items, shape);
+    out.text_or_null("next_cursor", "");
   });
 }
 

@@ -1,6 +1,7 @@
 // What all lists of payments have in common: the filters outcome, type, created_from and created_to.
 #pragma once
 #include "http/call.hpp"
+#include "http/json/shape.hpp"
 #include "messages/reading.hpp"
 #include "text/json/json_text.hpp"
 
@@ -20,7 +21,7 @@ void add_filter(Call& call, const Query& query, const TypeOfFlow& type_of, ListS
 /// From amount, amount_min and amount_max.
 AmountRange amount_filter(Call& call, const Query& query);
 
-inline void append_outcome(std::string& out, PaymentOutcome outcome) {
-  append_json_member(out, "outcome", to_string(outcome));
+inline void outcome_row(Shape out, PaymentOutcome outcome) {
+  out.text("outcome", to_string(outcome), {.as = "Outcome"});
 }
 }  // namespace settled

@@ -21,39 +21,40 @@ std::string type_uri(Errc code) {
   return text;
 }
 
-void append_refusal_members(std::string& out, const Problem& problem, Lang lang) {
-  append_json_member(out, "code", to_string(problem.code));
-  append_json_member(out, "detail", detail_of(problem, lang));
-  append_json_name(out, "errors");
-  out += '[';
-  for (const Refusal& error : problem.errors) {
-    if (out.back() != '[') out += ',';
-    out += '{';
-    append_json_member(out, "pointer", error.field);
-    append_json_member(out, "code", to_string(error.code));
-    append_json_member(out, "reason", error.detail.in(lang));
-    append_json_member(out, "allowed", error.allowed.in(lang));
-    out += '}';
-  }
-  out += ']';
+namespace {
+void field_error_shape(Shape out, const Refusal& error, Lang lang) {
+  out.named("FieldError");
+  out.text("pointer", error.field,
+           {"JSON pointer into the body; ?name for a parameter, header:Name for a header."});
+  out.text("code", to_string(error.code));
+  out.text("reason", error.detail.in(lang));
+  out.text("allowed", error.allowed.in(lang));
+}
+}  // namespace
+
+void refusal_rows(Shape out, const Problem& problem, Lang lang) {
+  out.text("code", to_string(problem.code));
+  out.text("detail", detail_of(problem, lang));
+  out.list("errors", problem.errors, with(field_error_shape, lang));
+  out.only_if(!problem.existing_id.empty()).text("existing", problem.existing_id);
+}
+
+void problem_shape(Shape out, const Problem& problem, const ProblemContext& context) {
+  out.named("Problem", "RFC 9457");
+  out.text("type", type_uri(problem.code));
+  out.text("title", title(problem.code, context.lang));
+  out.number("status", http_status(problem));
+  refusal_rows(out, problem, context.lang);
+  out.text("trace_id", context.trace_id);
+  out.flag("retryable", transient(problem.code));
+  out.text("lang", to_string(context.lang), {.one_of = "en|fr"});
 }
 
 Response problem_response(const Problem& problem, const ProblemContext& context) {
   Response response;
   response.status = http_status(problem);
   response.content_type = "application/problem+json";
-  std::string& body = response.body;
-  body.reserve(512);
-  body = '{';
-  append_json_member(body, "type", type_uri(problem.code));
-  append_json_member(body, "title", title(problem.code, context.lang));
-  fmt::format_to(std::back_inserter(body), ",\"status\":{}", response.status);
-  append_refusal_members(body, problem, context.lang);
-  if (!problem.existing_id.empty()) append_json_member(body, "existing", problem.existing_id);
-  append_json_member(body, "trace_id", context.trace_id);
-  body += transient(problem.code) ? ",\"retryable\":true" : ",\"retryable\":false";
-  append_json_member(body, "lang", to_string(context.lang));
-  body += '}';
+  response.body = shaped(problem_shape, problem, context);
   response.headers.emplace_back("Content-Language", to_string(context.lang));
   if (const int seconds = retry_after(problem); seconds > 0)
     response.headers.emplace_back("Retry-After", std::to_string(seconds));

@@ -1,6 +1,7 @@
 // Refusals as a client sees them: application/problem+json (RFC 9457) in English or French.
 #pragma once
 #include "api/problem.hpp"
+#include "http/json/shape.hpp"
 #include "port/exchange.hpp"
 #include "text/text.hpp"
 
@@ -19,11 +20,13 @@ struct ProblemContext {
   Lang lang = Lang::en;
   std::string trace_id;
 };
+void problem_shape(Shape out, const Problem& problem, const ProblemContext& context);
+
 /// The whole answer, with Retry-After, Allow and Content-Language where they belong.
 Response problem_response(const Problem& problem, const ProblemContext& context);
 /// A refusal by the port itself. `request` is null while the port cannot know what was asked.
 Response port_refusal(int status, Text detail, const Request* request);
 /// The members "code","detail","errors":[…] without braces, for elements of a batch.
-void append_refusal_members(std::string& out, const Problem& problem, Lang lang);
+void refusal_rows(Shape out, const Problem& problem, Lang lang);
 
 }  // namespace settled

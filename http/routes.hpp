@@ -6,6 +6,7 @@
 #include "api/problem.hpp"
 #include "domain/access/scope.hpp"
 #include "domain/refusal.hpp"
+#include "http/json/shape.hpp"
 #include "port/exchange.hpp"
 
 #include <cstdint>
@@ -123,7 +124,9 @@ struct Route {
 
 /// What a resource file gives.
 struct Resource {
-  std::string_view schemas;  // a JSON object: JSON Schemas by name
+  /// JSON Schemas by name, as a JSON object: of requests, and of answers that come as JSON from elsewhere.
+  std::string_view schemas = "{}";
+  std::vector<Described> shapes = {};  // of the other answers
   std::vector<Route> routes;
 };
 const std::vector<Resource>& resources();

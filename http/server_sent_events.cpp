@@ -5,10 +5,8 @@
 namespace settled {
 
 std::string server_sent_event(const EventView& event) {
-  std::string text = "id: " + event_id(event.stream, event.seq) + "\nevent: " + event.kind + "\ndata: ";
-  append_event(text, event);
-  text += "\n\n";
-  return text;
+  return "id: " + event_id(event.stream, event.seq) + "\nevent: " + event.kind +
+         "\ndata: " + shaped(event_shape, event) + "\n\n";
 }
 
 std::shared_ptr<EventStream> open_event_stream(PendingRequest& asker, const StreamSignals& signals) {

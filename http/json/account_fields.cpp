@@ -188,9 +188,9 @@ Parsed<Account> parse_account(std::string& body, const NumberPlans& plans) {
   });
 }
 
-void append_account(std::string& out, const Account& account) {
-  out += '{';
+std::string account_json(const Account& account) {
+  std::string out = "{";
   for (const AccountField& field : account_fields()) field.write(out, field.name, account);
-  out += '}';
+  return out + '}';
 }
 }  // namespace settled

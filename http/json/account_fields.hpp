@@ -30,6 +30,6 @@ struct AccountField {
 std::span<const AccountField> account_fields();
 
 Parsed<Account> parse_account(std::string& body, const NumberPlans& plans = known_number_plans());
-void append_account(std::string& out, const Account& account);
+std::string account_json(const Account& account);
 
 }  // namespace settled

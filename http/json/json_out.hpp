@@ -3,6 +3,7 @@
 #include "api/access/viewer.hpp"
 #include "api/front/event_feed.hpp"
 #include "domain/sums.hpp"
+#include "http/json/shape.hpp"
 #include "http/problem.hpp"
 #include "messages/actors.hpp"
 
@@ -12,34 +13,20 @@ namespace settled {
 
 /// The answer to a submission: a function of the first commit and the language alone, so that a replay is
 /// equal byte for byte whatever has happened since.
-void append_receipt(std::string& out, const Settlement& view, Lang lang);
-/// The failure's members as an object. REQUIRES: it has failed.
-void append_failure_object(std::string& out, const Settlement& view, Lang lang);
-void append_receipt(std::string& out, const Settlement& view, const Viewer& viewer);
-/// The settlement as it stands.
-void append_settlement(std::string& out, const Settlement& view, const Viewer& viewer,
-                       const Aftermath& after = {});
-void append_entry(std::string& out, const EntryView& entry, Currency currency);
-void append_event(std::string& out, const EventView& event);
-/// {"count":209, "amounts":[…], "more":false}, as an object without its closing brace, so that members can
-/// follow.
-void append_sums(std::string& out, const Sums& sums);
-void append_health(std::string& out, const HealthReport& report, bool detailed);
-/// Opens {"data":[ … and closes with next_cursor (null when empty).
-template <class Items, class Append>
-void append_page(std::string& out, const Items& items, std::string_view next, Append append);
-void append_page_end(std::string& out, std::string_view next);
+void receipt_shape(Shape out, const Settlement& s, const Viewer& viewer);
+/// The member "failure": null unless it `has_failed`.
+void failure_row(Shape out, bool has_failed, const Settlement& view, Lang lang);
+void failure_row(Shape out, std::string_view code, Decline decline, std::string_view detail);
+/// The member "links", of an object at this path.
+void links_row(Shape out, const std::string& self);
 
-template <class Items, class Append>
-void append_page(std::string& out, const Items& items, std::string_view next, Append append) {
-  out += "{\"data\":[";
-  bool first = true;
-  for (const auto& item : items) {
-    if (!first) out += ',';
-    first = false;
-    append(out, item);
-  }
-  append_page_end(out, next);
-}
+/// The settlement as it stands.
+void settlement_shape(Shape out, const Settlement& view, const Viewer& viewer, const Aftermath& after);
+void entry_shape(Shape out, const EntryView& entry, Currency currency);
+void event_shape(Shape out, const EventView& event);
+
+void sums_shape(Shape out, const Sums& sums);
+/// For an object that is JSON already.
+void stored_shape(Shape out, std::string_view object);
 
 }  // namespace settled

@@ -1,16 +1,20 @@
 // The sentences that a second person reads, in an answer.
 #pragma once
 #include "domain/records/words.hpp"
+#include "http/json/shape.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
 
+inline void sentences_row(Shape out, const std::vector<Text>& sentences, Lang lang) {
+  out.json("words", json_array(sentences, [lang](const Text& one) { return json_string(one.in(lang)); }),
+           {.as = "Words"});
+}
+
 /// The member "words", and "amount" and "currency" if the decision moves money.
-inline void append_words(std::string& out, const InWords& words, Lang lang) {
-  append_json_name(out, "words");
-  out += json_array(words.sentences, [lang](const Text& one) { return json_string(one.in(lang)); });
-  if (!words.amount) return;
-  append_json_member(out, "amount", format_amount(words.amount->minor, words.amount->currency));
-  append_json_member(out, "currency", words.amount->currency.code());
+inline void words_rows(Shape out, const InWords& words, Lang lang) {
+  sentences_row(out, words.sentences, lang);
+  out.only_if(words.amount.has_value())
+      .money(words.amount.value_or(Money{}), {"With the words, if the approval books money."});
 }
 }  // namespace settled

@@ -4,23 +4,16 @@
 
 namespace settled {
 
-void append_sums(std::string& out, const GroupSums& sums) {
+void group_sums_shape(Shape out, const GroupSums& sums) {
   std::int64_t count = sums.without_amount;
   for (const GroupSum& sum : sums.rows) count += sum.count;
-  out += '{';
-  append_json_number(out, "count", count);
-  append_json_name(out, "amounts");
-  out += '[';
-  for (const GroupSum& sum : sums.rows) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "currency", sum.currency.code());
-    append_json_member(out, "amount", sum.amount);
-    append_json_number(out, "count", sum.count);
-    out += '}';
-  }
-  out += ']';
-  append_json_bool(out, "more", sums.more);
-  out += '}';
+  out.number("count", count);
+  out.list("amounts", sums.rows, [&](const GroupSum& sum) {
+    out.currency(sum.currency);
+    out.text("amount", sum.amount);
+    out.number("count", sum.count);
+  });
+  out.flag("more", sums.more);
 }
 
 }  // namespace settled

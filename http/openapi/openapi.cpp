@@ -409,7 +409,7 @@ void widen_settlement(Json& schemas) {
   members["from_bank"] = members["to_bank"] =
       text("A BIC. In a payment of wallets: the code of an operator, a phone number, or empty.");
   members["obligation_id"] = text("In a payment of wallets it may be empty.");
-  members["parent"] = text("The settlement that this one follows or refunds.");
+
   for (const FlowRow& row : flow_rows) members["flow"]["enum"].push_back(row.name);
   Json kinds = Json::array();
   for (const FlowRow& row : flow_rows)
@@ -423,9 +423,6 @@ void add_outcomes(Json& schemas) {
                         {"description",
                          "What has become of the money. in_doubt: it may be paid, so do not order it again. "
                          "partial: of a payout or a file. reversed: the money has gone back."}};
-  for (const char* name : {"Payment", "PaymentStatus", "Checkout", "Transfer", "RefundObject", "Payout",
-                           "Slice", "Bulk", "BulkSummary", "HubSettlement", "ExternalSettlementStatus"})
-    schemas.at(name).at("properties")["outcome"] = ref("Outcome");
 }
 
 /// An answer that has nothing but an array is a list of one page (answer_list).
@@ -507,7 +504,11 @@ std::string make_document() {
     document["paths"][std::string(r.pattern)][lower(r.method)] = operation(r);
   }
   document["webhooks"]["event"]["post"] = webhook_operation();
-  auto schemas = Json::parse(common_schemas);
+  std::vector<Described> shapes{described<problem_shape>};
+  for (const Resource& resource : resources())
+    shapes.insert(shapes.end(), resource.shapes.begin(), resource.shapes.end());
+  auto schemas = Json::parse(schemas_of(shapes));
+  schemas.update(Json::parse(common_schemas));
   for (const Resource& resource : resources()) schemas.update(Json::parse(resource.schemas));
   add_order_fields(schemas);
   widen_settlement(schemas);

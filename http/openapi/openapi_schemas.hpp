@@ -14,13 +14,6 @@ inline constexpr char common_schemas[] = R"json({
 "Priority": {"enum": ["NORMAL", "HIGH", "URGENT"], "default": "NORMAL"},
 "Method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"], "default": "LOCAL_ACH"},
 "Time": {"type": ["string", "null"], "format": "date-time"},
-"FieldError": {"type": "object", "required": ["pointer", "code", "reason", "allowed"], "properties": {
-  "pointer": {"type": "string", "description": "JSON pointer into the body; ?name for a parameter, header:Name for a header."},
-  "code": {"type": "string"}, "reason": {"type": "string"}, "allowed": {"type": "string"}}},
-"Problem": {"type": "object", "description": "RFC 9457", "required": ["type", "title", "status", "detail", "code", "errors", "trace_id", "retryable", "lang"], "properties": {
-  "type": {"type": "string"}, "title": {"type": "string"}, "status": {"type": "integer"}, "detail": {"type": "string"},
-  "code": {"type": "string"}, "errors": {"type": "array", "items": {"$ref": "#/components/schemas/FieldError"}},
-  "existing": {"type": "string"}, "trace_id": {"type": "string"}, "retryable": {"type": "boolean"}, "lang": {"enum": ["en", "fr"]}}},
 "ReasonText": {"type": "string", "minLength": 1, "maxLength": 500},
 "Cancellation": {"type": "object", "additionalProperties": false, "properties": {"reason": {"$ref": "#/components/schemas/ReasonText"}}},
 "Reason": {"type": "object", "additionalProperties": false, "required": ["reason"], "properties": {"reason": {"$ref": "#/components/schemas/ReasonText"}}}

@@ -8,11 +8,7 @@ namespace settled {
 
 void start_nats(PartContext& context) {
   if (context.config.nats.url.empty()) return;
-  const auto body_of_event = [](const EventView& event) {
-    std::string body;
-    append_event(body, event);
-    return body;
-  };
+  const auto body_of_event = [](const EventView& event) { return shaped(event_shape, event); };
   context.actors.nats = context.supervision.start_with(ActorKind::nats, [=, &context](caf::actor_system& in) {
     const NatsConfig& nats = context.config.nats;
     const auto publisher = std::make_shared<NatsPublisher>(

@@ -15,9 +15,7 @@ std::optional<EventAudience> audience_of(const Records& records, const std::stri
   const auto reader = reader_of(records, participant, std::numeric_limits<Micros>::max());
   if (!reader) return std::nullopt;
   const auto body_of_event = [client = *reader](const ClientEvent& event, const EventObject& object) {
-    std::string body;
-    append_client_event(body, event, object, client);
-    return body;
+    return shaped(client_event_shape, event, object, client);
   };
   return EventAudience{event_parties_of(*reader), body_of_event};
 }

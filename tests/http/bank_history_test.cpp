@@ -21,7 +21,7 @@ ConnectorView connector(const std::string& name, std::int64_t in_doubt, std::int
 }
 Json shown(const BankHistory& history) {
   std::string out;
-  append_history(out, history);
+  out = shaped(history_shape, history);
   return Json::parse(out);
 }
 }  // namespace

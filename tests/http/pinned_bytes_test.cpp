@@ -26,7 +26,7 @@ OrderIn order_in() {
 std::string digest_of(const OrderIn& in) { return hex_of(order_digest(in)); }
 std::string receipt_of(const Settlement& s) {
   std::string out;
-  append_receipt(out, s, Lang::en);
+  out = shaped(receipt_shape, s, Viewer(Lang::en));
   return out;
 }
 Settlement settlement() {

@@ -85,8 +85,8 @@ BOOST_AUTO_TEST_CASE(a_recorded_detail_is_shown_in_the_readers_language) {
   set_failure_detail(s, insufficient_funds(vostro, 50'000).detail);
   const auto failure = [&](Lang lang) {
     std::string settlement, receipt;
-    append_settlement(settlement, s, Viewer(lang));
-    append_receipt(receipt, s, lang);
+    settlement = shaped(settlement_shape, s, Viewer(lang), Aftermath{});
+    receipt = shaped(receipt_shape, s, Viewer(lang));
     std::string told = nlohmann::json::parse(settlement).at("failure").at("detail");
     BOOST_TEST(nlohmann::json::parse(receipt).at("failure").at("detail") == told);
     return told;
@@ -104,7 +104,7 @@ BOOST_AUTO_TEST_CASE(a_recorded_detail_is_shown_in_the_readers_language) {
   s.waiting = Waiting::window;
   set_waiting_detail(s, say_window("closed_today", "STAR-UEMOA"));
   std::string out;
-  append_settlement(out, s, Viewer(Lang::fr));
+  out = shaped(settlement_shape, s, Viewer(Lang::fr), Aftermath{});
   BOOST_TEST(nlohmann::json::parse(out).at("waiting").at("detail") ==
              "STAR-UEMOA est fermée pour aujourd'hui");
 }

@@ -26,6 +26,24 @@ namespace {
 void show_now(PendingRequest& asker, BulkFound& found) { answer_bulk(asker, found, 200); }
 void show_new(PendingRequest& asker, BulkFound& found) { answer_bulk(asker, found, 202); }
 
+void bulk_summary_shape(Shape out, const BulkView& view) {
+  const BulkJob& job = view.job;
+  out.named("BulkSummary");
+  out.text("id", job.id.text());
+  out.text("file_name", job.file_name);
+  out.text("status", public_status(job.state), {.as = "BulkStatus"});
+  out.text("state", to_string(job.state), {.as = "BulkState"});
+  outcome_row(out, outcome_of(job, view.counts));
+  out.number("rows", job.rows);
+  out.number("wrong", job.wrong);
+  out.amount("needed", job.needed().minor, job.currency);
+  out.currency(job.currency);
+  out.text("uploaded_by", job.uploaded_by);
+  out.time("uploaded_at", job.uploaded_at);
+  out.time("ended_at", job.ended_at);
+  out.id_or_null("replaced_by", job.replaced_by);
+}
+
 Task list_files(Call& call) {
   const auto query = query_of(call, with_filter({"limit", "cursor"}));
   if (!query) return {};
@@ -33,25 +51,7 @@ Task list_files(Call& call) {
                            .limit = limit_of(call, *query),
                            .filter = filter_of(call, *query, "bulk")};
   return ask<BulkPage>(&FrontActors::bulk, question, [](PendingRequest& asker, const BulkPage& page) {
-    answer_page(asker, page.jobs, page.next ? base32(page.next) : "",
-                [](std::string& out, const BulkView& view) {
-                  const BulkJob& job = view.job;
-                  out += '{';
-                  append_json_member(out, "id", job.id.text());
-                  append_json_member(out, "file_name", job.file_name);
-                  append_json_member(out, "status", public_status(job.state));
-                  append_json_member(out, "state", to_string(job.state));
-                  append_outcome(out, outcome_of(job, view.counts));
-                  append_json_number(out, "rows", job.rows);
-                  append_json_number(out, "wrong", job.wrong);
-                  append_json_member(out, "needed", format_amount(job.needed().minor, job.currency));
-                  append_json_member(out, "currency", job.currency.code());
-                  append_json_member(out, "uploaded_by", job.uploaded_by);
-                  append_json_time(out, "uploaded_at", job.uploaded_at);
-                  append_json_time(out, "ended_at", job.ended_at);
-                  append_json_nullable(out, "replaced_by", job.replaced_by ? job.replaced_by.text() : "");
-                  out += '}';
-                });
+    answer_page(asker, page.jobs, page.next, bulk_summary_shape);
   });
 }
 
@@ -70,15 +70,11 @@ Task rows(Call& call) {
                                .after = number_cursor_of(call, *query),
                                .limit = limit_of(call, *query),
                                .problems_first = true};
-  return ask<BulkItemPage>(&FrontActors::bulk, question,
-                           [id = *id](PendingRequest& asker, const BulkItemPage& page) {
-                             if (!page.job)
-                               return asker.refuse(nothing_here(say_bulk("bulk_no_job", id.text())));
-                             answer_page(asker, page.items, page.next != 0 ? std::to_string(page.next) : "",
-                                         [&](std::string& out, const BulkItem& item) {
-                                           append_bulk_item(out, *page.job, item, asker.lang);
-                                         });
-                           });
+  return ask<BulkItemPage>(
+      &FrontActors::bulk, question, [id = *id](PendingRequest& asker, const BulkItemPage& page) {
+        if (!page.job) return asker.refuse(nothing_here(say_bulk("bulk_no_job", id.text())));
+        answer_page(asker, page.items, page.next, with(bulk_item_shape, *page.job, asker.lang));
+      });
 }
 
 std::optional<std::vector<BulkId>> read_repeat_of(JsonFields& fields, const JsonTree& tree) {
@@ -152,9 +148,7 @@ class Progress {
     }
     if (!now) return writer_->keep_alive();
     over_ = now->job.ended_at != 0 || now->job.state == BulkState::REFUSED;
-    std::string text = "event: bulk.progress\ndata: ";
-    append_bulk(text, *now, lang_);
-    return writer_->write(text + "\n\n");
+    return writer_->write("event: bulk.progress\ndata: " + shaped(bulk_shape, *now, lang_) + "\n\n");
   }
 
  private:
@@ -198,54 +192,13 @@ constexpr std::string_view schemas = R"json({
     "row": {"type": "integer"}, "drop": {"type": "boolean"}, "msisdn": {"type": "string"}, "amount": {"type": "string"}, "name": {"type": "string"}}}},
   "pay_at": {"type": ["string", "null"], "description": "No row is sent before this day or time. Null: at once."}}},
 "BulkPolicy": {"enum": ["continue", "stop_on_error", "all_or_nothing"], "default": "continue"},
+"BulkLayout": {"type": "object", "description": "How the file was read.", "properties": {
+  "sheet": {"type": ["string", "null"]},
+  "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "For each field, the title of its column."},
+  "columns_left_out": {"type": "array", "items": {"type": "string"}},
+  "rows_left_out": {"type": "array", "items": {"type": "integer"}, "description": "The first 50 rows with a total or a remark."}}},
 "BulkState": {"enum": ["CHECKING", "CHECKED", "REFUSED", "APPROVED", "RUNNING", "PAUSED", "STOPPED", "DONE"]},
 "BulkStatus": {"enum": ["PENDING", "PROCESSING", "COMPLETED", "FAILED"]},
-"Bulk": {"type": "object", "required": ["id", "job_id", "file_name", "status", "state", "digest", "rows", "wrong", "payments", "needed", "available"], "properties": {
-  "id": {"type": "string"}, "job_id": {"type": "string", "description": "The same."}, "file_name": {"type": "string"},
-  "status": {"$ref": "#/components/schemas/BulkStatus"}, "state": {"$ref": "#/components/schemas/BulkState"}, "policy": {"$ref": "#/components/schemas/BulkPolicy"},
-  "digest": {"type": "string", "description": "SHA-256 of the file. Send it back to approve the file."},
-  "account": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "country": {"type": ["string", "null"]}, "pay_at": {"$ref": "#/components/schemas/Time"},
-  "edits": {"type": "array", "description": "Where the job differs from its file.", "items": {"type": "object", "required": ["row", "cells"], "properties": {
-    "row": {"type": "integer"}, "cells": {"type": ["object", "null"], "additionalProperties": {"type": "string"}, "description": "Null: the row is dropped."}}}},
-  "layout": {"type": "object", "description": "How the file was read.", "properties": {"sheet": {"type": ["string", "null"]},
-    "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "For each field, the title of its column."},
-    "columns_left_out": {"type": "array", "items": {"type": "string"}},
-    "rows_left_out": {"type": "array", "items": {"type": "integer"}, "description": "The first 50 rows with a total or a remark."}}},
-  "rows": {"type": "integer"}, "wrong": {"type": "integer", "description": "Rows with errors, which are not paid."},
-  "repeated": {"type": "integer", "description": "Rows that pay the same as an earlier row."}, "payments": {"type": "integer"},
-  "to_be_held": {"type": "integer", "description": "Payments that a rule would hold for two people, as the check has found."},
-  "needed": {"$ref": "#/components/schemas/AmountText", "description": "Amounts and our fees."}, "available": {"$ref": "#/components/schemas/AmountText"},
-  "operators": {"type": "array", "items": {"type": "object", "properties": {"operator": {"type": "string", "examples": ["house", "MTN-GH"]},
-    "payments": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "fee": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"}}}},
-  "pays_again": {"type": "array", "description": "Approved files that pay the same, or have in the last ten days: as they are now, or were at the approval.", "items": {"type": "object", "properties": {"job": {"type": "string"}, "rows": {"type": "integer"}}}},
-  "expected_seconds": {"type": "integer"}, "needs_second_person": {"type": "boolean"},
-  "paid": {"type": "integer"}, "paid_amount": {"$ref": "#/components/schemas/AmountText"}, "fee": {"$ref": "#/components/schemas/AmountText"},
-  "failed": {"type": "integer"}, "in_progress": {"type": "integer"}, "in_doubt": {"type": "integer"}, "not_sent": {"type": "integer"},
-  "cancelled": {"type": "integer", "description": "Of the failed rows: cancelled before they had left."},
-  "had_left": {"type": ["integer", "null"], "description": "If it was stopped after its approval: rows that were paid or at an operator already."},
-  "replaces": {"type": ["string", "null"]}, "replaced_by": {"type": ["string", "null"]}, "stopped_by": {"type": ["string", "null"]},
-  "note": {"type": ["string", "null"], "description": "Why it is paused or refused."}, "rerun_of": {"type": ["string", "null"]},
-  "uploaded_by": {"type": "string"}, "uploaded_at": {"$ref": "#/components/schemas/Time"}, "approved_by": {"type": ["string", "null"]},
-  "approved_at": {"$ref": "#/components/schemas/Time"}, "started_at": {"$ref": "#/components/schemas/Time"}, "ended_at": {"$ref": "#/components/schemas/Time"},
-  "links": {"type": "object", "properties": {"self": {"type": "string"}, "rows": {"type": "string"}, "result": {"type": "string"}, "progress": {"type": "string"}}}}},
-"BulkSummary": {"type": "object", "required": ["id", "file_name", "status", "state"], "properties": {
-  "id": {"type": "string"}, "file_name": {"type": "string"}, "status": {"$ref": "#/components/schemas/BulkStatus"}, "state": {"$ref": "#/components/schemas/BulkState"},
-  "rows": {"type": "integer"}, "wrong": {"type": "integer"}, "needed": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "uploaded_by": {"type": "string"}, "uploaded_at": {"$ref": "#/components/schemas/Time"}, "ended_at": {"$ref": "#/components/schemas/Time"},
-  "replaced_by": {"type": ["string", "null"]}}},
-"BulkRow": {"type": "object", "required": ["row", "msisdn", "amount", "currency", "status", "errors"], "properties": {
-  "row": {"type": "integer", "description": "As a spreadsheet counts."}, "job": {"type": "string"},
-  "msisdn": {"type": "string", "description": "As written, if it is wrong. With another id_type: the type, a slash and the id."},
-  "id_type": {"enum": ["MSISDN", "EMAIL", "PERSONAL_ID", "BUSINESS", "DEVICE", "ACCOUNT_ID", "IBAN", "ALIAS"]}, "amount": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "status": {"enum": ["REJECTED", "VALIDATED", "SUBMITTED", "UNKNOWN", "COMPLETED", "FAILED"]},
-  "reference": {"type": ["string", "null"]}, "purpose": {"type": ["string", "null"]}, "name": {"type": ["string", "null"]},
-  "operator": {"type": ["string", "null"]}, "transfer_id": {"type": ["string", "null"]}, "attempts": {"type": "integer"}, "operator_reference": {"type": ["string", "null"]}, "fee": {"type": ["string", "null"]},
-  "payee_fee": {"type": ["string", "null"], "description": "What the payee's house has kept of the amount, by its quote."},
-  "same_as_row": {"type": ["integer", "null"]}, "rerun_in": {"type": ["string", "null"]},
-  "errors": {"type": "array", "items": {"type": "object", "properties": {"column": {"type": "string"}, "value": {"type": "string"}, "code": {"type": "string"}, "reason": {"type": "string"}, "suggestion": {"type": "string"},
-    "title": {"type": "string", "description": "Of the column, as the file has it."}, "message": {"type": "string", "description": "All of it in sentences."}}}},
-  "failure": {"$ref": "#/components/schemas/Failure"}}},
 "BulkApproval": {"type": "object", "additionalProperties": false, "required": ["digest"], "properties": {
   "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$"}, "allow_repeat": {"type": "boolean", "description": "What approved files pay, too, is due once more."},
   "repeat_of": {"type": "array", "items": {"type": "string"}, "description": "The files of pays_again that the person has seen. allow_repeat then holds for no others."}}}
@@ -305,6 +258,7 @@ Resource bulk_resource() {
   static const auto csv_or_workbook = std::string("text/csv|") + workbook_type;
   return {
       .schemas = schemas,
+      .shapes = {described<bulk_summary_shape>, described<bulk_shape>, described<bulk_item_shape>},
       .routes = {
           upload_route("/api/v1/bulk"),
           upload_route("/bulk/upload/"),

@@ -14,57 +14,46 @@ namespace settled {
 namespace {
 constexpr std::string_view path = "/api/v1/bulk/";
 
-void append_money(std::string& out, std::string_view name, std::int64_t minor, Currency currency) {
-  append_json_member(out, name, format_amount(minor, currency));
-}
-
 std::string shown_payee(const BulkRow& row) {
   return row.payee ? row.payee.text() : row.party ? row.party.text() : row.given_payee;
 }
 std::string shown_amount(const BulkRow& row, Currency currency) {
   return row.amount != 0 ? format_amount(row.amount, currency) : row.given_amount;
 }
-void append_totals(std::string& out, const BulkJob& job) {
-  append_json_name(out, "operators");
-  out += '[';
-  for (const BulkTotal& total : job.totals) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "operator", total.operator_code);
-    append_json_number(out, "payments", total.payments);
-    append_money(out, "amount", total.amount, job.currency);
-    append_money(out, "fee", total.fee, job.currency);
-    append_json_member(out, "currency", job.currency.code());
-    out += '}';
-  }
-  out += ']';
+void totals_rows(Shape out, const BulkJob& job) {
+  out.list("operators", job.totals, [&](const BulkTotal& total) {
+    out.text("operator", total.operator_code, {.like = "house|MTN-GH"});
+    out.number("payments", total.payments);
+    out.amount("amount", total.amount, job.currency);
+    out.amount("fee", total.fee, job.currency);
+    out.currency(job.currency);
+  });
 }
 
-void append_twins(std::string& out, const BulkJob& job) {
-  append_json_name(out, "pays_again");
-  out += '[';
-  for (const auto& twin : job.twins) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "job", twin.job.text());
-    append_json_number(out, "rows", twin.rows);
-    out += '}';
-  }
-  out += ']';
+void twins_rows(Shape out, const BulkJob& job) {
+  out.list("pays_again", job.twins,
+           [&](const auto& twin) {
+             out.text("job", twin.job.text());
+             out.number("rows", twin.rows);
+           },
+           {"Approved files that pay the same, or have in the last ten days: as they are now, or were at the "
+            "approval."});
 }
 
-void append_progress(std::string& out, const BulkView& view) {
+void progress_rows(Shape out, const BulkView& view) {
   const BulkJob& job = view.job;
   const BulkCounts& counts = view.counts;
-  append_json_number(out, "paid", counts.paid);
-  append_money(out, "paid_amount", counts.paid_amount, job.currency);
-  append_money(out, "fee", counts.fee, job.currency);
-  append_json_number(out, "failed", counts.failed);
-  append_json_number(out, "cancelled", counts.cancelled);
-  append_json_name(out, "had_left");
-  out +=
-      job.state == BulkState::STOPPED && !job.approved_by.empty() ? std::to_string(counts.had_left) : "null";
-  append_json_number(out, "in_progress", counts.open);
-  append_json_number(out, "in_doubt", counts.in_doubt);
-  append_json_number(out, "not_sent", std::max<std::int64_t>(0, job.payments() - counts.all()));
+  out.number("paid", counts.paid);
+  out.amount("paid_amount", counts.paid_amount, job.currency);
+  out.amount("fee", counts.fee, job.currency);
+  out.number("failed", counts.failed);
+  out.number("cancelled", counts.cancelled, {"Of the failed rows: cancelled before they had left."});
+  out.number_or_null(
+      "had_left", job.state == BulkState::STOPPED && !job.approved_by.empty(), counts.had_left,
+      {"If it was stopped after its approval: rows that were paid or at an operator already."});
+  out.number("in_progress", counts.open);
+  out.number("in_doubt", counts.in_doubt);
+  out.number("not_sent", std::max<std::int64_t>(0, job.payments() - counts.all()));
 }
 
 /// The title that the file gives the column of this error.
@@ -84,113 +73,106 @@ std::string message_of(const BulkError& error, const BulkJob& job, Lang lang) {
   return error.column.empty() ? words : say_file("in_column", title_of(error, job), words).in(lang);
 }
 
-void append_bulk(std::string& out, const BulkView& view, Lang lang) {
+void bulk_shape(Shape out, const BulkView& view, Lang lang) {
   const BulkJob& job = view.job;
   const auto id = job.id.text();
   const Money needed = job.needed();
-  out += '{';
-  append_json_member(out, "id", id);
-  append_json_member(out, "job_id", id);
-  append_json_member(out, "file_name", job.file_name);
-  append_json_member(out, "status", public_status(job.state));
-  append_json_member(out, "state", to_string(job.state));
-  append_outcome(out, outcome_of(job, view.counts));
-  append_json_member(out, "policy", to_string(job.policy));
-  append_json_member(out, "digest", hex_of(job.digest));
-  append_json_member(out, "account", job.account.text());
-  append_json_member(out, "currency", job.currency.code());
-  append_json_nullable(out, "country", job.choices.country);
-  append_json_time(out, "pay_at", job.choices.pay_at);
-  append_json_name(out, "edits");
-  out += json_array(job.choices.edits, [](const auto& edit) {
-    JsonObject cells;
-    for (const auto& [field, typed] : edit.second) cells.text(field, typed);
-    return JsonObject()
-        .number("row", edit.first)
-        .raw("cells", edit.second.empty() ? "null" : cells.done())
-        .done();
+  out.named("Bulk");
+  out.text("id", id);
+  out.text("job_id", id, {"The same."});
+  out.text("file_name", job.file_name);
+  out.text("status", public_status(job.state), {.as = "BulkStatus"});
+  out.text("state", to_string(job.state), {.as = "BulkState"});
+  outcome_row(out, outcome_of(job, view.counts));
+  out.text("policy", to_string(job.policy), {.as = "BulkPolicy"});
+  out.text("digest", hex_of(job.digest), {"SHA-256 of the file. Send it back to approve the file."});
+  out.text("account", job.account.text());
+  out.currency(job.currency);
+  out.text_or_null("country", job.choices.country);
+  out.time("pay_at", job.choices.pay_at);
+  out.list("edits", job.choices.edits,
+           [&](const auto& edit) {
+             JsonObject cells;
+             for (const auto& [field, typed] : edit.second) cells.text(field, typed);
+             out.number("row", edit.first);
+             out.json("cells", edit.second.empty() ? "null" : cells.done(),
+                      {.says = "Null: the row is dropped.",
+                       .more = R"({"type":["object","null"],"additionalProperties":{"type":"string"}})"});
+           },
+           {"Where the job differs from its file."});
+  out.json("layout", json_of(job.layout), {.as = "BulkLayout"});
+  out.number("rows", job.rows);
+  out.number("wrong", job.wrong, {"Rows with errors, which are not paid."});
+  out.number("repeated", job.repeated, {"Rows that pay the same as an earlier row."});
+  out.number("to_be_held", job.to_be_held,
+             {"Payments that a rule would hold for two people, as the check has found."});
+  out.number("payments", job.payments());
+  out.amount("needed", needed.minor, job.currency, {"Amounts and our fees."});
+  out.amount("available", view.available.minor, job.currency);
+  totals_rows(out, job);
+  twins_rows(out, job);
+  out.number("expected_seconds", job.expected_seconds);
+  out.flag("needs_second_person", needed.minor > view.alone_max);
+  progress_rows(out, view);
+  out.text_or_null("note", job.note.in(lang), {"Why it is paused or refused."});
+  out.id_or_null("rerun_of", job.rerun_of);
+  out.id_or_null("replaces", job.replaces);
+  out.id_or_null("replaced_by", job.replaced_by);
+  out.text("uploaded_by", job.uploaded_by);
+  out.time("uploaded_at", job.uploaded_at);
+  out.text_or_null("approved_by", job.approved_by);
+  out.time("approved_at", job.approved_at);
+  out.time("started_at", job.started_at);
+  out.text_or_null("stopped_by", job.stopped_by);
+  out.time("ended_at", job.ended_at);
+  out.object("links", [&] {
+    const auto self = std::string(path) + id;
+    out.text("self", self);
+    out.text("rows", self + "/rows");
+    out.text("result", self + "/result");
+    out.text("progress", self + "/progress");
   });
-  append_json_name(out, "layout");
-  out += json_of(job.layout);
-  append_json_number(out, "rows", job.rows);
-  append_json_number(out, "wrong", job.wrong);
-  append_json_number(out, "repeated", job.repeated);
-  append_json_number(out, "to_be_held", job.to_be_held);
-  append_json_number(out, "payments", job.payments());
-  append_money(out, "needed", needed.minor, job.currency);
-  append_money(out, "available", view.available.minor, job.currency);
-  append_totals(out, job);
-  append_twins(out, job);
-  append_json_number(out, "expected_seconds", job.expected_seconds);
-  append_json_bool(out, "needs_second_person", needed.minor > view.alone_max);
-  append_progress(out, view);
-  append_json_nullable(out, "note", job.note.in(lang));
-  append_json_nullable(out, "rerun_of", job.rerun_of ? job.rerun_of.text() : "");
-  append_json_nullable(out, "replaces", job.replaces ? job.replaces.text() : "");
-  append_json_nullable(out, "replaced_by", job.replaced_by ? job.replaced_by.text() : "");
-  append_json_member(out, "uploaded_by", job.uploaded_by);
-  append_json_time(out, "uploaded_at", job.uploaded_at);
-  append_json_nullable(out, "approved_by", job.approved_by);
-  append_json_time(out, "approved_at", job.approved_at);
-  append_json_time(out, "started_at", job.started_at);
-  append_json_nullable(out, "stopped_by", job.stopped_by);
-  append_json_time(out, "ended_at", job.ended_at);
-  append_json_name(out, "links");
-  out += '{';
-  const auto self = std::string(path) + id;
-  append_json_member(out, "self", self);
-  append_json_member(out, "rows", self + "/rows");
-  append_json_member(out, "result", self + "/result");
-  append_json_member(out, "progress", self + "/progress");
-  out += "}}";
 }
 
-void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item, Lang lang) {
+void bulk_item_shape(Shape out, const BulkItem& item, const BulkJob& job, Lang lang) {
   const BulkRow& row = item.row;
   const Settlement* payment = item.payment ? &**item.payment : nullptr;
-  out += '{';
-  append_json_number(out, "row", row.number);
-  append_json_member(out, "job", job.id.text());
-  append_json_member(out, "msisdn", shown_payee(row));
-  append_json_member(out, "id_type", to_string(row.party.type));
-  append_json_member(out, "amount", shown_amount(row, job.currency));
-  append_json_member(out, "currency", job.currency.code());
-  append_json_member(out, "status", to_string(item.status()));
-  append_json_nullable(out, "reference", row.reference);
-  append_json_nullable(out, "purpose", row.purpose);
-  append_json_nullable(out, "name", row.name);
-  append_json_nullable(out, "operator", operator_of(item));
-  append_json_nullable(out, "transfer_id", payment ? payment->id.text() : "");
-  append_json_nullable(out, "operator_reference", payment ? payment->bank_reference : "");
-  append_json_nullable(
-      out, "fee",
-      payment && item.status() != BulkItemStatus::FAILED ? format_amount(payment->fee, job.currency) : "");
-  append_json_nullable(out, "payee_fee", item.payee_fee);
-  append_json_number(out, "attempts", payment ? payment->attempts : 0);
-  append_json_name(out, "same_as_row");
-  out += row.same_as != 0 ? std::to_string(row.same_as) : "null";
-  append_json_nullable(out, "rerun_in", row.rerun_in ? row.rerun_in.text() : "");
-  append_json_name(out, "errors");
-  out += '[';
-  for (const BulkError& error : row.errors) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "column", error.column);
-    append_json_member(out, "value", error.value);
-    append_json_member(out, "code", to_string(error.code));
-    append_json_member(out, "reason", error.reason.in(lang));
-    append_json_member(out, "suggestion", error.suggestion.in(lang));
-    append_json_member(out, "title", title_of(error, job));
-    append_json_member(out, "message", message_of(error, job, lang));
-    out += '}';
-  }
-  out += ']';
-  append_json_name(out, "failure");
+  out.named("BulkRow");
+  out.number("row", row.number, {"As a spreadsheet counts."});
+  out.text("job", job.id.text());
+  out.text("msisdn", shown_payee(row),
+           {"As written, if it is wrong. With another id_type: the type, a slash and the id."});
+  out.text("id_type", to_string(row.party.type),
+           {.one_of = "MSISDN|EMAIL|PERSONAL_ID|BUSINESS|DEVICE|ACCOUNT_ID|IBAN|ALIAS"});
+  out.text("amount", shown_amount(row, job.currency));
+  out.currency(job.currency);
+  out.text("status", to_string(item.status()),
+           {.one_of = "REJECTED|VALIDATED|SUBMITTED|UNKNOWN|COMPLETED|FAILED"});
+  out.text_or_null("reference", row.reference);
+  out.text_or_null("purpose", row.purpose);
+  out.text_or_null("name", row.name);
+  out.text_or_null("operator", operator_of(item));
+  out.text_or_null("transfer_id", payment ? payment->id.text() : "");
+  out.text_or_null("operator_reference", payment ? payment->bank_reference : "");
+  out.text_or_null("fee", payment && item.status() != BulkItemStatus::FAILED
+                              ? format_amount(payment->fee, job.currency)
+                              : "");
+  out.text_or_null("payee_fee", item.payee_fee,
+                   {"What the payee's house has kept of the amount, by its quote."});
+  out.number("attempts", payment ? payment->attempts : 0);
+  out.number_or_null("same_as_row", row.same_as != 0, row.same_as);
+  out.id_or_null("rerun_in", row.rerun_in);
+  out.list("errors", row.errors, [&](const BulkError& error) {
+    out.text("column", error.column);
+    out.text("value", error.value);
+    out.text("code", to_string(error.code));
+    out.text("reason", error.reason.in(lang));
+    out.text("suggestion", error.suggestion.in(lang));
+    out.text("title", title_of(error, job), {"Of the column, as the file has it."});
+    out.text("message", message_of(error, job, lang), {"All of it in sentences."});
+  });
   if (payment && payment->returned != 0)
-    out += JsonObject{}.text("code", "returned").text("detail", return_in_words(*payment).in(lang)).done();
-  else if (payment && !payment->failure_code.empty())
-    append_failure_object(out, *payment, lang);
-  else
-    out += "null";
-  out += '}';
+    return failure_row(out, "returned", Decline::none, return_in_words(*payment).in(lang));
+  failure_row(out, true, payment ? *payment : *SettlementPtr(), lang);
 }
 }  // namespace settled

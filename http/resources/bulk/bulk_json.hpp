@@ -1,13 +1,14 @@
 // Files of payments and their rows, as the API shows them.
 #pragma once
+#include "http/json/shape.hpp"
 #include "messages/bulk.hpp"
 
 #include <string>
 
 namespace settled {
 
-void append_bulk(std::string& out, const BulkView& view, Lang lang);
-void append_bulk_item(std::string& out, const BulkJob& job, const BulkItem& item, Lang lang);
+void bulk_shape(Shape out, const BulkView& view, Lang lang);
+void bulk_item_shape(Shape out, const BulkItem& item, const BulkJob& job, Lang lang);
 
 /// The operator that has the payment, or that will get it.
 const std::string& operator_of(const BulkItem& item);

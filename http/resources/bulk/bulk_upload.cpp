@@ -119,7 +119,7 @@ void answer_bulk(PendingRequest& asker, BulkFound& found, int status) {
   if (status != 200) response.headers.emplace_back("Location", "/api/v1/bulk/" + found.found->job.id.text());
   if (found.found->job.state == BulkState::CHECKING && status != 200)
     response.headers.emplace_back("Preference-Applied", "respond-async");
-  append_bulk(response.body, *found.found, asker.lang);
+  response.body = shaped(bulk_shape, *found.found, asker.lang);
   asker.answer(std::move(response));
 }
 

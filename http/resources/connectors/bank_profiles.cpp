@@ -10,20 +10,19 @@
 
 namespace settled {
 namespace {
-void append_profile(std::string& out, const BankProfile& bank, const std::vector<ConnectorView>& all) {
+void profile_shape(Shape out, const BankProfile& bank, const std::vector<ConnectorView>& all) {
   std::vector<std::string> connectors;
+  out.named("BankProfile");
   for (const ConnectorView& c : all)
     if (c.banks.empty() ||
         std::any_of(c.banks.begin(), c.banks.end(), [&](const auto& one) { return one_bank(one, bank.bic); }))
       connectors.push_back(c.name);
-  out += JsonObject{}
-             .text("bic", bank.bic)
-             .text("name", bank.name)
-             .text("status", to_string(bank.status))
-             .raw("supported_rails", json_strings(bank.supported_rails))
-             .raw("currencies", json_strings(bank.currencies))
-             .raw("connectors", json_strings(connectors))
-             .done();
+  out.text("bic", bank.bic);
+  out.text("name", bank.name);
+  out.text("status", to_string(bank.status), {.one_of = "active|suspended"});
+  out.texts("supported_rails", bank.supported_rails);
+  out.texts("currencies", bank.currencies);
+  out.texts("connectors", connectors, {"Those that name this bank, or every bank."});
 }
 
 std::string bic_in_path(Call& call) {
@@ -43,15 +42,14 @@ Task show_profiles(Call& call) {
               &FrontActors::banks, ReadConnectors{}, asker,
               [=](PendingRequest& t, const ConnectorsFound& running) {
                 if (bic.empty())
-                  return answer_list(t, "data", found.rules.banks, [&](std::string& out, const auto& one) {
-                    append_profile(out, one.second, running.connectors);
+                  return answer_list(t, "data", found.rules.banks, [&](Shape out, const auto& one) {
+                    profile_shape(out, one.second, running.connectors);
                   });
                 const BankProfile* bank = profile_of(found.rules, bic);
                 if (!bank)
                   return t.decline(
                       {Errc::not_found, "path:bic", say_decision("no_such_record", bank_type.name, bic)});
-                answer_json(t, 200,
-                            [&](std::string& out) { append_profile(out, *bank, running.connectors); });
+                answer_with(t, 200, profile_shape, *bank, running.connectors);
               });
         });
   };
@@ -80,12 +78,9 @@ Resource bank_profile_resource() {
   "supported_rails": {"type": "array", "items": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"]}, "description": "An order to this bank by another method is refused. Empty: all."},
   "currencies": {"type": "array", "items": {"type": "string"}, "description": "The same for currencies."}},
   "examples": [{"name": "Banque de Dakar", "status": "active", "supported_rails": ["LOCAL_ACH"], "currencies": ["XOF"]}]},
-"BankProfile": {"type": "object", "required": ["bic", "name", "status", "supported_rails", "currencies", "connectors"], "properties": {
-  "bic": {"type": "string"}, "name": {"type": "string"}, "status": {"enum": ["active", "suspended"]},
-  "supported_rails": {"type": "array", "items": {"type": "string"}}, "currencies": {"type": "array", "items": {"type": "string"}},
-  "connectors": {"type": "array", "items": {"type": "string"}, "description": "Those that name this bank, or every bank."}}},
 "BankProfiles": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/BankProfile"}}}}
 })json",
+          .shapes = {described<profile_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/bank-profiles",

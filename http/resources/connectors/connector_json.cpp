@@ -5,114 +5,106 @@
 
 namespace settled {
 namespace {
-/// Null, or an object with what `append` writes.
-template <class Append>
-void append_object_or_null(std::string& out, std::string_view name, bool there, Append append) {
-  append_json_name(out, name);
-  if (!there) {
-    out += "null";
-    return;
-  }
-  out += '{';
-  append();
-  out += '}';
-}
 
-void append_bank_names(std::string& out, std::string_view name, const std::vector<std::string>& banks) {
-  append_json_name(out, name);
-  out += json_strings(banks);
-}
-
-void append_setup(std::string& out, const ConnectorSetup& setup, Lang lang) {
-  append_json_member(out, "source", to_string(setup.source));
-  append_json_number(out, "version", setup.version);
-  append_json_member(out, "status", to_string(setup.status));
-  append_json_number(out, "priority", setup.priority);
-  append_json_nullable(out, "trouble", setup.trouble.in(lang));
-  append_json_name(out, "settings");
-  out += setup.settings;
-  append_json_name(out, "secrets");
-  out += json_array(setup.secrets, [](const SecretInUse& secret) {
-    std::string one = "{";
-    append_json_member(one, "setting", secret.setting);
-    append_json_member(one, "reference", secret.reference);
-    append_json_time(one, "rotated_at", secret.made_at);
-    append_json_time(one, "expires_at", secret.ends_at);
-    return one + '}';
+void setup_rows(Shape out, const ConnectorSetup& setup, Lang lang) {
+  out.text("source", to_string(setup.source), {.one_of = "file|record|sandbox"});
+  out.number("version", setup.version, {"Of the record that it runs with; 0: it has none."});
+  out.text("status", to_string(setup.status), {.one_of = "active|draining|testing"});
+  out.number("priority", setup.priority);
+  out.text_or_null("trouble", setup.trouble.in(lang), {"Why its newest settings or secrets are not in use."});
+  out.json("settings", setup.settings, {"As PUT takes them."});
+  out.list("secrets", setup.secrets, [&](const SecretInUse& secret) {
+    out.text("setting", secret.setting);
+    out.text("reference", secret.reference);
+    out.time("rotated_at", secret.made_at);
+    out.time("expires_at", secret.ends_at);
   });
 }
 }  // namespace
 
-void append_breakers(std::string& out, const RailStatus& rail) {
-  append_json_name(out, "breakers");
-  out += JsonObject{}
-             .text("send", to_string(rail.breaker))
-             .text("inquiry", to_string(rail.inquiries_paused ? BreakerState::OPEN : BreakerState::CLOSED))
-             .done();
+void breakers_rows(Shape out, const RailStatus& rail) {
+  out.object("breakers", [&] {
+    out.named("Breakers");
+    out.text("send", to_string(rail.breaker), {.one_of = "CLOSED|OPEN|HALF_OPEN"});
+    out.text("inquiry", to_string(rail.inquiries_paused ? BreakerState::OPEN : BreakerState::CLOSED),
+             {.one_of = "CLOSED|OPEN"});
+  });
 }
 
-std::string exchange_json(const BankExchange& exchange) {
-  std::string out = "{";
-  append_json_number(out, "id", exchange.id);
-  append_json_time(out, "at", exchange.at);
-  append_json_member(out, "connector", exchange.connector);
-  append_json_member(out, "operation", exchange.operation);
-  append_json_nullable(out, "settlement", exchange.settlement ? exchange.settlement.text() : "");
-  append_json_nullable(out, "trace_id", exchange.trace_id);
-  append_json_number(out, "duration_ms", (exchange.took + 999) / 1'000);
-  append_json_member(out, "outcome", exchange.outcome);
-  append_json_nullable(out, "code", exchange.code);
-  append_json_number(out, "http_status", exchange.http_status);
-  append_json_member(out, "request_line", exchange.request_line);
-  append_json_member(out, "request", exchange.request);
-  append_json_member(out, "response", exchange.response);
-  return out + '}';
+void exchange_shape(Shape out, const BankExchange& exchange) {
+  out.named("Exchange");
+  out.number("id", exchange.id);
+  out.time("at", exchange.at);
+  out.text("connector", exchange.connector);
+  out.text("operation", exchange.operation, {.like = "send|inquiry|quote|health|statement"});
+  out.id_or_null("settlement", exchange.settlement);
+  out.text_or_null("trace_id", exchange.trace_id);
+  out.number("duration_ms", (exchange.took + 999) / 1'000);
+  out.text("outcome", exchange.outcome, {.one_of = "accepted|completed|rejected|not_sent|not_found|unknown"});
+  out.text_or_null("code", exchange.code);
+  out.number("http_status", exchange.http_status, {"0: there was no answer."});
+  out.text("request_line", exchange.request_line);
+  out.text("request", exchange.request, {"Redacted, and cut after 2 KiB."});
+  out.text("response", exchange.response);
 }
 
-void append_connector(std::string& out, const ConnectorView& c, Lang lang) {
-  out += '{';
-  append_json_member(out, "name", c.name);
-  append_json_member(out, "type", c.type);
-  append_bank_names(out, "banks", c.banks);
-  append_json_member(out, "state", to_string(c.state));
-  append_bank_names(out, "unpaid_banks", c.rail.unpaid_banks);
-  append_json_time(out, "since", c.since);
-  append_json_member(out, "text", c.text.in(lang));
-  append_json_member(out, "breaker", to_string(c.rail.breaker));
-  append_json_time(out, "last_answer_at", c.rail.last_answer_at);
-  append_object_or_null(out, "last_error", c.rail.failed_at != 0, [&] {
-    append_json_time(out, "at", c.rail.failed_at);
-    append_json_member(out, "text", c.rail.failure);
+void connector_shape(Shape out, const ConnectorView& c, Lang lang) {
+  out.named("Connector");
+  out.text("name", c.name, {.like = "DAKAR"});
+  out.text("type", c.type);
+  out.texts("banks", c.banks,
+            {.says = "Who is paid over it: BICs of banks, or codes of operators. Empty: all others.",
+             .like = "DAKRSNDA|MTN-GH"});
+  out.text("state", to_string(c.state),
+           {.says = "not_paying: the bank answers inquiries, but takes no payment. locked_out: it refuses "
+                    "our account, or the TLS handshake fails.",
+            .one_of = "working|silent|recovering|held|not_paying|locked_out"});
+  out.texts("unpaid_banks", c.rail.unpaid_banks,
+            {"With not_paying: the banks or operators for which it takes no payment."});
+  out.time("since", c.since, {"Null: since the start."});
+  out.text("text", c.text.in(lang), {"What people should know, in their language. Empty if it works."});
+  out.text("breaker", to_string(c.rail.breaker), {.one_of = "CLOSED|OPEN|HALF_OPEN"});
+  out.time("last_answer_at", c.rail.last_answer_at);
+  out.object_or_null("last_error", c.rail.failed_at != 0, [&] {
+    out.time("at", c.rail.failed_at);
+    out.text("text", c.rail.failure);
   });
-  append_json_time(out, "next_check_at", c.rail.next_check_at);
-  append_json_number(out, "in_progress", c.rail.in_progress);
-  append_json_number(out, "room", c.room);
-  append_object_or_null(out, "answer_ms", c.rail.answer_times.has_value(), [&] {
-    append_json_number(out, "p50", c.rail.answer_times->p50_ms);
-    append_json_number(out, "p95", c.rail.answer_times->p95_ms);
+  out.time("next_check_at", c.rail.next_check_at);
+  out.number("in_progress", c.rail.in_progress, {"Payments at the bank now."});
+  out.number("room", c.room, {"How many may be there at once."});
+  out.object_or_null(
+      "answer_ms", c.rail.answer_times.has_value(),
+      [&] {
+        const auto times = c.rail.answer_times.value_or(RailStatus::AnswerTimes{});
+        out.number("p50", times.p50_ms);
+        out.number("p95", times.p95_ms);
+      },
+      {"Of the last minutes: half of the payments, and 95 of 100, were answered within this time."});
+  out.number("failed_calls", c.rail.failed_calls,
+             {"Payments and inquiries of the last minute that got no answer or an error."});
+  out.object("in_doubt", [&] {
+    out.extends(with(sums_shape, c.money.in_doubt));
+    out.time("oldest_at", c.money.oldest_at);
   });
-  append_json_number(out, "failed_calls", c.rail.failed_calls);
-  append_json_name(out, "in_doubt");
-  append_sums(out, c.money.in_doubt);
-  append_json_time(out, "oldest_at", c.money.oldest_at);
-  out += '}';
-  append_json_name(out, "waiting");
-  append_sums(out, c.money.waiting);
-  append_json_time(out, "first_fails_at", c.first_fails_at);
-  out += '}';
-  append_object_or_null(out, "hold", c.hold.held(), [&] {
-    append_json_member(out, "by", c.hold.by);
-    append_json_member(out, "reason", c.hold.reason);
-    append_json_time(out, "at", c.hold.at);
+  out.object("waiting",
+             [&] {
+               out.extends(with(sums_shape, c.money.waiting));
+               out.time("first_fails_at", c.first_fails_at,
+                        {"When the first of them expires if its bank does not take it."});
+             },
+             {"The money is held, and nothing is on its way."});
+  out.object_or_null("hold", c.hold.held(), [&] {
+    out.text("by", c.hold.by);
+    out.text("reason", c.hold.reason);
+    out.time("at", c.hold.at);
   });
-  append_json_nullable(out, "incident", c.incident ? c.incident.text() : "");
-  append_json_member(out, "id", c.name);
-  append_breakers(out, c.rail);
-  append_setup(out, c.setup, lang);
-  out += '}';
+  out.id_or_null("incident", c.incident, {"The open one, inc_…."});
+  out.text("id", c.name, {"Its name."});
+  breakers_rows(out, c.rail);
+  setup_rows(out, c.setup, lang);
 }
 
 void answer_document(PendingRequest& asker, const ConnectorDocument& found) {
-  if (!refused(asker, found.refusal)) answer_json(asker, 200, [&](std::string& out) { out = found.json; });
+  if (!refused(asker, found.refusal)) answer_json(asker, 200, found.json);
 }
 }  // namespace settled

@@ -11,32 +11,29 @@ Task list_exchanges(Call& call) {
   const auto query = query_of(call, {"limit", "cursor"});
   if (!query) return {};
   const ListExchanges question{name_in_path(call), number_cursor_of(call, *query), limit_of(call, *query)};
-  return ask<ExchangePage>(
-      &FrontActors::exchanges, question, [](PendingRequest& asker, const ExchangePage& page) {
-        if (refused(asker, page.refusal)) return;
-        answer_page(asker, page.exchanges, page.next > 0 ? std::to_string(page.next) : "",
-                    [](std::string& out, const BankExchange& one) { out += exchange_json(one); });
-      });
+  return ask<ExchangePage>(&FrontActors::exchanges, question,
+                           [](PendingRequest& asker, const ExchangePage& page) {
+                             if (refused(asker, page.refusal)) return;
+                             answer_page(asker, page.exchanges, page.next, exchange_shape);
+                           });
 }
 
-void append_stats(std::string& out, const ConnectorView& c, const ExchangeSums& sums) {
-  out += '{';
-  append_json_member(out, "name", c.name);
-  append_json_member(out, "state", to_string(c.state));
-  append_breakers(out, c.rail);
-  append_json_number(out, "in_progress", c.rail.in_progress);
-  append_json_name(out, "operations");
-  out += json_array(sums.operations, [](const ExchangeSums::Operation& one) {
-    return JsonObject{}
-        .text("operation", one.name)
-        .text("since", rfc3339(one.since))
-        .number("calls", one.calls)
-        .number("failures", one.failures)
-        .number("p50_ms", (one.p50 + 999) / 1'000)
-        .number("p95_ms", (one.p95 + 999) / 1'000)
-        .done();
-  });
-  out += '}';
+void stats_shape(Shape out, const ConnectorView& c, const ExchangeSums& sums) {
+  out.named("ConnectorStats");
+  out.text("name", c.name);
+  out.text("state", to_string(c.state));
+  breakers_rows(out, c.rail);
+  out.number("in_progress", c.rail.in_progress);
+  out.list("operations", sums.operations,
+           [&](const ExchangeSums::Operation& one) {
+             out.text("operation", one.name);
+             out.text("since", rfc3339(one.since), {.as = "Time"});
+             out.number("calls", one.calls);
+             out.number("failures", one.failures, {"Calls without a clear answer."});
+             out.number("p50_ms", (one.p50 + 999) / 1'000);
+             out.number("p95_ms", (one.p95 + 999) / 1'000);
+           },
+           {"Of the last day, and of at most the last 10,000 calls."});
 }
 
 Task show_stats(Call& call) {
@@ -48,9 +45,7 @@ Task show_stats(Call& call) {
                                    context.ask<ExchangeSums>(
                                        &FrontActors::exchanges, SumExchanges{name}, asker,
                                        [found](PendingRequest& last, const ExchangeSums& sums) {
-                                         answer_json(last, 200, [&](std::string& out) {
-                                           append_stats(out, found.connectors.at(0), sums);
-                                         });
+                                         answer_with(last, 200, stats_shape, found.connectors.at(0), sums);
                                        });
                                  });
   };
@@ -80,18 +75,6 @@ Task show_certification(Call& call) {
 
 Resource exchange_resource() {
   return {.schemas = R"json({
-"Exchange": {"type": "object", "required": ["id", "at", "connector", "operation", "settlement", "trace_id", "duration_ms", "outcome", "code", "http_status", "request_line", "request", "response"], "properties": {
-  "id": {"type": "integer"}, "at": {"$ref": "#/components/schemas/Time"}, "connector": {"type": "string"},
-  "operation": {"type": "string", "examples": ["send", "inquiry", "quote", "health", "statement"]},
-  "settlement": {"type": ["string", "null"]}, "trace_id": {"type": ["string", "null"]}, "duration_ms": {"type": "integer"},
-  "outcome": {"enum": ["accepted", "completed", "rejected", "not_sent", "not_found", "unknown"]}, "code": {"type": ["string", "null"]},
-  "http_status": {"type": "integer", "description": "0: there was no answer."}, "request_line": {"type": "string"},
-  "request": {"type": "string", "description": "Redacted, and cut after 2 KiB."}, "response": {"type": "string"}}},
-"ConnectorStats": {"type": "object", "required": ["name", "state", "breakers", "in_progress", "operations"], "properties": {
-  "name": {"type": "string"}, "state": {"type": "string"}, "breakers": {"$ref": "#/components/schemas/Breakers"}, "in_progress": {"type": "integer"},
-  "operations": {"type": "array", "description": "Of the last day, and of at most the last 10,000 calls.", "items": {"type": "object",
-    "required": ["operation", "since", "calls", "failures", "p50_ms", "p95_ms"], "properties": {"operation": {"type": "string"}, "since": {"$ref": "#/components/schemas/Time"},
-    "calls": {"type": "integer"}, "failures": {"type": "integer", "description": "Calls without a clear answer."}, "p50_ms": {"type": "integer"}, "p95_ms": {"type": "integer"}}}}}},
 "TestPayment": {"type": "object", "additionalProperties": false, "properties": {
   "bank": {"type": "string", "description": "The payee's bank or operator. Left out: the connector's first."}, "from_bank": {"$ref": "#/components/schemas/Bic"},
   "payee": {"type": "string", "description": "A test number of the operator. Only the sandbox needs none."},
@@ -110,6 +93,7 @@ Resource exchange_resource() {
   "connector": {"type": "string"}, "type": {"type": "string"}, "version": {"type": "integer"}, "address": {"type": "string"},
   "amount": {"type": "string"}, "currency": {"type": "string"}, "by": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}}}
 })json",
+          .shapes = {described<exchange_shape>, described<stats_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/connectors/{name}/logs",

@@ -15,21 +15,22 @@
 
 namespace settled {
 namespace {
+void account_proposal_shape(Shape out, const AccountChanged& changed, std::string_view kind) {
+  const auto path = "/api/v1/records/" + std::string(kind) + '/' + percent_encoded(changed.proposal);
+  out.named("FundingProposal");
+  out.text("id", changed.account.id.text(), {"Of the account."});
+  out.text("waits_for", "approval", {.more = R"({"const":"approval"})"});
+  out.text("record", changed.proposal);
+  out.text("shown", changed.shown, {"What the second person approves."});
+  out.text("digest", hex_of(sha256(changed.shown)));
+  out.text("approve", path + "/approve", {"Where to send the digest."});
+  out.json("account", account_json(changed.account),
+           {.says = "As it is until the approval.", .as = "Account"});
+}
+
 /// A change that waits for a second person, who approves it as a record of this type.
 void answer_proposal(PendingRequest& asker, const AccountChanged& changed, const RecordType& type) {
-  answer_json(asker, 202, [&](std::string& out) {
-    const auto path = "/api/v1/records/" + std::string(type.name) + '/' + percent_encoded(changed.proposal);
-    out += '{';
-    append_json_member(out, "id", changed.account.id.text());
-    append_json_member(out, "waits_for", "approval");
-    append_json_member(out, "record", changed.proposal);
-    append_json_member(out, "shown", changed.shown);
-    append_json_member(out, "digest", hex_of(sha256(changed.shown)));
-    append_json_member(out, "approve", path + "/approve");
-    append_json_name(out, "account");
-    append_account(out, changed.account);
-    out += '}';
-  });
+  answer_with(asker, 202, account_proposal_shape, changed, type.name);
 }
 
 Task open(Call& call) {
@@ -48,7 +49,7 @@ Task open(Call& call) {
                                auto response = json_response(201);
                                response.headers.emplace_back("Location",
                                                              "/api/v1/accounts/" + opened.id.text());
-                               append_account(response.body, opened);
+                               response.body = account_json(opened);
                                asker.answer(std::move(response));
                              });
 }
@@ -73,7 +74,8 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
   question.after = cursor_of(call, *query);
   only_own(call.viewer(), question);
   return search<AccountPage>(std::move(question), [](PendingRequest& asker, const AccountPage& page) {
-    answer_page(asker, page.accounts, page.next ? base32(page.next) : "", append_account);
+    answer_page(asker, page.accounts, page.next,
+                [](Shape out, const Account& one) { stored_shape(out, account_json(one)); });
   });
 }
 Task list_accounts(Call& call) { return list_of_kind(call, ""); }
@@ -96,7 +98,7 @@ Task show_account(Call& call) {
   const auto id = id_in_path<AccountId>(call);
   if (!id) return {};
   return with_account(*id, [](PendingRequest& asker, const Account& account) {
-    answer_json(asker, 200, [&](std::string& out) { append_account(out, account); });
+    answer_json(asker, 200, account_json(account));
     return Task{};
   });
 }
@@ -140,12 +142,13 @@ Task change(Call& call) {
       asker.refuse(problem_of(std::move(errors), MoneyState::untouched));
       return Task{};
     }
-    return ask<AccountChanged>(
-        &FrontActors::ledger, std::move(question), [](PendingRequest& t, const AccountChanged& changed) {
-          if (refused(t, changed.refusal)) return;
-          if (!changed.proposal.empty()) return answer_proposal(t, changed, account_terms_type);
-          answer_json(t, 200, [&](std::string& out) { append_account(out, changed.account); });
-        });
+    return ask<AccountChanged>(&FrontActors::ledger, std::move(question),
+                               [](PendingRequest& t, const AccountChanged& changed) {
+                                 if (refused(t, changed.refusal)) return;
+                                 if (!changed.proposal.empty())
+                                   return answer_proposal(t, changed, account_terms_type);
+                                 answer_json(t, 200, account_json(changed.account));
+                               });
   });
 }
 
@@ -158,13 +161,18 @@ Task list_entries(Call& call) {
   question.limit = limit_of(call, *query);
   question.before = number_cursor_of(call, *query);
   return with_account(*id, [question](PendingRequest&, const Account& account) {
-    return ask<EntryPage>(
-        &FrontActors::reader, question,
-        [currency = account.currency](PendingRequest& asker, const EntryPage& page) {
-          answer_page(asker, page.entries, page.next > 0 ? std::to_string(page.next) : "",
-                      [&](std::string& out, const EntryView& entry) { append_entry(out, entry, currency); });
-        });
+    return ask<EntryPage>(&FrontActors::reader, question,
+                          [currency = account.currency](PendingRequest& asker, const EntryPage& page) {
+                            answer_page(asker, page.entries, page.next, with(entry_shape, currency));
+                          });
   });
+}
+
+void funded_shape(Shape out, const AccountChanged& changed, Money amount) {
+  out.named("Funded");
+  out.json("account", account_json(changed.account), {.as = "Account"});
+  out.text("journal", changed.journal.text());
+  out.money(amount);
 }
 
 Task fund(Call& call) {
@@ -188,15 +196,7 @@ Task fund(Call& call) {
                                  return answer_proposal(asker, changed, funding_type);
                                auto response = json_response(201);
                                if (changed.replayed) mark_replayed(response);
-                               std::string& out = response.body;
-                               out += '{';
-                               append_json_name(out, "account");
-                               append_account(out, changed.account);
-                               append_json_member(out, "journal", changed.journal.text());
-                               append_json_member(out, "amount",
-                                                  format_amount(amount.minor, amount.currency));
-                               append_json_member(out, "currency", amount.currency.code());
-                               out += '}';
+                               response.body = shaped(funded_shape, changed, amount);
                                asker.answer(std::move(response));
                              });
 }
@@ -215,20 +215,9 @@ Resource account_resource() {
 "Funding": {"type": "object", "additionalProperties": false, "required": ["amount", "currency"], "properties": {
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "reference": {"type": "string", "minLength": 1, "maxLength": 35, "description": "Of the payment, as in the bank's statement. An account gets the money of a reference once. Required in production."},
-  "value_date": {"type": "string", "format": "date"}}},
-"FundingProposal": {"type": "object", "required": ["id", "waits_for", "record", "shown", "digest", "approve"], "properties": {
-  "id": {"type": "string", "description": "Of the account."},
-  "waits_for": {"const": "approval"}, "record": {"type": "string"}, "shown": {"type": "string", "description": "What the second person approves."},
-  "digest": {"type": "string"}, "approve": {"type": "string", "description": "Where to send the digest."},
-  "account": {"$ref": "#/components/schemas/Account", "description": "As it is until the approval."}}},
-"Funded": {"type": "object", "required": ["account", "journal", "amount", "currency"], "properties": {
-  "account": {"$ref": "#/components/schemas/Account"}, "journal": {"type": "string"},
-  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"}}},
-"Entry": {"type": "object", "required": ["version", "journal", "amount", "currency", "direction", "balance_after", "at"], "properties": {
-  "version": {"type": "integer"}, "journal": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"},
-  "currency": {"$ref": "#/components/schemas/Currency"}, "direction": {"enum": ["debit", "credit"]},
-  "balance_after": {"$ref": "#/components/schemas/AmountText"}, "at": {"$ref": "#/components/schemas/Time"}}}
+  "value_date": {"type": "string", "format": "date"}}}
 })json",
+          .shapes = {described<entry_shape>, described<account_proposal_shape>, described<funded_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/accounts",

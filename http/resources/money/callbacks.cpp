@@ -14,13 +14,14 @@
 
 namespace settled {
 namespace {
+void thanks_shape(Shape out, std::string_view finding) {
+  out.named("CallbackReceived");
+  out.flag("received", true, {"The operator is asked for the payment's state."});
+  out.text("finding", finding, {.one_of = "expected|before_the_answer|already_final|other_amount"});
+}
+
 void thank(PendingRequest& asker, std::string_view finding) {
-  answer_json(asker, 200, [&](std::string& out) {
-    out += '{';
-    append_json_bool(out, "received", true);
-    append_json_member(out, "finding", finding);
-    out += '}';
-  });
+  answer_with(asker, 200, thanks_shape, finding);
 }
 
 /// Nothing that the operator says can change these two.
@@ -81,11 +82,6 @@ Route route(std::string_view method) {
 }  // namespace
 
 Resource callback_resource() {
-  return {.schemas = R"json({
-"CallbackReceived": {"type": "object", "required": ["received", "finding"], "properties": {
-  "finding": {"enum": ["expected", "before_the_answer", "already_final", "other_amount"]},
-  "received": {"type": "boolean", "description": "The operator is asked for the payment's state."}}}
-})json",
-          .routes = {route("POST"), route("PUT")}};
+  return {.shapes = {described<thanks_shape>}, .routes = {route("POST"), route("PUT")}};
 }
 }  // namespace settled

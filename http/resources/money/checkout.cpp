@@ -14,6 +14,12 @@
 
 namespace settled {
 namespace {
+void payment_token_shape(Shape out, const std::string& token, Micros ends_at) {
+  out.named("PaymentToken");
+  out.text("token", token, {"For the header Authorization: Bearer of POST /api/v1/checkout."});
+  out.text("expires_at", rfc3339(ends_at), {.as = "Time"});
+}
+
 Task issue_payment_token(Call& call) {
   const auto terms = body_of(call, parse_checkout_terms(call.request.body));
   if (!terms) return {};
@@ -27,27 +33,26 @@ Task issue_payment_token(Call& call) {
           account.currency != currency)
         return asker->decline({Errc::invalid_value, "/account", say("not_allowed", id.text()),
                                say_access("an_open_wallet", currency.code())});
-      answer_json(*asker, 201, [&](std::string& out) {
-        out = JsonObject{}.text("token", token).text("expires_at", rfc3339(ends_at)).done();
-      });
+      answer_with(*asker, 201, payment_token_shape, token, ends_at);
     };
     find_account(context, asker, id, answer, "/account");
   };
+}
+
+void checkout_shape(Shape out, const SettlementPtr& first, const PaymentView* now, bool ended) {
+  out.named("Checkout");
+  out.text("id", first->id.text());
+  out.text("status", now ? payment_state(now->legs) : "INITIATED", {.as = "PaymentState"});
+  outcome_row(out, now ? payment_outcome(now->legs) : PaymentOutcome::pending);
+  out.flag("final", ended);
+  out.text_or_null("decline", ended ? to_string(last_leg(now->legs).decline) : "", {.like = "no_funds"});
 }
 
 /// A stranger reads it. So it has no fee, and no words about accounts, lists or rules.
 void answer_checkout(FrontContext context, const PendingPtr& asker, const Submission& submission) {
   const auto answer = [asker, first = submission.settlement](const PaymentView* now) {
     const bool ended = now && payment_ended(*now);
-    answer_json(*asker, ended ? 200 : 202, [&](std::string& out) {
-      out += '{';
-      append_json_member(out, "id", first->id.text());
-      append_json_member(out, "status", now ? payment_state(now->legs) : "INITIATED");
-      append_outcome(out, now ? payment_outcome(now->legs) : PaymentOutcome::pending);
-      append_json_bool(out, "final", ended);
-      append_json_nullable(out, "decline", ended ? to_string(last_leg(now->legs).decline) : "");
-      out += '}';
-    });
+    answer_with(*asker, ended ? 200 : 202, checkout_shape, first, now, ended);
   };
   await_payment(context, asker, submission.settlement->id,
                 asker->orders->wait.value_or(std::chrono::seconds(0)), answer);
@@ -83,16 +88,11 @@ Resource checkout_resource() {
   "account": {"type": "string", "description": "The wallet that gets the money, acc_…."},
   "reference": {"type": "string", "maxLength": 64}, "description": {"type": "string", "maxLength": 140},
   "expires_in_s": {"type": "integer", "minimum": 1, "maximum": 3600, "default": 900}}},
-"PaymentToken": {"type": "object", "required": ["token", "expires_at"], "properties": {
-  "token": {"type": "string", "description": "For the header Authorization: Bearer of POST /api/v1/checkout."},
-  "expires_at": {"$ref": "#/components/schemas/Time"}}},
 "CheckoutPayer": {"type": "object", "additionalProperties": false, "required": ["payer_msisdn"], "properties": {
   "payer_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "payer_operator": {"$ref": "#/components/schemas/OperatorCode"},
-  "device": {"type": "string", "maxLength": 64}}},
-"Checkout": {"type": "object", "required": ["id", "status", "final", "decline"], "properties": {
-  "id": {"type": "string"}, "status": {"$ref": "#/components/schemas/PaymentState"}, "final": {"type": "boolean"},
-  "decline": {"type": ["string", "null"], "examples": ["no_funds"]}}}
+  "device": {"type": "string", "maxLength": 64}}}
 })json",
+          .shapes = {described<payment_token_shape>, described<checkout_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/payment-tokens",

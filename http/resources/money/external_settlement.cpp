@@ -59,15 +59,24 @@ HubNotice read_notice(JsonFields& fields) {
 std::string amount_text(const Money& money) { return format_amount(std::abs(money.minor), money.currency); }
 
 /// The notice with its names in camel case, without the closing brace.
-void append_notice(std::string& out, const HubNotice& notice) {
-  out += '{';
-  append_json_member(out, "participantId", notice.participant);
-  append_json_member(out, "amount", amount_text(notice.amount));
-  append_json_member(out, "currency", notice.amount.currency.code());
-  append_json_member(out, "reference", notice.reference);
-  if (notice.direction != HubDirection::not_said)
-    append_json_member(out, "type", to_string(notice.direction));
-  append_json_time(out, "notifiedAt", notice.at);
+void notice_rows(Shape out, const HubNotice& notice) {
+  out.text("participantId", notice.participant);
+  out.text("amount", amount_text(notice.amount), {.as = "AmountText"});
+  out.currency(notice.amount.currency);
+  out.text("reference", notice.reference);
+  out.only_if(notice.direction != HubDirection::not_said)
+      .text("type", to_string(notice.direction), {.one_of = "paid|received"});
+  out.time("notifiedAt", notice.at);
+}
+
+void notice_answer_shape(Shape out, const HubNotice& notice, const std::string& receipt) {
+  out.named("HubNoticeAnswer");
+  notice_rows(out, notice);
+  out.number("settlementId", notice.settlement);
+  out.text("status", to_string(notice.verdict),
+           {.says = "unverified: the hub did not answer. The notice is kept, and checked when it does.",
+            .one_of = "accepted|unverified|refused"});
+  out.text_or_null("receipt", receipt, {"Signed by this service. The same notice always has the same one."});
 }
 
 void answer_notice(PendingRequest& asker, const HubNoticeAnswered& answered) {
@@ -78,12 +87,7 @@ void answer_notice(PendingRequest& asker, const HubNoticeAnswered& answered) {
   const auto status = "/external-settlement/" + std::to_string(notice.settlement) + "/status";
   response.headers.emplace_back("Location", status);
   if (answered.replayed) mark_replayed(response);
-  std::string& out = response.body;
-  append_notice(out, notice);
-  append_json_number(out, "settlementId", notice.settlement);
-  append_json_member(out, "status", to_string(notice.verdict));
-  append_json_nullable(out, "receipt", answered.receipt);
-  out += '}';
+  response.body = shaped(notice_answer_shape, notice, answered.receipt);
   asker.answer(std::move(response));
 }
 
@@ -120,69 +124,48 @@ Task notify(Call& call) {
 }
 
 /// A list of an answer: `append(out, item)` writes each item that `wanted` lets pass.
-template <class Items, class Wanted, class Append>
-void append_some(std::string& out, std::string_view name, const Items& items, Wanted wanted, Append append) {
-  append_json_name(out, name);
-  out += '[';
-  for (const auto& item : items) {
-    if (!wanted(item)) continue;
-    if (out.back() != '[') out += ',';
-    append(out, item);
-  }
-  out += ']';
-}
-
-void append_due(std::string& out, const HubDue& due) {
-  out += '{';
-  append_json_member(out, "participantId", due.participant);
-  append_json_member(out, "amount", amount_text(due.net));
-  append_json_member(out, "currency", due.net.currency.code());
-  append_json_member(out, "type", to_string(due.net.minor > 0 ? HubDirection::paid : HubDirection::received));
-  out += '}';
+template <class Item>
+std::vector<Item> only(std::vector<Item> items, const auto& wanted) {
+  std::erase_if(items, std::not_fn(wanted));
+  return items;
 }
 
 std::string_view state_of(const HubCase& one) { return one.read_at == 0 ? "" : to_string(one.hub.state); }
 
 /// `own`: a participant sees who is missing, but amounts and references only of itself. Empty: all is shown.
-void append_status(std::string& out, const HubCase& one, const HubPolicy& policy, const std::string& own,
+void notices_shape(Shape out, const HubCase& one, const HubPolicy& policy, const std::string& own,
                    Lang lang) {
   const auto progress = progress_of(one.hub, one.notices, policy);
+  out.named("ExternalSettlementStatus");
   const auto mine = [&](const std::string& participant) { return own.empty() || participant == own; };
-  const auto with = [&](HubVerdict verdict) {
+  const auto judged = [&](HubVerdict verdict) {
     return [=](const HubNotice& notice) { return notice.verdict == verdict && mine(notice.participant); };
   };
-  out += '{';
-  append_json_number(out, "settlementId", one.id);
-  append_json_nullable(out, "state", state_of(one));
-  append_outcome(out, outcome_of(one.hub.state));
-  append_json_bool(out, "quorum", one.quorum_at != 0 || progress.quorum);
-  append_json_time(out, "cutOff", cut_off_of(one, policy));
-  append_some(out, "notified", one.notices, with(HubVerdict::accepted),
-              [](std::string& to, const HubNotice& notice) {
-                append_notice(to, notice);
-                append_json_bool(to, "evidence", notice.evidence);
-                to += '}';
-              });
-  append_some(
-      out, "missing", progress.dues, [](const HubDue& due) { return due.missing; },
-      [&](std::string& to, const HubDue& due) {
-        if (mine(due.participant)) return append_due(to, due);
-        to += '{';
-        append_json_member(to, "participantId", due.participant);
-        to += '}';
-      });
-  append_some(out, "unverified", one.notices, with(HubVerdict::unverified),
-              [](std::string& to, const HubNotice& notice) {
-                append_notice(to, notice);
-                to += '}';
-              });
-  append_some(out, "mismatched", one.notices, with(HubVerdict::refused),
-              [lang](std::string& to, const HubNotice& notice) {
-                append_notice(to, notice);
-                append_json_member(to, "reason", notice.why.in(lang));
-                to += '}';
-              });
-  out += '}';
+  out.number("settlementId", one.id);
+  out.text_or_null(
+      "state", state_of(one),
+      {.says = "At the hub. Null: it has not answered yet.", .like = "PENDING_SETTLEMENT|SETTLED"});
+  outcome_row(out, outcome_of(one.hub.state));
+  out.flag("quorum", one.quorum_at != 0 || progress.quorum, {"Enough participants have notified."});
+  out.time("cutOff", cut_off_of(one, policy));
+  out.list("notified", only(one.notices, judged(HubVerdict::accepted)), [&](const HubNotice& notice) {
+    notice_rows(out, notice);
+    out.flag("evidence", notice.evidence);
+  });
+  out.list("missing", only(progress.dues, [](const HubDue& due) { return due.missing; }),
+           [&](const HubDue& due) {
+             out.text("participantId", due.participant);
+             const Shape own_due = out.only_if(mine(due.participant));
+             own_due.text("amount", amount_text(due.net));
+             own_due.currency(due.net.currency);
+             own_due.text("type", to_string(due.net.minor > 0 ? HubDirection::paid : HubDirection::received));
+           });
+  out.list("unverified", only(one.notices, judged(HubVerdict::unverified)),
+           [&](const HubNotice& notice) { notice_rows(out, notice); });
+  out.list("mismatched", only(one.notices, judged(HubVerdict::refused)), [&](const HubNotice& notice) {
+    notice_rows(out, notice);
+    out.text("reason", notice.why.in(lang));
+  });
 }
 
 Task status(Call& call) {
@@ -197,8 +180,7 @@ Task status(Call& call) {
         if (!own.empty() && one.read_at != 0 &&
             std::none_of(one.hub.accounts.begin(), one.hub.accounts.end(), takes_part))
           return asker.refuse(nothing_here(say_hub("not_in_hub_settlement", own, one.id)));
-        answer_json(asker, 200,
-                    [&](std::string& out) { append_status(out, one, found.policy, own, asker.lang); });
+        answer_with(asker, 200, notices_shape, one, found.policy, own, asker.lang);
       });
 }
 
@@ -218,58 +200,58 @@ Text rule_of(const HubPolicy& policy) {
   return {};
 }
 
-void append_participant(std::string& out, const HubDue& due) {
-  out += '{';
-  append_json_member(out, "name", due.participant);
-  append_json_member(out, "amount", amount_text(due.net));
-  append_json_member(out, "currency", due.net.currency.code());
-  append_json_member(out, "pays", due.net.minor > 0 ? "out" : due.net.minor < 0 ? "in" : "nothing");
-  append_json_member(out, "state",
-                     due.notified_at != 0 ? "notified"
-                     : due.missing        ? "missing"
-                                          : "not_needed");
-  append_json_nullable(out, "reference", due.reference);
-  append_json_time(out, "notified_at", due.notified_at);
-  out += '}';
+void participant_shape(Shape out, const HubDue& due) {
+  out.text("name", due.participant);
+  out.text("amount", amount_text(due.net), {.as = "AmountText"});
+  out.currency(due.net.currency);
+  out.text("pays",
+           due.net.minor > 0   ? "out"
+           : due.net.minor < 0 ? "in"
+                               : "nothing",
+           {.one_of = "out|in|nothing"});
+  out.text("state",
+           due.notified_at != 0 ? "notified"
+           : due.missing        ? "missing"
+                                : "not_needed",
+           {.one_of = "notified|missing|not_needed"});
+  out.text_or_null("reference", due.reference);
+  out.time("notified_at", due.notified_at);
 }
 
-void append_case(std::string& out, const HubCase& one, const HubPolicy& policy, Lang lang) {
+void case_shape(Shape out, const HubCase& one, const HubPolicy& policy, Lang lang) {
   const auto progress = progress_of(one.hub, one.notices, policy);
-  const auto all = [](const auto&) { return true; };
-  out += '{';
-  append_json_number(out, "id", one.id);
-  append_json_nullable(out, "state", state_of(one));
-  append_outcome(out, outcome_of(one.hub.state));
-  append_json_time(out, "created_at", one.hub.created_at);
-  append_json_time(out, "cut_off", cut_off_of(one, policy));
-  append_json_member(out, "rule", rule_of(policy).in(lang));
-  append_json_bool(out, "quorum", one.quorum_at != 0 || progress.quorum);
-  append_json_time(out, "quorum_at", one.quorum_at);
-  append_json_nullable(out, "trouble", one.trouble);
-  append_json_time(out, "read_at", one.read_at);
-  append_some(out, "participants", progress.dues, all, append_participant);
-  append_some(
-      out, "open_notices", one.notices, [](const HubNotice& n) { return n.verdict != HubVerdict::accepted; },
-      [lang](std::string& to, const HubNotice& notice) {
-        to += '{';
-        append_json_member(to, "participant", notice.participant);
-        append_json_member(to, "amount", amount_text(notice.amount));
-        append_json_member(to, "currency", notice.amount.currency.code());
-        append_json_member(to, "reference", notice.reference);
-        append_json_member(to, "state", to_string(notice.verdict));
-        append_json_nullable(to, "reason", notice.why.in(lang));
-        append_json_time(to, "at", notice.at);
-        to += '}';
-      });
-  append_some(out, "steps", one.steps, all, [](std::string& to, const HubStepTaken& step) {
-    to += '{';
-    append_json_member(to, "to", to_string(step.to));
-    append_json_time(to, "at", step.intended_at);
-    append_json_time(to, "answered_at", step.answered_at);
-    append_json_nullable(to, "answer", step.answer);
-    to += '}';
-  });
-  out += '}';
+  out.named("HubSettlement");
+  out.number("id", one.id, {.more = R"({"examples":[32]})"});
+  out.text_or_null("state", state_of(one));
+  outcome_row(out, outcome_of(one.hub.state));
+  out.time("created_at", one.hub.created_at);
+  out.time("cut_off", cut_off_of(one, policy), {"For notices. A later one still counts."});
+  out.text("rule", rule_of(policy).in(lang), {"Whose notices close it."});
+  out.flag("quorum", one.quorum_at != 0 || progress.quorum);
+  out.time("quorum_at", one.quorum_at);
+  out.text_or_null("trouble", one.trouble, {"Why it does not go on, as the hub says."});
+  out.time("read_at", one.read_at);
+  out.list("participants", progress.dues, participant_shape);
+  out.list("open_notices",
+           only(one.notices, [](const HubNotice& n) { return n.verdict != HubVerdict::accepted; }),
+           [&](const HubNotice& notice) {
+             out.text("participant", notice.participant);
+             out.text("amount", amount_text(notice.amount), {.as = "AmountText"});
+             out.currency(notice.amount.currency);
+             out.text("reference", notice.reference);
+             out.text("state", to_string(notice.verdict), {.one_of = "unverified|refused"});
+             out.text_or_null("reason", notice.why.in(lang));
+             out.time("at", notice.at);
+           },
+           {"Notices that do not count: unverified or refused."});
+  out.list("steps", one.steps,
+           [&](const HubStepTaken& step) {
+             out.text("to", to_string(step.to));
+             out.time("at", step.intended_at);
+             out.time("answered_at", step.answered_at);
+             out.text_or_null("answer", step.answer);
+           },
+           {"Calls that changed something at the hub."});
 }
 
 Task list_hub_cases(Call& call) {
@@ -284,9 +266,7 @@ Task list_hub_cases(Call& call) {
                               .limit = limit_of(call, *query),
                               .filter = filter};
   return ask_hub<HubCasesFound>(question, [](PendingRequest& asker, const HubCasesFound& found) {
-    answer_page(
-        asker, found.cases, found.next == 0 ? "" : std::to_string(found.next),
-        [&](std::string& out, const HubCase& one) { append_case(out, one, found.policy, asker.lang); });
+    answer_page(asker, found.cases, found.next, with(case_shape, found.policy, asker.lang));
   });
 }
 
@@ -296,14 +276,13 @@ Task show_hub_case(Call& call) {
   if (!id) return {};
   return ask_hub<HubCasesFound>(ReadHubCase{*id}, [](PendingRequest& asker, const HubCasesFound& found) {
     if (refused(asker, found.refusal)) return;
-    answer_json(asker, 200,
-                [&](std::string& out) { append_case(out, found.cases.at(0), found.policy, asker.lang); });
+    answer_with(asker, 200, case_shape, found.cases.at(0), found.policy, asker.lang);
   });
 }
 }  // namespace
 
-void append_hub_status(std::string& out, const HubCaseView& view, const std::string& own, Lang lang) {
-  append_status(out, view.one, view.policy, own, lang);
+void hub_status_shape(Shape out, const HubCaseView& view, const std::string& own, Lang lang) {
+  notices_shape(out, view.one, view.policy, own, lang);
 }
 
 Resource external_settlement_resource() {
@@ -314,33 +293,9 @@ Resource external_settlement_resource() {
   "settledAt": {"type": "string", "format": "date-time", "description": "Is checked, and not recorded."},
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "reference": {"type": "string", "minLength": 1, "maxLength": 50, "examples": ["RTGS-2024-001"], "description": "Of the bank transfer. The same one again is the same notice."},
-  "type": {"enum": ["paid", "received"], "description": "Which way the money went. Left out: as the hub has it."}}},
-"HubNoticeAnswer": {"type": "object", "required": ["settlementId", "participantId", "amount", "currency", "reference", "notifiedAt", "status"], "properties": {
-  "settlementId": {"type": "integer"}, "participantId": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"},
-  "currency": {"$ref": "#/components/schemas/Currency"}, "reference": {"type": "string"}, "type": {"enum": ["paid", "received"]},
-  "notifiedAt": {"$ref": "#/components/schemas/Time"},
-  "status": {"enum": ["accepted", "unverified", "refused"], "description": "unverified: the hub did not answer. The notice is kept, and checked when it does."},
-  "receipt": {"type": ["string", "null"], "description": "Signed by this service. The same notice always has the same one."}}},
-"ExternalSettlementStatus": {"type": "object", "required": ["settlementId", "state", "quorum", "notified", "missing", "unverified", "mismatched"], "properties": {
-  "settlementId": {"type": "integer"}, "state": {"type": ["string", "null"], "examples": ["PENDING_SETTLEMENT", "SETTLED"], "description": "At the hub. Null: it has not answered yet."},
-  "quorum": {"type": "boolean", "description": "Enough participants have notified."}, "cutOff": {"$ref": "#/components/schemas/Time"},
-  "notified": {"type": "array", "items": {"type": "object"}}, "missing": {"type": "array", "items": {"type": "object"}},
-  "unverified": {"type": "array", "items": {"type": "object"}}, "mismatched": {"type": "array", "items": {"type": "object"}}}},
-"HubSettlement": {"type": "object", "required": ["id", "state", "created_at", "cut_off", "rule", "quorum", "participants", "open_notices", "steps"], "properties": {
-  "id": {"type": "integer", "examples": [32]}, "state": {"type": ["string", "null"]}, "created_at": {"$ref": "#/components/schemas/Time"},
-  "cut_off": {"$ref": "#/components/schemas/Time", "description": "For notices. A later one still counts."},
-  "rule": {"type": "string", "description": "Whose notices close it."}, "quorum": {"type": "boolean"}, "quorum_at": {"$ref": "#/components/schemas/Time"},
-  "trouble": {"type": ["string", "null"], "description": "Why it does not go on, as the hub says."}, "read_at": {"$ref": "#/components/schemas/Time"},
-  "participants": {"type": "array", "items": {"type": "object", "required": ["name", "amount", "currency", "pays", "state"], "properties": {
-    "name": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-    "pays": {"enum": ["out", "in", "nothing"]}, "state": {"enum": ["notified", "missing", "not_needed"]},
-    "reference": {"type": ["string", "null"]}, "notified_at": {"$ref": "#/components/schemas/Time"}}}},
-  "open_notices": {"type": "array", "description": "Notices that do not count: unverified or refused.", "items": {"type": "object", "properties": {
-    "participant": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-    "reference": {"type": "string"}, "state": {"enum": ["unverified", "refused"]}, "reason": {"type": ["string", "null"]}, "at": {"$ref": "#/components/schemas/Time"}}}},
-  "steps": {"type": "array", "description": "Calls that changed something at the hub.", "items": {"type": "object", "properties": {
-    "to": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}, "answered_at": {"$ref": "#/components/schemas/Time"}, "answer": {"type": ["string", "null"]}}}}}}
+  "type": {"enum": ["paid", "received"], "description": "Which way the money went. Left out: as the hub has it."}}}
 })json",
+      .shapes = {described<notice_answer_shape>, described<notices_shape>, described<case_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/external-settlement/{settlementId}",

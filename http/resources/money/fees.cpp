@@ -29,17 +29,13 @@ QuoteRequest read_quote(JsonFields& fields, const JsonTree&, std::vector<Refusal
   return request;
 }
 
-void append_quote(std::string& out, const Money& asked, const Fee& fee) {
-  const auto show = [&](std::int64_t minor) { return format_amount(minor, asked.currency); };
-  out += '{';
-  append_json_member(out, "amount", show(asked.minor));
-  append_json_member(out, "currency", asked.currency.code());
-  append_json_member(out, "fee", show(fee.minor));
-  append_json_member(out, "fee_paid_by", fee.payee_pays ? "receiver" : "sender");
-  append_json_member(out, "sender_pays",
-                     show(fee.payee_pays ? asked.minor : must_add(asked.minor, fee.minor)));
-  append_json_member(out, "receiver_gets", show(fee.payee_pays ? asked.minor - fee.minor : asked.minor));
-  out += '}';
+void quote_shape(Shape out, const Money& asked, const Fee& fee) {
+  out.named("Quote");
+  out.money(asked);
+  out.amount("fee", fee.minor, asked.currency);
+  out.text("fee_paid_by", fee.payee_pays ? "receiver" : "sender", {.one_of = "sender|receiver"});
+  out.amount("sender_pays", fee.payee_pays ? asked.minor : must_add(asked.minor, fee.minor), asked.currency);
+  out.amount("receiver_gets", fee.payee_pays ? asked.minor - fee.minor : asked.minor, asked.currency);
 }
 
 Task quote(Call& call) {
@@ -53,7 +49,7 @@ Task quote(Call& call) {
       [request = *request, now = call.now](PendingRequest& asker, const RecordsFound& found) {
         const auto fee = fee_for(found.records, request.amount, now, request.what);
         if (!fee) return asker.refuse(problem_of(fee.refusal(), MoneyState::none));
-        answer_json(asker, 200, [&](std::string& out) { append_quote(out, request.amount, *fee); });
+        answer_with(asker, 200, quote_shape, request.amount, *fee);
       });
 }
 }  // namespace
@@ -63,12 +59,9 @@ Resource fee_resource() {
 "QuoteRequest": {"type": "object", "additionalProperties": false, "required": ["amount", "currency"], "properties": {
   "type": {"enum": ["wallet_transfer", "collect", "disburse", "transfer", "payout"], "default": "wallet_transfer",
     "description": "wallet_transfer: between two wallets here. payout: to a bank. The others are the types of a payment over operators."},
-  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"}}},
-"Quote": {"type": "object", "required": ["amount", "currency", "fee", "sender_pays", "receiver_gets"], "properties": {
-  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "fee": {"$ref": "#/components/schemas/AmountText"}, "fee_paid_by": {"enum": ["sender", "receiver"]},
-  "sender_pays": {"$ref": "#/components/schemas/AmountText"}, "receiver_gets": {"$ref": "#/components/schemas/AmountText"}}}
+  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"}}}
 })json",
+          .shapes = {described<quote_shape>},
           .routes = {{.method = "POST",
                       .pattern = "/api/v1/fees/quote",
                       .summary = "What a payment would cost",

@@ -12,106 +12,95 @@
 
 namespace settled {
 namespace {
-void append_amount(std::string& out, std::string_view name, std::int64_t minor, Currency currency) {
-  append_json_member(out, name, format_amount(minor, currency));
+
+void net_side_shape(Shape out, const GrossSide& side, Currency currency) {
+  out.named("NetSide");
+  out.amount("sum", side.sum, currency);
+  out.texts("obligations", side.ids);
 }
 
-void append_texts(std::string& out, std::string_view name, const std::vector<std::string>& texts) {
-  append_json_name(out, name);
-  out += '[';
-  for (const auto& text : texts) {
-    if (out.back() != '[') out += ',';
-    append_json_string(out, text);
-  }
-  out += ']';
+void netting_rows(Shape out, const Netting& netting) {
+  out.list("totals", netting.totals,
+           [&](const CurrencyTotal& t) {
+             out.currency(t.currency);
+             out.number("obligations", static_cast<std::int64_t>(t.obligations));
+             out.amount("gross", t.gross, t.currency);
+             out.amount("bilateral", t.bilateral, t.currency);
+             out.amount("multilateral", t.multilateral, t.currency);
+           },
+           {.as = "NetTotals"});
+  out.list("positions", netting.multilateral,
+           [&](const MultilateralNet& p) {
+             out.currency(p.currency);
+             out.text("bank", p.participant, {.as = "Bic"});
+             out.object("in", with(net_side_shape, p.in, p.currency));
+             out.object("out", with(net_side_shape, p.out, p.currency));
+             out.amount("net", p.net, p.currency, {"Positive when the bank receives."});
+           },
+           {.as = "NetPositions"});
+  out.list("bilateral", netting.bilateral,
+           [&](const BilateralNet& b) {
+             out.currency(b.currency);
+             out.text("first", b.first, {.as = "Bic"});
+             out.text("second", b.second, {.as = "Bic"});
+             out.object("first_owes", with(net_side_shape, b.first_owes, b.currency));
+             out.object("second_owes", with(net_side_shape, b.second_owes, b.currency));
+             out.amount("net", b.net, b.currency, {"Positive when the first receives."});
+           },
+           {.as = "NetPairs"});
+  out.list("payments", netting.payments,
+           [&](const NetPayment& p) {
+             out.text("from_bank", p.from, {.as = "Bic"});
+             out.text("to_bank", p.to, {.as = "Bic"});
+             out.amount("amount", p.amount.minor, p.amount.currency);
+             out.currency(p.amount.currency);
+           },
+           {.as = "NetPayments"});
 }
 
-void append_side(std::string& out, std::string_view name, const GrossSide& side, Currency currency) {
-  append_json_name(out, name);
-  out += '{';
-  append_amount(out, "sum", side.sum, currency);
-  append_texts(out, "obligations", side.ids);
-  out += '}';
+void net_line_shape(Shape out, const DryRunLine& line) {
+  out.currency(line.currency);
+  out.text("bank", line.participant, {.as = "Bic"});
+  out.amount("pays", line.pays, line.currency);
+  out.amount("receives", line.receives, line.currency);
+  // Without means we know no account of this bank.
+  out.text_or_null("available", line.means_known ? format_amount(line.available, line.currency) : "",
+                   {"Null: we keep no vostro of this bank in the currency."});
+  out.text_or_null("net_debit_cap",
+                   line.net_debit_cap ? format_amount(*line.net_debit_cap, line.currency) : "");
+  out.amount("short_by", line.short_by, line.currency);
+  out.amount("over_cap_by", line.over_cap_by, line.currency);
+  out.flag("breaks", line.breaks());
 }
 
-/// "name":[{…},…]
-template <class Items, class Append>
-void append_objects(std::string& out, std::string_view name, const Items& items, Append append) {
-  append_json_name(out, name);
-  out += '[';
-  for (const auto& item : items) {
-    out += out.back() == '[' ? "{" : ",{";
-    append(item);
-    out += '}';
-  }
-  out += ']';
+void dry_run_rows(Shape out, const DryRun& run) {
+  out.flag("feasible", run.feasible, {"Nobody's cap or liquidity would break."});
+  netting_rows(out, run.netting);
+  out.list("lines", run.lines, net_line_shape, {.as = "NetLines"});
 }
 
-void append_netting(std::string& out, const Netting& netting) {
-  append_objects(out, "totals", netting.totals, [&](const CurrencyTotal& t) {
-    append_json_member(out, "currency", t.currency.code());
-    append_json_number(out, "obligations", static_cast<std::int64_t>(t.obligations));
-    append_amount(out, "gross", t.gross, t.currency);
-    append_amount(out, "bilateral", t.bilateral, t.currency);
-    append_amount(out, "multilateral", t.multilateral, t.currency);
-  });
-  append_objects(out, "positions", netting.multilateral, [&](const MultilateralNet& p) {
-    append_json_member(out, "currency", p.currency.code());
-    append_json_member(out, "bank", p.participant);
-    append_side(out, "in", p.in, p.currency);
-    append_side(out, "out", p.out, p.currency);
-    append_amount(out, "net", p.net, p.currency);
-  });
-  append_objects(out, "bilateral", netting.bilateral, [&](const BilateralNet& b) {
-    append_json_member(out, "currency", b.currency.code());
-    append_json_member(out, "first", b.first);
-    append_json_member(out, "second", b.second);
-    append_side(out, "first_owes", b.first_owes, b.currency);
-    append_side(out, "second_owes", b.second_owes, b.currency);
-    append_amount(out, "net", b.net, b.currency);
-  });
-  append_objects(out, "payments", netting.payments, [&](const NetPayment& p) {
-    append_json_member(out, "from_bank", p.from);
-    append_json_member(out, "to_bank", p.to);
-    append_amount(out, "amount", p.amount.minor, p.amount.currency);
-    append_json_member(out, "currency", p.amount.currency.code());
-  });
-}
-
-void append_lines(std::string& out, std::string_view name, const std::vector<DryRunLine>& lines) {
-  append_objects(out, name, lines, [&](const DryRunLine& line) {
-    append_json_member(out, "currency", line.currency.code());
-    append_json_member(out, "bank", line.participant);
-    append_amount(out, "pays", line.pays, line.currency);
-    append_amount(out, "receives", line.receives, line.currency);
-    // Without means we know no account of this bank.
-    append_json_nullable(out, "available",
-                         line.means_known ? format_amount(line.available, line.currency) : "");
-    append_json_nullable(out, "net_debit_cap",
-                         line.net_debit_cap ? format_amount(*line.net_debit_cap, line.currency) : "");
-    append_amount(out, "short_by", line.short_by, line.currency);
-    append_amount(out, "over_cap_by", line.over_cap_by, line.currency);
-    append_json_bool(out, "breaks", line.breaks());
+void net_trial_shape(Shape out, const DryRunComparison& comparison,
+                     const std::vector<std::string>& excluded) {
+  out.named("NettingDryRun");
+  out.flag("dry_run", true, {.more = R"({"const":true})"});
+  dry_run_rows(out, comparison.with_all);
+  out.object_or_null("without", !excluded.empty(), [&] {
+    out.texts("banks", excluded);
+    out.texts("left_open", comparison.excluded_ids);
+    dry_run_rows(out, comparison.without_excluded);
+    out.list("newly_broken", comparison.newly_broken, net_line_shape, {.as = "NetLines"});
+    out.list("healed", comparison.healed, net_line_shape, {.as = "NetLines"});
   });
 }
-
-void append_dry_run(std::string& out, const DryRun& run) {
-  append_json_bool(out, "feasible", run.feasible);
-  append_netting(out, run.netting);
-  append_lines(out, "lines", run.lines);
+void net_booking_shape(Shape out, const NettingBooked& booked, const Netting& netting) {
+  out.named("NettingBooked");
+  out.text("id", booked.journal.text(), {.like = "jrn_01m7z0wyhefp0svh80fk7v5vbc"});
+  // The id carries its time, so that a replay says the same.
+  out.time("at", unix_ms_of(booked.journal.uuid) * 1000);
+  out.flag("dry_run", false, {.more = R"({"const":false})"});
+  netting_rows(out, netting);
 }
 
-void append_comparison(std::string& out, const DryRunComparison& comparison,
-                       const std::vector<std::string>& excluded) {
-  append_json_name(out, "without");
-  out += '{';
-  append_texts(out, "banks", excluded);
-  append_texts(out, "left_open", comparison.excluded_ids);
-  append_dry_run(out, comparison.without_excluded);
-  append_lines(out, "newly_broken", comparison.newly_broken);
-  append_lines(out, "healed", comparison.healed);
-  out += '}';
-}
 void show_booked(PendingRequest& asker, const NettingBooked& booked) {
   if (booked.refusal.code != Errc::ok) {
     auto problem = refusal_of(asker.route, booked.refusal);
@@ -122,14 +111,7 @@ void show_booked(PendingRequest& asker, const NettingBooked& booked) {
   ensure(static_cast<bool>(netting), "what was booked can be netted again");
   auto response = json_response(201);
   if (booked.replayed) mark_replayed(response);
-  std::string& out = response.body;
-  out += '{';
-  append_json_member(out, "id", booked.journal.text());
-  // The id carries its time, so that a replay says the same.
-  append_json_time(out, "at", unix_ms_of(booked.journal.uuid) * 1000);
-  append_json_bool(out, "dry_run", false);
-  append_netting(out, *netting);
-  out += '}';
+  response.body = shaped(net_booking_shape, booked, *netting);
   asker.answer(std::move(response));
 }
 
@@ -137,23 +119,14 @@ void show_booked(PendingRequest& asker, const NettingBooked& booked) {
 /// any.
 void show_dry_run(PendingRequest& asker, const std::vector<Obligation>& obligations,
                   const std::vector<Means>& means, const std::vector<std::string>& without) {
-  auto response = json_response(200);
-  std::string& out = response.body;
-  out += '{';
-  append_json_bool(out, "dry_run", true);
   if (without.empty()) {
-    const auto run = dry_run(obligations, means);
+    auto run = dry_run(obligations, means);
     if (!run) return asker.refuse(refusal_of(asker.route, run.refusal()));
-    append_dry_run(out, *run);
-    out += ",\"without\":null";
-  } else {
-    const auto compared = dry_run_without(obligations, means, without);
-    if (!compared) return asker.refuse(refusal_of(asker.route, compared.refusal()));
-    append_dry_run(out, compared->with_all);
-    append_comparison(out, *compared, without);
+    return answer_with(asker, 200, net_trial_shape, DryRunComparison{.with_all = std::move(*run)}, without);
   }
-  out += '}';
-  asker.answer(std::move(response));
+  const auto compared = dry_run_without(obligations, means, without);
+  if (!compared) return asker.refuse(refusal_of(asker.route, compared.refusal()));
+  answer_with(asker, 200, net_trial_shape, *compared, without);
 }
 
 Task ask_dry_run(NettingIn in) {
@@ -211,47 +184,11 @@ Resource netting_resource() {
   "currency": {"$ref": "#/components/schemas/Currency"}, "value_date": {"type": "string", "format": "date"},
   "method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"]},
   "banks": {"type": "array", "minItems": 2, "maxItems": 1000, "uniqueItems": true, "items": {"$ref": "#/components/schemas/Bic"}, "description": "Payer's and payee's bank are both among these."}}},
-"NetSide": {"type": "object", "required": ["sum", "obligations"], "properties": {
-  "sum": {"$ref": "#/components/schemas/AmountText"}, "obligations": {"type": "array", "items": {"type": "string"}}}},
-"NetTotals": {"type": "array", "items": {"type": "object", "required": ["currency", "obligations", "gross", "bilateral", "multilateral"], "properties": {
-  "currency": {"$ref": "#/components/schemas/Currency"}, "obligations": {"type": "integer"}, "gross": {"$ref": "#/components/schemas/AmountText"},
-  "bilateral": {"$ref": "#/components/schemas/AmountText"}, "multilateral": {"$ref": "#/components/schemas/AmountText"}}}},
-"NetPositions": {"type": "array", "items": {"type": "object", "required": ["currency", "bank", "in", "out", "net"], "properties": {
-  "currency": {"$ref": "#/components/schemas/Currency"}, "bank": {"$ref": "#/components/schemas/Bic"},
-  "in": {"$ref": "#/components/schemas/NetSide"}, "out": {"$ref": "#/components/schemas/NetSide"},
-  "net": {"$ref": "#/components/schemas/AmountText", "description": "Positive when the bank receives."}}}},
-"NetPairs": {"type": "array", "items": {"type": "object", "required": ["currency", "first", "second", "first_owes", "second_owes", "net"], "properties": {
-  "currency": {"$ref": "#/components/schemas/Currency"}, "first": {"$ref": "#/components/schemas/Bic"}, "second": {"$ref": "#/components/schemas/Bic"},
-  "first_owes": {"$ref": "#/components/schemas/NetSide"}, "second_owes": {"$ref": "#/components/schemas/NetSide"},
-  "net": {"$ref": "#/components/schemas/AmountText", "description": "Positive when the first receives."}}}},
-"NetPayments": {"type": "array", "items": {"type": "object", "required": ["from_bank", "to_bank", "amount", "currency"], "properties": {
-  "from_bank": {"$ref": "#/components/schemas/Bic"}, "to_bank": {"$ref": "#/components/schemas/Bic"},
-  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"}}}},
-"NetLines": {"type": "array", "items": {"type": "object", "required": ["currency", "bank", "pays", "receives", "available", "short_by", "over_cap_by", "breaks"], "properties": {
-  "currency": {"$ref": "#/components/schemas/Currency"}, "bank": {"$ref": "#/components/schemas/Bic"},
-  "pays": {"$ref": "#/components/schemas/AmountText"}, "receives": {"$ref": "#/components/schemas/AmountText"},
-  "available": {"type": ["string", "null"], "description": "Null: we keep no vostro of this bank in the currency."},
-  "net_debit_cap": {"type": ["string", "null"]}, "short_by": {"$ref": "#/components/schemas/AmountText"},
-  "over_cap_by": {"$ref": "#/components/schemas/AmountText"}, "breaks": {"type": "boolean"}}}},
-"NettingBooked": {"type": "object", "required": ["id", "at", "dry_run", "totals", "positions", "bilateral", "payments"], "properties": {
-  "id": {"type": "string", "examples": ["jrn_01m7z0wyhefp0svh80fk7v5vbc"]}, "at": {"$ref": "#/components/schemas/Time"}, "dry_run": {"const": false},
-  "totals": {"$ref": "#/components/schemas/NetTotals"}, "positions": {"$ref": "#/components/schemas/NetPositions"},
-  "bilateral": {"$ref": "#/components/schemas/NetPairs"}, "payments": {"$ref": "#/components/schemas/NetPayments"}}},
-"NettingDryRun": {"type": "object", "required": ["dry_run", "feasible", "totals", "positions", "bilateral", "payments", "lines", "without"], "properties": {
-  "dry_run": {"const": true}, "feasible": {"type": "boolean", "description": "Nobody's cap or liquidity would break."},
-  "totals": {"$ref": "#/components/schemas/NetTotals"}, "positions": {"$ref": "#/components/schemas/NetPositions"},
-  "bilateral": {"$ref": "#/components/schemas/NetPairs"}, "payments": {"$ref": "#/components/schemas/NetPayments"},
-  "lines": {"$ref": "#/components/schemas/NetLines"},
-  "without": {"type": ["object", "null"], "properties": {
-    "banks": {"type": "array", "items": {"type": "string"}}, "left_open": {"type": "array", "items": {"type": "string"}}, "feasible": {"type": "boolean"},
-    "totals": {"$ref": "#/components/schemas/NetTotals"}, "positions": {"$ref": "#/components/schemas/NetPositions"},
-    "bilateral": {"$ref": "#/components/schemas/NetPairs"}, "payments": {"$ref": "#/components/schemas/NetPayments"},
-    "lines": {"$ref": "#/components/schemas/NetLines"},
-    "newly_broken": {"$ref": "#/components/schemas/NetLines"}, "healed": {"$ref": "#/components/schemas/NetLines"}}}}},
 "BookedNetting": {"type": "object", "required": ["id", "positions", "obligations", "at", "caller"], "properties": {
   "id": {"type": "string"}, "positions": {"type": "array", "items": {"type": "object"}}, "obligations": {"type": "array", "items": {"type": "object"}},
   "at": {"$ref": "#/components/schemas/Time"}, "caller": {"type": "string"}}}
 })json",
+          .shapes = {described<net_trial_shape>, described<net_booking_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/nettings",

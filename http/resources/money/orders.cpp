@@ -13,11 +13,7 @@
 
 namespace settled {
 namespace {
-std::string today_of(const Call& call) {
-  std::string text;
-  append_json_time(text, call.now);
-  return text.substr(1, 10);
-}
+std::string today_of(const Call& call) { return rfc3339(call.now).substr(0, 10); }
 
 void read_one(Call& call, NewOrders& orders) {
   auto in = body_of(call, parse_order(call.request.body, today_of(call)));
@@ -56,8 +52,8 @@ Response receipt(const Submission& submission, const PendingRequest& asker) {
   auto response = json_response(202);
   response.headers.emplace_back("Location", location(submission.settlement->id));
   if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
-  response.body.reserve(900);
-  append_receipt(response.body, submission.settlement, asker.viewer);
+
+  response.body = shaped(receipt_shape, submission.settlement, asker.viewer);
   return response;
 }
 
@@ -68,8 +64,8 @@ void answer_waited(PendingRequest& asker, const Settlement& settlement, const Af
   response.headers.emplace_back("Location", location(settlement.id));
   response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(asker.orders->wait->count()));
   if (replayed) mark_replayed(response);
-  response.body.reserve(1400);
-  append_settlement(response.body, settlement, asker.viewer, after);
+
+  response.body = shaped(settlement_shape, settlement, asker.viewer, after);
   asker.answer(std::move(response));
 }
 
@@ -90,47 +86,47 @@ void answer_one(FrontContext context, const PendingPtr& asker, const Submission&
       [=](const Settlement& now, const Aftermath& after) { answer_waited(*asker, now, after, replayed); });
 }
 
-void append_element(std::string& out, const Submission& s, std::size_t index, const PendingRequest& asker) {
-  if (s.kind == Submission::Kind::refused) {
-    const auto problem = problem_in_batch(s, index);
-    fmt::format_to(std::back_inserter(out), "\"status\":{}", http_status(problem.code));
-    append_refusal_members(out, problem, asker.lang);
-    if (!problem.existing_id.empty()) append_json_member(out, "existing", problem.existing_id);
-    return;
-  }
-  out += "\"status\":202";
-  if (s.kind == Submission::Kind::replayed) out += ",\"replayed\":true";
-  append_json_name(out, "settlement");
-  append_receipt(out, s.settlement, asker.viewer);
+struct BatchResult {
+  std::int64_t index = 0;
+  Submission::Kind kind = Submission::Kind::refused;
+  SettlementPtr settlement = {};
+  Problem problem = {};  // if it is refused
+};
+
+void batch_shape(Shape out, const std::vector<BatchResult>& results, const Viewer& viewer) {
+  using Kind = Submission::Kind;
+  out.named("BatchAnswer");
+  out.list("results", results, [&](const BatchResult& one) {
+    out.number("index", one.index);
+    out.number("status", one.kind == Kind::refused ? http_status(one.problem.code) : 202);
+    if (const Shape why = out.only_if(one.kind == Kind::refused)) refusal_rows(why, one.problem, viewer.lang);
+    out.only_if(one.kind == Kind::replayed).flag("replayed", true);
+    out.only_if(one.kind != Kind::refused).object("settlement", with(receipt_shape, *one.settlement, viewer));
+  });
+  out.number("accepted", std::ranges::count(results, Kind::accepted, &BatchResult::kind));
+  out.number("replayed", std::ranges::count(results, Kind::replayed, &BatchResult::kind));
+  out.number("refused", std::ranges::count(results, Kind::refused, &BatchResult::kind));
 }
 
 /// The refusals of malformed orders and the results of the others, in the batch's order.
-void answer_batch(PendingRequest& asker, const std::vector<Submission>& results) {
+void answer_batch(PendingRequest& asker, const std::vector<Submission>& submissions) {
   const auto& elements = asker.orders->elements;
-  auto response = json_response(200);
-  std::string& out = response.body;
-  out.reserve(200 + elements.size() * 900);
-  out += "{\"results\":[";
-  std::size_t next = 0, accepted = 0, replayed = 0, refused = 0;
-  for (std::size_t i = 0; i < elements.size(); ++i) {
-    fmt::format_to(std::back_inserter(out), "{}{{\"index\":{},", i == 0 ? "" : ",", i);
+  std::vector<BatchResult> results;
+  results.reserve(elements.size());
+  for (std::size_t i = 0, next = 0; i < elements.size(); ++i) {
     if (!elements[i].empty()) {
-      const auto problem = problem_of(elements[i], MoneyState::untouched);
-      fmt::format_to(std::back_inserter(out), "\"status\":{}", http_status(problem.code));
-      append_refusal_members(out, problem, asker.lang);
-      ++refused;
-    } else {
-      const Submission& s = results.at(next++);
-      append_element(out, s, i, asker);
-      ++(s.kind == Submission::Kind::accepted   ? accepted
-         : s.kind == Submission::Kind::replayed ? replayed
-                                                : refused);
+      results.push_back(
+          {.index = std::ssize(results), .problem = problem_of(elements[i], MoneyState::untouched)});
+      continue;
     }
-    out += '}';
+    const Submission& s = submissions.at(next++);
+    results.push_back({std::ssize(results), s.kind, s.settlement});
+    if (s.kind == Submission::Kind::refused) results.back().problem = problem_in_batch(s, i);
   }
-  fmt::format_to(std::back_inserter(out), R"(],"accepted":{},"replayed":{},"refused":{}}})", accepted,
-                 replayed, refused);
-  asker.answer(std::move(response));
+  std::string json = "{";
+  json.reserve(200 + results.size() * 900);
+  batch_shape(Shape(json), results, asker.viewer);
+  answer_json(asker, 200, std::move(json) + '}');
 }
 
 Task retry(Call& call) {
@@ -164,22 +160,9 @@ Resource order_resource() {
     "past_date": {"enum": ["refuse", "today"], "default": "refuse"}}},
 "Orders": {"type": "array", "minItems": 1, "maxItems": 1000, "items": {"$ref": "#/components/schemas/BatchOrder"}},
 "Batch": {"oneOf": [{"$ref": "#/components/schemas/Orders"},
-  {"type": "object", "additionalProperties": false, "required": ["orders"], "properties": {"orders": {"$ref": "#/components/schemas/Orders"}}}]},
-"Receipt": {"type": "object", "description": "What the first commit recorded; a replay is equal byte for byte.",
-  "required": ["id", "status", "reference", "created_at", "checkpoints", "failure", "links"],
-  "properties": {"id": {"type": "string"}, "status": {"enum": ["EXECUTING", "FAILED", "PENDING", "VALIDATING", "COMPLETED"], "description": "COMPLETED at once: both banks have their accounts here."},
-    "reference": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"},
-    "checkpoints": {"type": "array", "items": {"$ref": "#/components/schemas/Checkpoint"}},
-    "failure": {"$ref": "#/components/schemas/Failure"}, "value_date": {"type": ["string", "null"], "format": "date", "description": "The business day that it counts for."},
-    "next_cut_off": {"$ref": "#/components/schemas/Time"}, "waiting": {"$ref": "#/components/schemas/Waiting"},
-    "links": {"$ref": "#/components/schemas/Links"}}},
-"BatchAnswer": {"type": "object", "required": ["results", "accepted", "replayed", "refused"], "properties": {
-  "results": {"type": "array", "items": {"type": "object", "required": ["index", "status"], "properties": {
-    "index": {"type": "integer"}, "status": {"type": "integer"}, "replayed": {"type": "boolean"},
-    "settlement": {"$ref": "#/components/schemas/Receipt"}, "code": {"type": "string"}, "detail": {"type": "string"},
-    "errors": {"type": "array", "items": {"$ref": "#/components/schemas/FieldError"}}, "existing": {"type": "string"}}}},
-  "accepted": {"type": "integer"}, "replayed": {"type": "integer"}, "refused": {"type": "integer"}}}
+  {"type": "object", "additionalProperties": false, "required": ["orders"], "properties": {"orders": {"$ref": "#/components/schemas/Orders"}}}]}
 })json",
+      .shapes = {described<receipt_shape>, described<batch_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/settlements",

@@ -11,37 +11,32 @@ namespace settled {
 namespace {
 constexpr std::string_view payments_path = "/api/v1/payments/";
 
-void append_amount(std::string& out, std::string_view name, const Settlement& s, std::int64_t minor) {
-  append_json_member(out, name, format_amount(minor, s.order.amount.currency));
-}
-
 /// What the client said, which never changes.
-void append_order(std::string& out, const Settlement& first) {
+void payment_terms_rows(Shape out, const Settlement& first) {
   const SettlementOrder& order = first.order;
-  append_json_member(out, "type", payment_type(order));
-  append_amount(out, "amount", first, order.amount.minor);
-  append_json_member(out, "currency", order.amount.currency.code());
-  append_json_nullable(out, "payer_msisdn", order.payer.phone ? order.payer.phone.text() : "");
-  append_json_nullable(out, "payee_msisdn", order.payee.phone ? order.payee.phone.text() : "");
-  if (order.payee.id) {
-    append_json_member(out, "payee_id_type", to_string(order.payee.id.type));
-    append_json_member(out, "payee_id", order.payee.id.id);
+  out.text("type", payment_type(order), {.one_of = "collect|disburse|transfer|refund"});
+  out.money(order.amount);
+  out.id_or_null("payer_msisdn", order.payer.phone);
+  out.id_or_null("payee_msisdn", order.payee.phone);
+  if (const Shape part = out.only_if(static_cast<bool>(order.payee.id))) {
+    part.text("payee_id_type", to_string(order.payee.id.type),
+              {"Only if a file has named the payee by another id than a number."});
+    part.text("payee_id", order.payee.id.id);
   }
-  append_json_nullable(out, "reference", order.obligation_id);
-  append_json_nullable(out, "description", order.purpose);
-  append_json_name(out, "metadata");
-  out += order.metadata.empty() ? "{}" : order.metadata;
+  out.text_or_null("reference", order.obligation_id);
+  out.text_or_null("description", order.purpose);
+  out.json("metadata", order.metadata);
 }
 
-void append_links(std::string& out, SettlementId id) {
+void payment_links_rows(Shape out, SettlementId id) {
   const auto self = std::string(payments_path) + id.text();
-  append_json_name(out, "links");
-  out += '{';
-  append_json_member(out, "self", self);
-  append_json_member(out, "status", self + "/status");
-  append_json_member(out, "timeline", self + "/timeline");
-  append_json_member(out, "routing", self + "/routing");
-  out += '}';
+  out.object("links", [&] {
+    out.named("PaymentLinks");
+    out.text("self", self);
+    out.text("status", self + "/status");
+    out.text("timeline", self + "/timeline");
+    out.text("routing", self + "/routing");
+  });
 }
 
 /// The newest settlement of a kind: after a refusal, another operator may have taken the payment.
@@ -59,45 +54,42 @@ std::string waits_for(const Settlement& leg, Lang lang) {
 }
 
 /// Why the payment was not made; null if it was, or still may be.
-void append_failure(std::string& out, const PaymentView& payment, Lang lang) {
-  append_json_name(out, "failure");
+void payment_failure_rows(Shape out, const PaymentView& payment, Lang lang) {
   const auto failed = std::find_if(payment.legs.rbegin(), payment.legs.rend(), [](const Settlement& leg) {
     return !of_a_refund(leg.order) && !leg.failure_code.empty();
   });
   const Settlement& last = last_leg(payment.legs);
   const bool paid = last.status == Status::COMPLETED && !reverses(last.order);
-  if (paid || !payment_ended(payment) || failed == payment.legs.rend())
-    out += "null";
-  else
-    append_failure_object(out, *failed, lang);
+  const bool has_failed = !paid && payment_ended(payment) && failed != payment.legs.rend();
+  failure_row(out, has_failed, has_failed ? *failed : last, lang);
 }
 
-void append_state(std::string& out, const PaymentView& payment, Lang lang) {
+void state_rows(Shape out, const PaymentView& payment, Lang lang) {
   const Settlement& last = last_leg(payment.legs);
-  append_json_member(out, "status", payment_state(payment.legs));
-  append_outcome(out, payment_outcome(payment.legs));
-  append_json_bool(out, "in_doubt", std::any_of(payment.legs.begin(), payment.legs.end(), in_doubt));
-  append_json_nullable(out, "waiting", waits_for(last, lang));
-  append_failure(out, payment, lang);
+  out.text("status", payment_state(payment.legs), {.as = "PaymentState"});
+  outcome_row(out, payment_outcome(payment.legs));
+  out.flag(
+      "in_doubt", std::any_of(payment.legs.begin(), payment.legs.end(), in_doubt),
+      {"An operator has given no verdict: it may have paid. We keep asking; do not send a new payment."});
+  out.text_or_null("waiting", waits_for(last, lang), {"What it waits for."});
+  payment_failure_rows(out, payment, lang);
 }
 
 /// The same of one settlement.
-void append_state(std::string& out, std::string_view state, const Settlement& leg, Lang lang) {
-  append_json_member(out, "status", state);
-  append_json_bool(out, "in_doubt", in_doubt(leg));
-  append_json_nullable(out, "waiting", waits_for(leg, lang));
-  append_json_name(out, "failure");
-  if (leg.failure_code.empty())
-    out += "null";
-  else
-    append_failure_object(out, leg, lang);
+void state_rows(Shape out, std::string_view state, const Settlement& leg, Lang lang) {
+  out.text("status", state, {.as = "PaymentState"});
+  out.flag(
+      "in_doubt", in_doubt(leg),
+      {"An operator has given no verdict: it may have paid. We keep asking; do not send a new payment."});
+  out.text_or_null("waiting", waits_for(leg, lang), {"What it waits for."});
+  failure_row(out, true, leg, lang);
 }
 
 /// What was posted, or will be. It is negative for a refund, which gives a share of the fee back.
-void append_fee(std::string& out, const Settlement& s, bool payee_pays) {
+void fee_rows(Shape out, const Settlement& s, bool payee_pays) {
   const bool unpaid = (final_status(s.status) && s.status != Status::COMPLETED) || s.compensated_by;
-  append_amount(out, "fee", s, unpaid ? 0 : s.fee);
-  append_json_member(out, "fee_paid_by", payee_pays ? "receiver" : "sender");
+  out.amount("fee", unpaid ? 0 : s.fee, s.order.amount.currency);
+  out.text("fee_paid_by", payee_pays ? "receiver" : "sender", {.one_of = "sender|receiver"});
 }
 
 /// The settlement that has the fee and the refunds.
@@ -106,18 +98,13 @@ const Settlement& own_leg(const PaymentView& payment) {
   return paid_on ? *paid_on : *newest_leg(payment, payment.legs.at(0).order.kind());
 }
 
-void append_refunded_and_legs(std::string& out, const PaymentView& payment, Lang lang) {
+void refunded_and_legs_rows(Shape out, const PaymentView& payment, Lang lang) {
   const Settlement& own = own_leg(payment);
-  append_amount(
-      out, "refunded", own,
-      payment_state(payment.legs) == "REFUNDED" && own.refunded == 0 ? gross_amount(own) : own.refunded);
-  append_json_name(out, "legs");
-  out += '[';
-  for (const Settlement& leg : payment.legs) {
-    if (out.back() != '[') out += ',';
-    append_leg(out, leg, lang);
-  }
-  out += ']';
+  out.amount(
+      "refunded",
+      payment_state(payment.legs) == "REFUNDED" && own.refunded == 0 ? gross_amount(own) : own.refunded,
+      own.order.amount.currency);
+  out.list("legs", payment.legs, with(leg_shape, lang));
 }
 }  // namespace
 
@@ -127,121 +114,114 @@ std::string_view payment_type(const SettlementOrder& order) {
   return order.flow == Flow::operator_collection ? "transfer" : "collect";
 }
 
-void append_payment_receipt(std::string& out, const Settlement& first, Lang lang) {
+void payment_receipt_shape(Shape out, const Settlement& first, Lang lang) {
   const bool failed = first.opened_as == Status::FAILED;
-  out += '{';
-  append_json_member(out, "id", first.id.text());
-  append_json_member(out, "status", failed ? "FAILED" : "INITIATED");
-  append_order(out, first);
-  append_json_time(out, "created_at", first.created_at);
-  append_json_name(out, "failure");
-  if (failed)
-    append_failure_object(out, first, lang);
-  else
-    out += "null";
-  append_links(out, first.id);
-  out += '}';
+  out.named("PaymentReceipt", "What the first commit recorded; a replay is equal byte for byte.");
+  out.text("id", first.id.text());
+  out.text("status", failed ? "FAILED" : "INITIATED", {.as = "PaymentState"});
+  payment_terms_rows(out, first);
+  out.time("created_at", first.created_at);
+  failure_row(out, failed, first, lang);
+  payment_links_rows(out, first.id);
 }
 
-void append_payment(std::string& out, const PaymentView& payment, Lang lang) {
+void payment_shape(Shape out, const PaymentView& payment, Lang lang) {
   const Settlement& first = payment.legs.at(0);
   const Settlement& own = own_leg(payment);
   const Settlement *in = newest_leg(payment, OrderKind::collection),
                    *on = newest_leg(payment, OrderKind::payout);
-  out += '{';
-  append_json_member(out, "id", first.id.text());
-  append_state(out, payment, lang);
-  append_order(out, first);
-  append_json_nullable(out, "payer_operator", in ? in->order.payer.bank : "");
-  append_json_nullable(out, "payee_operator", on ? on->order.payee.bank : first.order.payee.bank);
-  append_json_nullable(out, "account", named_account(first.order) ? named_account(first.order).text() : "");
-  append_fee(out, own, own.payee_pays_fee || (out_of_transit(own.order) && own.fee != 0));
-  append_json_time(out, "created_at", first.created_at);
-  append_json_time(out, "ended_at", payment_ended(payment) ? last_leg(payment.legs).finalized_at : 0);
-  append_refunded_and_legs(out, payment, lang);
-  append_links(out, first.id);
-  out += '}';
+  out.named("Payment",
+            "A payment or a refund. The members refunded and legs of a refund are those of its payment.");
+  out.text("id", first.id.text());
+  state_rows(out, payment, lang);
+  payment_terms_rows(out, first);
+  out.text_or_null("payer_operator", in ? in->order.payer.bank : "");
+  out.text_or_null("payee_operator", on ? on->order.payee.bank : first.order.payee.bank);
+  out.id_or_null("account", named_account(first.order));
+  fee_rows(out, own, own.payee_pays_fee || (out_of_transit(own.order) && own.fee != 0));
+  out.time("created_at", first.created_at);
+  out.time("ended_at", payment_ended(payment) ? last_leg(payment.legs).finalized_at : 0);
+  refunded_and_legs_rows(out, payment, lang);
+  payment_links_rows(out, first.id);
 }
 
-void append_payment_status(std::string& out, const PaymentView& payment, Lang lang) {
-  out += '{';
-  append_json_member(out, "id", payment.legs.at(0).id.text());
-  append_state(out, payment, lang);
-  append_json_bool(out, "final", payment_ended(payment));
-  out += '}';
+void payment_status_shape(Shape out, const PaymentView& payment, Lang lang) {
+  out.named("PaymentStatus");
+  out.text("id", payment.legs.at(0).id.text());
+  state_rows(out, payment, lang);
+  out.flag("final", payment_ended(payment));
 }
 
-void append_refund_receipt(std::string& out, SettlementId payment, const Settlement& refund, Lang lang) {
+void refund_receipt_shape(Shape out, SettlementId payment, const Settlement& refund, Lang lang) {
   const SettlementOrder& order = refund.order;
   const auto own_path = std::string(payments_path) + refund.id.text();
-  out += '{';
-  append_json_member(out, "id", refund.id.text());
-  append_json_member(out, "refund_of", payment.text());
-  append_json_member(out, "status", "INITIATED");
-  append_amount(out, "amount", refund, order.amount.minor);
-  append_json_member(out, "currency", order.amount.currency.code());
-  append_json_member(out, "payee_msisdn", order.payee.phone.text());
-  append_json_nullable(out, "reason", order.purpose);
-  append_json_nullable(out, "waiting", holds_nothing(refund.opened_as) ? waits_for(refund, lang) : "");
-  append_json_time(out, "created_at", refund.created_at);
-  append_json_name(out, "links");
-  out += '{';
-  append_json_member(out, "self", std::string(payments_path) + payment.text());
-  append_json_member(out, "refund", own_path);
-  append_json_member(out, "status", own_path + "/status");
-  out += "}}";
+  out.named("PaymentRefund");
+  out.text("id", refund.id.text());
+  out.text("refund_of", payment.text());
+  out.text("status", "INITIATED", {.as = "PaymentState"});
+  out.money(order.amount);
+  out.text("payee_msisdn", order.payee.phone.text());
+  out.text_or_null("reason", order.purpose);
+  out.text_or_null("waiting", holds_nothing(refund.opened_as) ? waits_for(refund, lang) : "");
+  out.time("created_at", refund.created_at);
+  out.object("links", [&] {
+    out.named("PaymentLinks");
+    out.text("self", std::string(payments_path) + payment.text());
+    out.text("refund", own_path, {"Only in the receipt of a refund, whose self is the payment."});
+    out.text("status", own_path + "/status");
+  });
 }
 
-void append_refund_state(std::string& out, const RefundLegs& refund, Lang lang) {
-  append_state(out, refund.state(), refund.deciding(), lang);
-  append_outcome(out, refund.outcome());
+void refund_state_rows(Shape out, const RefundLegs& refund, Lang lang) {
+  state_rows(out, refund.state(), refund.deciding(), lang);
+  outcome_row(out, refund.outcome());
 }
 
-void append_refund(std::string& out, const PaymentView& payment, const RefundLegs& legs, Lang lang) {
+void refund_shape(Shape out, const PaymentView& payment, const RefundLegs& legs, Lang lang) {
   const Settlement& refund = legs.first;
-  out += '{';
-  append_json_member(out, "id", refund.id.text());
-  append_json_member(out, "refund_of", payment.legs.at(0).id.text());
-  append_refund_state(out, legs, lang);
-  append_order(out, refund);
-  append_json_nullable(out, "reason", refund.order.purpose);
-  append_json_nullable(out, "payer_operator", collects(refund.order) ? refund.order.payer.bank : "");
-  append_json_nullable(out, "payee_operator", refund.order.payee.bank);
-  append_json_nullable(out, "account", named_account(refund.order) ? named_account(refund.order).text() : "");
-  append_fee(out, refund, own_leg(payment).payee_pays_fee);
-  append_json_time(out, "created_at", refund.created_at);
-  append_json_time(out, "ended_at", legs.deciding().finalized_at);
-  append_refunded_and_legs(out, payment, lang);
-  append_links(out, refund.id);
-  out += '}';
+  out.named("Payment",
+            "A payment or a refund. The members refunded and legs of a refund are those of its payment.");
+  out.text("id", refund.id.text());
+  out.text("refund_of", payment.legs.at(0).id.text(), {"Only of a refund: its payment."});
+  refund_state_rows(out, legs, lang);
+  payment_terms_rows(out, refund);
+  out.text_or_null("reason", refund.order.purpose, {"Only of a refund."});
+  out.text_or_null("payer_operator", collects(refund.order) ? refund.order.payer.bank : "");
+  out.text_or_null("payee_operator", refund.order.payee.bank);
+  out.id_or_null("account", named_account(refund.order));
+  fee_rows(out, refund, own_leg(payment).payee_pays_fee);
+  out.time("created_at", refund.created_at);
+  out.time("ended_at", legs.deciding().finalized_at);
+  refunded_and_legs_rows(out, payment, lang);
+  payment_links_rows(out, refund.id);
 }
 
-void append_refund_status(std::string& out, const PaymentView& payment, const RefundLegs& refund, Lang lang) {
-  out += '{';
-  append_json_member(out, "id", refund.first.id.text());
-  append_json_member(out, "refund_of", payment.legs.at(0).id.text());
-  append_refund_state(out, refund, lang);
-  append_json_bool(out, "final", has_ended(refund.outcome()));
-  out += '}';
+void refund_status_shape(Shape out, const PaymentView& payment, const RefundLegs& refund, Lang lang) {
+  out.named("PaymentStatus");
+  out.text("id", refund.first.id.text());
+  out.text("refund_of", payment.legs.at(0).id.text(), {"Only of a refund: its payment."});
+  refund_state_rows(out, refund, lang);
+  out.flag("final", has_ended(refund.outcome()));
 }
 
-void append_leg(std::string& out, const Settlement& leg, Lang lang) {
+void leg_shape(Shape out, const Settlement& leg, Lang lang) {
   const SettlementOrder& order = leg.order;
-  out += '{';
-  append_json_member(out, "id", leg.id.text());
-  append_json_member(out, "kind", to_string(order.kind()));
-  append_json_member(out, "flow", to_string(order.flow));
-  append_json_nullable(out, "follows", order.parent ? order.parent.text() : "");
-  append_state(out, public_state(leg), leg, lang);
-  append_json_nullable(out, "operator", outer_party(order).bank);
-  append_json_nullable(out, "connector", leg.connector);
-  append_amount(out, "amount", leg, order.amount.minor);
-  append_json_member(out, "currency", order.amount.currency.code());
-  append_json_member(out, "reference", leg.reference);
-  append_json_nullable(out, "operator_reference", leg.bank_reference);
-  append_json_number(out, "attempts", leg.attempts);
-  append_json_time(out, "created_at", leg.created_at);
-  append_json_time(out, "ended_at", leg.finalized_at);
-  out += '}';
+  out.named("PaymentLeg", "A settlement of the payment. The next one follows when it has ended.");
+  out.text("id", leg.id.text());
+  out.text("kind", to_string(order.kind()),
+           {.says = "reversal: the money could not be paid on, and goes back. repayment: a refund.",
+            .one_of = "collection|payout|reversal|repayment"});
+  out.text("flow", to_string(order.flow),
+           {"The refund of a transfer is a refund_collection and then a refund_payout."});
+  out.id_or_null("follows", order.parent);
+  state_rows(out, public_state(leg), leg, lang);
+  out.text_or_null("operator", outer_party(order).bank);
+  out.text_or_null("connector", leg.connector);
+  out.money(order.amount);
+  out.text("reference", leg.reference, {"Ours at the operator."});
+  out.text_or_null("operator_reference", leg.bank_reference);
+  out.number("attempts", leg.attempts);
+  out.time("created_at", leg.created_at);
+  out.time("ended_at", leg.finalized_at);
 }
 }  // namespace settled

@@ -24,7 +24,7 @@ void answer_receipt(PendingRequest& asker, const Settlement& first, bool replaye
   auto response = json_response(202);
   response.headers.emplace_back("Location", payment_location(first.id));
   if (replayed) mark_replayed(response);
-  append_payment_receipt(response.body, first, asker.lang);
+  response.body = shaped(payment_receipt_shape, first, asker.lang);
   asker.answer(std::move(response));
 }
 
@@ -33,7 +33,7 @@ void answer_waited(PendingRequest& asker, const PaymentView& payment, bool repla
   response.headers.emplace_back("Location", payment_location(payment.legs.at(0).id));
   response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(asker.orders->wait->count()));
   if (replayed) mark_replayed(response);
-  append_payment(response.body, payment, asker.lang);
+  response.body = shaped(payment_shape, payment, asker.lang);
   asker.answer(std::move(response));
 }
 
@@ -64,12 +64,9 @@ void initiate(Call& call, NewOrders& orders) {
 template <auto of_payment, auto of_refund>
 WithPayment show_to(const PendingPtr& asker, SettlementId id) {
   return [=](const PaymentView& payment) {
-    answer_json(*asker, 200, [&](std::string& out) {
-      if (const auto refund = refund_in(payment.legs, id))
-        of_refund(out, payment, *refund, asker->lang);
-      else
-        of_payment(out, payment, asker->lang);
-    });
+    if (const auto refund = refund_in(payment.legs, id))
+      return answer_with(*asker, 200, of_refund, payment, *refund, asker->lang);
+    answer_with(*asker, 200, of_payment, payment, asker->lang);
   };
 }
 
@@ -103,7 +100,7 @@ Task stop_payment(Call& call) {
   if (!id || !reason) return {};
   return [request = CancelSettlement{call.acting(), *id, *reason}](FrontContext context,
                                                                    const PendingPtr& asker) {
-    cancel_payment(context, asker, request, show_to<append_payment, append_refund>(asker, request.id));
+    cancel_payment(context, asker, request, show_to<payment_shape, refund_shape>(asker, request.id));
   };
 }
 
@@ -125,7 +122,7 @@ struct NewRefund {
 
 void answer_refund_receipt(PendingRequest& asker, const NewRefund& made) {
   auto response = made.response(202);
-  append_refund_receipt(response.body, made.payment, made.refund, asker.lang);
+  response.body = shaped(refund_receipt_shape, made.payment, made.refund, asker.lang);
   asker.answer(std::move(response));
 }
 
@@ -136,7 +133,7 @@ void answer_waited(PendingRequest& asker, const NewRefund& made, const PaymentVi
   if (!now) return answer_refund_receipt(asker, made);
   auto response = made.response(has_ended(now->outcome()) ? 200 : 202);
   response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(patience.count()));
-  append_refund(response.body, *payment, *now, asker.lang);
+  response.body = shaped(refund_shape, *payment, *now, asker.lang);
   asker.answer(std::move(response));
 }
 
@@ -190,10 +187,9 @@ Task list_payments(Call& call) {
   return search<PaymentPage>(
       std::move(question),
       [](PendingRequest& asker, const PaymentPage& page) {
-        answer_page(asker, page.payments, page.next ? base32(page.next) : "",
-                    [&](std::string& out, const PaymentView& payment) {
-                      append_payment(out, as_seen(asker.viewer, payment), asker.lang);
-                    });
+        answer_page(asker, page.payments, page.next, [&](Shape out, const PaymentView& payment) {
+          payment_shape(out, as_seen(asker.viewer, payment), asker.lang);
+        });
       },
       say_payment("also_number_or_time"));
 }
@@ -202,6 +198,8 @@ Task list_payments(Call& call) {
 Resource payment_resource() {
   return {
       .schemas = payment_schemas,
+      .shapes = {described<payment_receipt_shape>, described<payment_shape>, described<payment_status_shape>,
+                 described<refund_receipt_shape>, described<refund_shape>, described<refund_status_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/payments/initiate",
@@ -237,14 +235,14 @@ Resource payment_resource() {
            .needs = Scope::transfers_read,
            .answer = "Payment",
            .refusals = {Errc::not_found},
-           .read = show_payment<append_payment, append_refund>},
+           .read = show_payment<payment_shape, refund_shape>},
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}/status",
            .summary = "The state of a payment or of a refund",
            .needs = Scope::transfers_read,
            .answer = "PaymentStatus",
            .refusals = {Errc::not_found},
-           .read = show_payment<append_payment_status, append_refund_status>},
+           .read = show_payment<payment_status_shape, refund_status_shape>},
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}/timeline",
            .summary = "Everything that happened to a payment",

@@ -18,31 +18,28 @@ std::string_view refund_type(Flow flow) {
   return flow == Flow::refund ? "wallet_transfer" : flow == Flow::repayment ? "collect" : "transfer";
 }
 
-void append_refund_object(std::string& out, SettlementId payment, const RefundLegs& legs,
-                          const Viewer& viewer) {
+void refund_object_shape(Shape out, SettlementId payment, const RefundLegs& legs, const Viewer& viewer) {
   const SettlementPtr first = as_seen(viewer, legs.first);
   const SettlementPtr last = &legs.last == &legs.first ? first : as_seen(viewer, legs.last);
   const SettlementOrder& order = first->order;
-  out += '{';
-  append_json_member(out, "id", first->id.text());
-  append_json_member(out, "refund_of", payment.text());
-  append_json_member(out, "type", refund_type(order.flow));
-  append_refund_state(out, {*first, *last}, viewer.lang);
-  append_json_member(out, "amount", format_amount(order.amount.minor, order.amount.currency));
-  append_json_member(out, "currency", order.amount.currency.code());
-  append_json_member(
-      out, "fee",
-      format_amount(legs.outcome() == PaymentOutcome::failed ? 0 : first->fee, order.amount.currency));
-  append_json_nullable(out, "payee_msisdn", order.payee.phone ? order.payee.phone.text() : "");
-  append_json_nullable(out, "reference", order.obligation_id);
-  append_json_nullable(out, "reason", order.purpose);
-  append_json_time(out, "created_at", first->created_at);
-  append_json_time(out, "ended_at", legs.deciding().finalized_at);
-  out += '}';
+  out.named("RefundObject");
+  out.text("id", first->id.text());
+  out.text("refund_of", payment.text());
+  out.text("type", refund_type(order.flow),
+           {.says = "Of the payment.", .one_of = "wallet_transfer|collect|transfer"});
+  refund_state_rows(out, {*first, *last}, viewer.lang);
+  out.money(order.amount);
+  out.amount("fee", legs.outcome() == PaymentOutcome::failed ? 0 : first->fee, order.amount.currency,
+             {"Negative: so much of the payment's fee goes back."});
+  out.id_or_null("payee_msisdn", order.payee.phone);
+  out.text_or_null("reference", order.obligation_id);
+  out.text_or_null("reason", order.purpose);
+  out.time("created_at", first->created_at);
+  out.time("ended_at", legs.deciding().finalized_at);
 }
 
-void append_refund_view(std::string& out, const RefundView& one, const Viewer& viewer) {
-  append_refund_object(out, one.payment->legs.at(0).id, refund_in(one.payment->legs, one.id).value(), viewer);
+void refund_view_shape(Shape out, const RefundView& one, const Viewer& viewer) {
+  refund_object_shape(out, one.payment->legs.at(0).id, refund_in(one.payment->legs, one.id).value(), viewer);
 }
 
 /// `now` is null if only the ledger's answer is known.
@@ -55,7 +52,7 @@ void answer_new_refund(PendingRequest& asker, SettlementId payment, const Submis
   auto response = json_response(has_ended(legs.outcome()) ? 200 : 202);
   response.headers.emplace_back("Location", "/api/v1/refunds/" + first.id.text());
   if (made.kind == Submission::Kind::replayed) mark_replayed(response);
-  append_refund_object(response.body, payment, legs, asker.viewer);
+  response.body = shaped(refund_object_shape, payment, legs, asker.viewer);
   asker.answer(std::move(response));
 }
 
@@ -109,9 +106,7 @@ Task list_refunds(Call& call) {
   return search<RefundPage>(
       question,
       [](PendingRequest& asker, const RefundPage& page) {
-        answer_page(
-            asker, page.refunds, page.next ? base32(page.next) : "",
-            [&](std::string& out, const RefundView& one) { append_refund_view(out, one, asker.viewer); });
+        answer_page(asker, page.refunds, page.next, with(refund_view_shape, asker.viewer));
       },
       verbatim("payment, created_from"));
 }
@@ -123,9 +118,7 @@ Task show_refund(Call& call) {
                          [id](PendingRequest& asker, const RefundPage& page) {
                            if (!id || page.refunds.empty())
                              return asker.decline(not_found(say_payment("no_such_refund")));
-                           answer_json(asker, 200, [&](std::string& out) {
-                             append_refund_view(out, page.refunds.front(), asker.viewer);
-                           });
+                           answer_with(asker, 200, refund_view_shape, page.refunds.front(), asker.viewer);
                          });
 }
 }  // namespace
@@ -136,17 +129,9 @@ Resource refund_resource() {
   "payment": {"type": "string", "description": "The id of a payment or of a transfer, set_…."},
   "amount": {"$ref": "#/components/schemas/Amount", "description": "Left out: all that is left."},
   "currency": {"$ref": "#/components/schemas/Currency", "description": "Left out: that of the payment."},
-  "reason": {"type": "string", "minLength": 1, "maxLength": 140}}},
-"RefundObject": {"type": "object", "required": ["id", "refund_of", "type", "status", "outcome", "amount", "currency", "fee", "created_at"], "properties": {
-  "id": {"type": "string"}, "refund_of": {"type": "string"},
-  "type": {"enum": ["wallet_transfer", "collect", "transfer"], "description": "Of the payment."},
-  "status": {"$ref": "#/components/schemas/PaymentState"}, "in_doubt": {"type": "boolean"}, "waiting": {"type": ["string", "null"]},
-  "failure": {"$ref": "#/components/schemas/Failure"},
-  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "fee": {"$ref": "#/components/schemas/AmountText", "description": "Negative: so much of the payment's fee goes back."},
-  "payee_msisdn": {"type": ["string", "null"]}, "reference": {"type": ["string", "null"]}, "reason": {"type": ["string", "null"]},
-  "created_at": {"$ref": "#/components/schemas/Time"}, "ended_at": {"$ref": "#/components/schemas/Time"}}}
+  "reason": {"type": "string", "minLength": 1, "maxLength": 140}}}
 })json",
+          .shapes = {described<refund_object_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/refunds",

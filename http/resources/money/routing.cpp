@@ -45,13 +45,10 @@ Task explain(Call& call) {
                           say_payment("id_of_a_payment")});
           return;
         }
-        answer_list(asker, "choices", found.choices, [](std::string& out, const RoutesFound::Choice& one) {
-          out += '{';
-          append_json_member(out, "settlement", one.settlement.text());
-          append_json_bool(out, "confirmed", confirmed(choice_in(one.choice)));
-          append_json_name(out, "choice");
-          out += choice_in(one.choice);
-          out += '}';
+        answer_list(asker, "choices", found.choices, [](Shape out, const RoutesFound::Choice& one) {
+          out.text("settlement", one.settlement.text());
+          out.flag("confirmed", confirmed(choice_in(one.choice)));
+          out.json("choice", choice_in(one.choice));
         });
       },
       Text());
@@ -89,48 +86,38 @@ struct Comparison {
   }
 };
 
-void append_route(std::string& out, std::string_view name, const PaymentRoute& way) {
-  append_json_name(out, name);
-  out += '{';
-  append_json_member(out, "connector", way.connector);
-  append_json_member(out, "operator", way.operator_code);
-  append_json_number(out, "score", way.score);
-  out += '}';
+void route_taken_shape(Shape out, const PaymentRoute& way) {
+  out.named("WayTaken");
+  out.text("connector", way.connector);
+  out.text("operator", way.operator_code);
+  out.number("score", way.score);
 }
 
-void append_comparison(std::string& out, const Comparison& result) {
-  out += '{';
-  append_json_number(out, "payments", result.payments);
-  append_json_number(out, "changed", result.changed);
-  append_json_number(out, "unconfirmed", result.unconfirmed);
-  append_json_name(out, "connectors");
-  out += '[';
-  for (const auto& [connector, counts] : result.by_connector) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "connector", connector);
-    append_json_number(out, "before", counts.first);
-    append_json_number(out, "after", counts.second);
-    out += '}';
-  }
-  out += ']';
-  append_json_name(out, "examples");
-  out += '[';
-  for (const auto& one : result.examples) {
-    out += out.back() == '[' ? "{" : ",{";
-    if (one.payment) append_json_member(out, "payment", one.payment.text());
-    append_json_member(out, "amount", format_amount(one.amount.minor, one.amount.currency));
-    append_json_member(out, "currency", one.amount.currency.code());
-    append_route(out, "before", one.before);
-    append_route(out, "after", one.after);
-    out += '}';
-  }
-  out += "]}";
+void what_if_shape(Shape out, const Comparison& result) {
+  out.named("WhatIfAnswer");
+  out.number("payments", result.payments);
+  out.number("changed", result.changed, {"They would have gone another way."});
+  out.number("unconfirmed", result.unconfirmed,
+             {"Their recorded facts do not lead to the recorded choice again. Above 0 only if another "
+              "version of settled made it."});
+  out.list("connectors", result.by_connector, [&](const auto& each) {
+    const auto& [connector, counts] = each;
+    out.text("connector", connector);
+    out.number("before", counts.first);
+    out.number("after", counts.second);
+  });
+  out.list("examples", result.examples, [&](const auto& one) {
+    out.only_if(static_cast<bool>(one.payment)).text("payment", one.payment.text());
+    out.money(one.amount);
+    out.object("before", with(route_taken_shape, one.before));
+    out.object("after", with(route_taken_shape, one.after));
+  });
 }
 
 void answer_what_if(PendingRequest& asker, const RoutesFound& found, const RouteWeights& weights) {
   Comparison result;
   for (const auto& one : found.choices) result.add(one, weights);
-  answer_json(asker, 200, [&](std::string& out) { append_comparison(out, result); });
+  answer_with(asker, 200, what_if_shape, result);
 }
 
 /// Thousands of choices take a while, so the answer maker computes them.
@@ -171,17 +158,9 @@ Resource routing_resource() {
   "payments": {"type": "array", "minItems": 1, "maxItems": 1000, "items": {"$ref": "#/components/schemas/NewPayment"}, "description": "In place of the last ones. They are not sent."},
   "weights": {"type": "object", "additionalProperties": false, "required": ["number", "success", "cost", "funds", "speed"], "properties": {
     "number": {"type": "integer", "minimum": 0, "maximum": 1000}, "success": {"type": "integer", "minimum": 0, "maximum": 1000}, "cost": {"type": "integer", "minimum": 0, "maximum": 1000},
-    "funds": {"type": "integer", "minimum": 0, "maximum": 1000}, "speed": {"type": "integer", "minimum": 0, "maximum": 1000}}}}},
-"WayTaken": {"type": "object", "properties": {"connector": {"type": "string"}, "operator": {"type": "string"}, "score": {"type": "integer"}}},
-"WhatIfAnswer": {"type": "object", "required": ["payments", "changed", "unconfirmed", "connectors", "examples"], "properties": {
-  "payments": {"type": "integer"}, "changed": {"type": "integer", "description": "They would have gone another way."},
-  "unconfirmed": {"type": "integer", "description": "Their recorded facts do not lead to the recorded choice again. Above 0 only if another version of settled made it."},
-  "connectors": {"type": "array", "items": {"type": "object", "required": ["connector", "before", "after"], "properties": {
-    "connector": {"type": "string"}, "before": {"type": "integer"}, "after": {"type": "integer"}}}},
-  "examples": {"type": "array", "items": {"type": "object", "properties": {
-    "payment": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-    "before": {"$ref": "#/components/schemas/WayTaken"}, "after": {"$ref": "#/components/schemas/WayTaken"}}}}}}
+    "funds": {"type": "integer", "minimum": 0, "maximum": 1000}, "speed": {"type": "integer", "minimum": 0, "maximum": 1000}}}}}
 })json",
+      .shapes = {described<what_if_shape>},
       .routes = {
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}/routing",

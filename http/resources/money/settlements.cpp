@@ -81,14 +81,24 @@ Task list_settlements(Call& call) {
   return search<SettlementPage>(
       std::move(question),
       [](PendingRequest& asker, const SettlementPage& page) {
-        answer_page(asker, page.settlements, page.next ? base32(page.next) : "",
-                    [&](std::string& out, const Settlement& s) {
-                      const auto after = page.aftermaths.find(s.id);
-                      append_settlement(out, s, asker.viewer,
-                                        after == page.aftermaths.end() ? Aftermath{} : after->second);
-                    });
+        answer_page(asker, page.settlements, page.next, [&](Shape out, const Settlement& s) {
+          const auto after = page.aftermaths.find(s.id);
+          settlement_shape(out, s, asker.viewer,
+                           after == page.aftermaths.end() ? Aftermath{} : after->second);
+        });
       },
       say_request("also_obligation"));
+}
+
+void status_sums_shape(Shape out, const GroupSums& sums) {
+  out.named("StatusSums");
+  out.list("data", sums.rows, [&](const GroupSum& sum) {
+    out.text("status", sum.of, {.as = "Status"});
+    out.currency(sum.currency);
+    out.number("count", sum.count);
+    out.text("amount", sum.amount, {.as = "AmountText"});
+  });
+  out.flag("more", sums.more, {"There are more settlements. Only the newest 100,000 were counted."});
 }
 
 Task sum_up_settlements(Call& call) {
@@ -96,28 +106,13 @@ Task sum_up_settlements(Call& call) {
   if (!query) return {};
   return search<GroupSums>(
       SumSettlements{read_filters(call, *query)},
-      [](PendingRequest& asker, const GroupSums& sums) {
-        answer_json(asker, 200, [&](std::string& out) {
-          out += "{\"data\":[";
-          for (const GroupSum& sum : sums.rows) {
-            out += out.back() == '[' ? "{" : ",{";
-            append_json_member(out, "status", sum.of);
-            append_json_member(out, "currency", sum.currency.code());
-            append_json_number(out, "count", sum.count);
-            append_json_member(out, "amount", sum.amount);
-            out += '}';
-          }
-          out += ']';
-          append_json_bool(out, "more", sums.more);
-          out += '}';
-        });
-      },
+      [](PendingRequest& asker, const GroupSums& sums) { answer_with(asker, 200, status_sums_shape, sums); },
       say_request("also_obligation"));
 }
 
 WithSettlement show_to(const PendingPtr& asker) {
   return [asker](const Settlement& s, const Aftermath& after) {
-    answer_json(*asker, 200, [&](std::string& out) { append_settlement(out, s, asker->viewer, after); });
+    answer_with(*asker, 200, settlement_shape, s, asker->viewer, after);
   };
 }
 
@@ -142,39 +137,7 @@ Task read_cancellation(Call& call) {
 }  // namespace
 
 Resource settlement_resource() {
-  return {.schemas = R"json({
-"Settlement": {"type": "object",
-  "required": ["id", "status", "attempts", "unknown", "checkpoints", "failure", "created_at"],
-  "properties": {"id": {"type": "string"}, "status": {"$ref": "#/components/schemas/Status"},
-    "debit_account": {"type": ["string", "null"]}, "credit_account": {"type": ["string", "null"]},
-    "connector": {"type": "string"}, "reference": {"type": "string"}, "bank_reference": {"type": ["string", "null"]},
-    "attempts": {"type": "integer"}, "outcome": {"type": ["string", "null"], "description": "The bank's last answer."},
-  "payment_outcome": {"$ref": "#/components/schemas/Outcome", "description": "What other kinds call outcome."},
-    "unknown": {"type": "boolean", "description": "The bank has given no verdict: it may have paid. We keep asking; do not send a new order."},
-    "checkpoints": {"type": "array", "items": {"$ref": "#/components/schemas/Checkpoint"}},
-    "failure": {"$ref": "#/components/schemas/Failure"}, "value_date": {"type": ["string", "null"], "format": "date", "description": "The business day that it counts for."},
-    "next_cut_off": {"$ref": "#/components/schemas/Time"}, "waiting": {"$ref": "#/components/schemas/Waiting"},
-    "actions": {"type": "array", "items": {"enum": ["cancel", "retry", "resolve", "book", "compensate", "decide"]}, "description": "What you may ask for now."},
-    "payout": {"type": "string", "description": "Of which it is a slice."}, "returned": {"$ref": "#/components/schemas/AmountText"}, "return_reason": {"type": "string"},
-    "replaced_by": {"type": ["string", "null"], "description": "The same order, sent after this one had ended unpaid."},
-    "compensated_by": {"type": ["string", "null"], "description": "The entry that gave the money back."}, "trace_id": {"type": "string"},
-    "created_at": {"$ref": "#/components/schemas/Time"}, "locked_at": {"$ref": "#/components/schemas/Time"},
-    "sent_at": {"$ref": "#/components/schemas/Time"}, "confirmed_at": {"$ref": "#/components/schemas/Time"},
-    "finalized_at": {"$ref": "#/components/schemas/Time"}, "links": {"$ref": "#/components/schemas/Links"}}},
-"Checkpoint": {"type": "object", "required": ["name", "at"], "properties": {
-  "name": {"enum": ["Validation", "Lock", "Transfer", "Confirm", "Finalize"]}, "at": {"$ref": "#/components/schemas/Time"}}},
-"Failure": {"type": ["object", "null"], "required": ["code", "detail"], "properties": {"code": {"type": "string"}, "detail": {"type": "string"},
-  "decline": {"enum": ["no_funds", "wrong_pin", "limit", "no_wallet", "refused_by_customer", "not_approved_in_time", "operator_closed", "compliance"], "description": "Why a wallet operator or a bank did not pay, if it has said so."}}},
-"Waiting": {"type": ["object", "null"], "description": "What the order waits for. It holds funds only where it waits for its bank.", "required": ["for", "detail"], "properties": {
-  "for": {"enum": ["window", "liquidity", "compliance", "bank"]}, "detail": {"type": "string"}, "release_at": {"$ref": "#/components/schemas/Time"},
-  "until": {"$ref": "#/components/schemas/Time"}}},
-"StatusSums": {"type": "object", "required": ["data", "more"], "properties": {
-  "data": {"type": "array", "items": {"type": "object", "required": ["status", "currency", "count", "amount"], "properties": {
-    "status": {"$ref": "#/components/schemas/Status"}, "currency": {"$ref": "#/components/schemas/Currency"},
-    "count": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}}}},
-  "more": {"type": "boolean", "description": "There are more settlements. Only the newest 100,000 were counted."}}},
-"Links": {"type": "object", "properties": {"self": {"type": "string"}, "timeline": {"type": "string"}}}
-})json",
+  return {.shapes = {described<settlement_shape>, described<status_sums_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/settlements",

@@ -26,39 +26,39 @@ const std::string& counterparty(const StatementLine& line, const Account& accoun
 }
 
 // This and the next write one page. The first has the beginning of the text, and the last its end.
-void append_statement(std::string& out, const Account& account, const ReadStatement& period,
-                      const StatementFound& found) {
-  const auto amount = [&](std::string_view name, std::int64_t minor) {
-    append_json_member(out, name, format_amount(minor, account.currency));
-  };
-  out.reserve(1000 + found.lines.size() * 400);
-  if (period.rest.empty()) {
-    out += '{';
-    append_json_name(out, "account");
-    append_account(out, account);
-    append_json_time(out, "from", period.from);
-    append_json_time(out, "to", period.to);
-    amount("opening_balance", found.opening);
-    append_json_name(out, "entries");
-    out += '[';
-  }
-  for (const StatementLine& line : found.lines) {
-    if (!out.ends_with('[')) out += ',';
-    append_entry(out, line.entry, account.currency);
-    out.pop_back();  // its closing brace: there is more to say
-    append_json_member(out, "kind", line.kind);
-    append_json_nullable(out, "counterparty", counterparty(line, account));
-    append_json_nullable(out, "obligation_id", line.obligation_id);
-    append_json_nullable(out, "reference", line.reference);
-    append_json_nullable(out, "bank_reference", line.bank_reference);
-    append_json_nullable(out, "purpose", line.purpose);
-    append_json_nullable(out, "value_date", line.value_date);
-    out += '}';
-  }
-  if (!found.rest.empty()) return;
-  out += ']';
-  amount("closing_balance", found.closing);
-  out += '}';
+void statement_line_shape(Shape out, const StatementLine& line, const Account& account) {
+  out.extends(with(entry_shape, line.entry, account.currency));
+  out.text("kind", line.kind, {.like = "settlement|funding|compensation|netting"});
+  out.text_or_null("counterparty", counterparty(line, account),
+                   {"The other bank, the other phone number, or the beneficiary of a payout."});
+  out.text_or_null("obligation_id", line.obligation_id);
+  out.text_or_null("reference", line.reference);
+  out.text_or_null("bank_reference", line.bank_reference);
+  out.text_or_null("purpose", line.purpose);
+  out.text_or_null("value_date", line.value_date, {.format = "date"});
+}
+
+void statement_shape(Shape out, const Account& account, const ReadStatement& period,
+                     const StatementFound& found) {
+  out.named("Statement");
+  out.json("account", account_json(account), {.as = "Account"});
+  out.time("from", period.from);
+  out.time("to", period.to);
+  out.amount("opening_balance", found.opening, account.currency);
+  out.list("entries", found.lines, with(statement_line_shape, account));
+  out.amount("closing_balance", found.closing, account.currency);
+}
+
+/// A long statement comes in pieces. Only the first has what is before the entries, and only the last the
+/// end.
+std::string statement_piece(const Account& account, const ReadStatement& period,
+                            const StatementFound& found) {
+  constexpr std::string_view entries = R"("entries":[)";
+  auto json = shaped(statement_shape, account, period, found);
+  if (!found.rest.empty()) json.erase(json.rfind(']'));
+  if (!period.rest.empty())
+    json.replace(0, json.find(entries) + entries.size(), found.lines.empty() ? "" : ",");
+  return json;
 }
 
 std::string csv_of(const Account& account, const ReadStatement& period, const StatementFound& found,
@@ -109,7 +109,7 @@ Response page_of_statement(const Account& account, const StatementAsked& asked, 
                            Lang lang) {
   Response response;
   if (!asked.csv) {
-    append_statement(response.body, account, asked.period, found);
+    response.body = statement_piece(account, asked.period, found);
     return response;
   }
   response.content_type = "text/csv; charset=utf-8";
@@ -179,15 +179,7 @@ Task statement(Call& call) {
 }  // namespace
 
 Resource statement_resource() {
-  return {.schemas = R"json({
-"Statement": {"type": "object", "required": ["account", "from", "to", "opening_balance", "entries", "closing_balance"], "properties": {
-  "account": {"$ref": "#/components/schemas/Account"}, "from": {"$ref": "#/components/schemas/Time"}, "to": {"$ref": "#/components/schemas/Time"},
-  "opening_balance": {"$ref": "#/components/schemas/AmountText"}, "closing_balance": {"$ref": "#/components/schemas/AmountText"},
-  "entries": {"type": "array", "items": {"allOf": [{"$ref": "#/components/schemas/Entry"}, {"type": "object", "required": ["kind", "counterparty"], "properties": {
-    "kind": {"type": "string", "examples": ["settlement", "funding", "compensation", "netting"]}, "counterparty": {"type": ["string", "null"], "description": "The other bank, the other phone number, or the beneficiary of a payout."},
-    "obligation_id": {"type": ["string", "null"]}, "reference": {"type": ["string", "null"]}, "bank_reference": {"type": ["string", "null"]},
-    "purpose": {"type": ["string", "null"]}, "value_date": {"type": ["string", "null"], "format": "date"}}}]}}}}
-})json",
+  return {.shapes = {described<statement_shape>},
           .routes = {{.method = "GET",
                       .pattern = "/api/v1/accounts/{id}/statement",
                       .summary = "The entries of an account on a day, with its balances before and after",

@@ -25,36 +25,28 @@ std::string transfer_id(const Settlement& s) {
 }
 
 /// `as_opened`: as the first commit left it, for a receipt, which a repeated request gets again.
-void append_transfer(std::string& out, const Settlement& s, Lang lang, bool as_opened) {
+void transfer_shape(Shape out, const Settlement& s, Lang lang, bool as_opened) {
   const Currency currency = s.order.amount.currency;
   const bool failed = !s.failure_code.empty() && (!as_opened || s.opened_as == Status::FAILED);
-  out += '{';
-  append_json_member(out, "transfer_id", transfer_id(s));
-  append_json_member(out, "id", s.id.text());
-  append_json_member(out, "status", as_opened ? public_state(s.opened_as) : public_state(s));
-  append_json_member(out, "sender_msisdn", s.order.payer.phone ? s.order.payer.phone.text() : "");
-  append_json_member(out, "receiver_msisdn", s.order.payee.phone ? s.order.payee.phone.text() : "");
-  append_json_member(out, "amount", format_amount(s.order.amount.minor, currency));
-  append_json_member(out, "currency", currency.code());
-  append_json_member(out, "fee",
-                     format_amount(failed || (!as_opened && s.compensated_by) ? 0 : s.fee, currency));
-  append_json_member(out, "fee_paid_by", s.payee_pays_fee ? "receiver" : "sender");
-  if (!s.order.purpose.empty()) append_json_member(out, "purpose", s.order.purpose);
-  if (s.order.flow == Flow::refund) append_json_member(out, "refund_of", s.order.parent.text());
-  if (!as_opened) append_json_member(out, "refunded", format_amount(s.refunded, currency));
-  if (!as_opened) append_outcome(out, outcome_of(s));
-  append_json_time(out, "created_at", s.created_at);
-  append_json_name(out, "failure");
-  if (failed)
-    append_failure_object(out, s, lang);
-  else
-    out += "null";
-  append_json_name(out, "links");
-  const auto self = std::string(transfers_path) + s.id.text();
-  out += '{';
-  append_json_member(out, "self", self);
-  append_json_member(out, "timeline", self + "/timeline");
-  out += "}}";
+  out.named("Transfer");
+  out.text("transfer_id", transfer_id(s), {.format = "uuid"});
+  out.text("id", s.id.text());
+  out.text("status", as_opened ? public_state(s.opened_as) : public_state(s),
+           {.says = "REFUNDED: the whole amount was given back.",
+            .one_of = "VALIDATING|PENDING|PROCESSING|CONFIRMED|FAILED|EXPIRED|CANCELLED|REFUNDED"});
+  out.text("sender_msisdn", s.order.payer.phone ? s.order.payer.phone.text() : "", {.as = "Msisdn"});
+  out.text("receiver_msisdn", s.order.payee.phone ? s.order.payee.phone.text() : "", {.as = "Msisdn"});
+  out.amount("amount", s.order.amount.minor, currency);
+  out.currency(currency);
+  out.amount("fee", failed || (!as_opened && s.compensated_by) ? 0 : s.fee, currency);
+  out.text("fee_paid_by", s.payee_pays_fee ? "receiver" : "sender", {.one_of = "sender|receiver"});
+  out.only_if(!s.order.purpose.empty()).text("purpose", s.order.purpose);
+  out.only_if(s.order.flow == Flow::refund).text("refund_of", s.order.parent.text());
+  out.only_if(!as_opened).amount("refunded", s.refunded, currency);
+  outcome_row(out.only_if(!as_opened), outcome_of(s));
+  out.time("created_at", s.created_at);
+  failure_row(out, failed, s, lang);
+  links_row(out, std::string(transfers_path) + s.id.text());
 }
 
 /// A transfer that failed was recorded, and yet no money moved. So the client gets an error, with its id.
@@ -72,7 +64,7 @@ Response answer_to(const Submission& submission, const PendingRequest& asker) {
   auto response = json_response(s.opened_as == Status::COMPLETED ? 201 : 202);
   response.headers.emplace_back("Location", std::string(transfers_path) + s.id.text());
   if (submission.kind == Submission::Kind::replayed) mark_replayed(response);
-  append_transfer(response.body, s, lang, true);
+  response.body = shaped(transfer_shape, s, lang, true);
   return response;
 }
 
@@ -144,9 +136,7 @@ void refund(Call& call, NewOrders& orders) {
 }
 
 WithTransfer show_transfer_to(const PendingPtr& asker) {
-  return [asker](const Settlement& s) {
-    answer_json(*asker, 200, [&](std::string& out) { append_transfer_now(out, s, asker->viewer); });
-  };
+  return [asker](const Settlement& s) { answer_with(*asker, 200, transfer_now_shape, s, asker->viewer); };
 }
 
 Task show_transfer(Call& call) {
@@ -184,17 +174,15 @@ Task list_transfers(Call& call) {
   return search<SettlementPage>(
       std::move(question),
       [](PendingRequest& asker, const SettlementPage& page) {
-        answer_page(
-            asker, page.settlements, page.next ? base32(page.next) : "",
-            [&](std::string& out, const Settlement& s) { append_transfer_now(out, s, asker.viewer); });
+        answer_page(asker, page.settlements, page.next, with(transfer_now_shape, asker.viewer));
       },
       say_request("also_number"));
 }
 
 }  // namespace
 
-void append_transfer_now(std::string& out, const Settlement& transfer, const Viewer& viewer) {
-  append_transfer(out, as_seen(viewer, transfer), viewer.lang, false);
+void transfer_now_shape(Shape out, const Settlement& transfer, const Viewer& viewer) {
+  transfer_shape(out, as_seen(viewer, transfer), viewer.lang, false);
 }
 
 Resource transfer_resource() {
@@ -206,18 +194,11 @@ Resource transfer_resource() {
   "sender_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "receiver_msisdn": {"$ref": "#/components/schemas/Msisdn"},
   "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "purpose": {"type": "string", "minLength": 1, "maxLength": 140}}},
-"Transfer": {"type": "object", "required": ["transfer_id", "id", "status", "sender_msisdn", "receiver_msisdn", "amount", "currency", "fee"], "properties": {
-  "transfer_id": {"type": "string", "format": "uuid"}, "id": {"type": "string"},
-  "status": {"enum": ["VALIDATING", "PENDING", "PROCESSING", "CONFIRMED", "FAILED", "EXPIRED", "CANCELLED", "REFUNDED"], "description": "REFUNDED: the whole amount was given back."},
-  "sender_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "receiver_msisdn": {"$ref": "#/components/schemas/Msisdn"},
-  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "fee": {"$ref": "#/components/schemas/AmountText"}, "fee_paid_by": {"enum": ["sender", "receiver"]}, "purpose": {"type": "string"},
-  "refund_of": {"type": "string"}, "refunded": {"$ref": "#/components/schemas/AmountText"},
-  "created_at": {"$ref": "#/components/schemas/Time"}, "failure": {"$ref": "#/components/schemas/Failure"}, "links": {"$ref": "#/components/schemas/Links"}}},
 "Refund": {"type": "object", "additionalProperties": false, "properties": {
   "amount": {"$ref": "#/components/schemas/Amount", "description": "Without it: all that is left."}, "currency": {"$ref": "#/components/schemas/Currency"},
   "reason": {"type": "string", "minLength": 1, "maxLength": 140}}}
 })json",
+      .shapes = {described<transfer_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/transfers",

@@ -46,9 +46,7 @@ Task show_activity(Call& call) {
   return search<ActivityPage>(
       std::move(question),
       [](PendingRequest& asker, const ActivityPage& page) {
-        answer_page(
-            asker, page.items, page.next ? base32(page.next) : "",
-            [&](std::string& out, const auto& item) { append_activity(out, page, item, asker.viewer); });
+        answer_page(asker, page.items, page.next, with(activity_shape, page, asker.viewer));
       },
       say_office("fewer_days"));
 }
@@ -130,7 +128,7 @@ Task show_audit(Call& call) {
   return search<EventPage>(
       ListAudit{(*query)["kind"], (*query)["client"], number_cursor_of(call, *query), limit_of(call, *query)},
       [](PendingRequest& asker, const EventPage& page) {
-        answer_page(asker, page.events, page.next != 0 ? std::to_string(page.next) : "", append_event);
+        answer_page(asker, page.events, page.next, event_shape);
       },
       Text());
 }
@@ -143,16 +141,7 @@ std::vector<std::string_view> activity_parameters(std::vector<std::string_view> 
 }  // namespace
 
 Resource activity_resource() {
-  return {.schemas = R"json({
-"ActivitySide": {"type": "object", "required": ["name", "id", "account"], "properties": {"name": {"type": ["string", "null"]},
-  "id": {"type": ["string", "null"], "description": "A phone number, a BIC or an account at a bank."}, "account": {"type": ["string", "null"], "description": "In this ledger, if you may see it."}}},
-"Activity": {"type": "object", "required": ["id", "type", "outcome", "amount", "currency", "fee", "payer", "payee", "reference", "purpose", "payout", "created_at"], "properties": {
-  "id": {"type": "string"}, "type": {"enum": ["collect", "disburse", "transfer", "wallet_transfer", "payout", "settlement", "refund"]},
-  "outcome": {"$ref": "#/components/schemas/Outcome"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "fee": {"$ref": "#/components/schemas/AmountText"}, "payer": {"$ref": "#/components/schemas/ActivitySide"}, "payee": {"$ref": "#/components/schemas/ActivitySide"},
-  "reference": {"type": ["string", "null"]}, "purpose": {"type": ["string", "null"]},
-  "payout": {"type": ["string", "null"], "description": "A payout that was cut has a row for each slice."}, "created_at": {"$ref": "#/components/schemas/Time"}}}
-})json",
+  return {.shapes = {described<activity_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/activity",

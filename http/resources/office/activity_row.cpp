@@ -38,33 +38,34 @@ std::string activity_word(std::string_view name, Lang lang) {
   ensure(phrase != office_catalogue.end(), "each type and outcome has its words");
   return std::string(phrase->words[static_cast<std::size_t>(lang)]);
 }
+
+void activity_side_shape(Shape out, const ActivitySide& side) {
+  out.named("ActivitySide");
+  out.text_or_null("name", side.name);
+  out.text_or_null("id", side.id, {"A phone number, a BIC or an account at a bank."});
+  out.text_or_null("account", side.account, {"In this ledger, if you may see it."});
+}
 }  // namespace
 
-void append_activity(std::string& out, const ActivityPage& page, const ActivityPage::Item& item,
-                     const Viewer& viewer) {
+void activity_shape(Shape out, const ActivityPage::Item& item, const ActivityPage& page,
+                    const Viewer& viewer) {
   const Settlement& s = item.first;
   const Currency currency = s.order.amount.currency;
-  out += '{';
-  append_json_member(out, "id", s.id.text());
-  append_json_member(out, "type", activity_type(s.order.flow));
-  append_outcome(out, item.outcome);
-  append_json_member(out, "amount", format_amount(s.order.amount.minor, currency));
-  append_json_member(out, "currency", currency.code());
-  append_json_member(out, "fee", format_amount(item.fee, currency));
+  out.named("Activity");
+  out.text("id", s.id.text());
+  out.text("type", activity_type(s.order.flow),
+           {.one_of = "collect|disburse|transfer|wallet_transfer|payout|settlement|refund"});
+  outcome_row(out, item.outcome);
+  out.amount("amount", s.order.amount.minor, currency);
+  out.currency(currency);
+  out.amount("fee", item.fee, currency);
   const auto [payer, payee] = sides_of(s, page, viewer);
-  for (const auto& [name, side] : {std::pair("payer", &payer), {"payee", &payee}}) {
-    append_json_name(out, name);
-    out += '{';
-    append_json_nullable(out, "name", side->name);
-    append_json_nullable(out, "id", side->id);
-    append_json_nullable(out, "account", side->account);
-    out += '}';
-  }
-  append_json_nullable(out, "reference", s.order.obligation_id);
-  append_json_nullable(out, "purpose", s.order.purpose);
-  append_json_nullable(out, "payout", s.order.payout.id ? s.order.payout.id.text() : "");
-  append_json_time(out, "created_at", s.created_at);
-  out += '}';
+  out.object("payer", with(activity_side_shape, payer));
+  out.object("payee", with(activity_side_shape, payee));
+  out.text_or_null("reference", s.order.obligation_id);
+  out.text_or_null("purpose", s.order.purpose);
+  out.id_or_null("payout", s.order.payout.id, {"A payout that was cut has a row for each slice."});
+  out.time("created_at", s.created_at);
 }
 
 std::vector<SheetCell> activity_titles(Lang lang) {

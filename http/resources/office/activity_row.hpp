@@ -2,14 +2,15 @@
 #pragma once
 #include "api/access/viewer.hpp"
 #include "formats/sheets/sheet.hpp"
+#include "http/json/shape.hpp"
 #include "messages/office.hpp"
 
 namespace settled {
 
 using CellRows = std::vector<std::vector<SheetCell>>;
 
-void append_activity(std::string& out, const ActivityPage& page, const ActivityPage::Item& item,
-                     const Viewer& viewer);
+void activity_shape(Shape out, const ActivityPage::Item& item, const ActivityPage& page,
+                    const Viewer& viewer);
 std::vector<SheetCell> activity_titles(Lang lang);
 void add_activity_rows(CellRows& rows, const ActivityPage& page, const Viewer& viewer);
 }  // namespace settled

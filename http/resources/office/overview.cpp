@@ -9,31 +9,36 @@
 
 namespace settled {
 namespace {
-JsonObject json_of_sums(const Overview::Sums& sums, Currency currency) {
+void overview_sums_rows(Shape out, const Overview::Sums& sums, Currency currency) {
   const auto or_zero = [&](const std::string& amount) {
     return amount.empty() ? format_amount(0, currency) : amount;
   };
-  return JsonObject()
-      .number("succeeded", sums.succeeded)
-      .number("failed", sums.failed)
-      .number("open", sums.open)
-      .text("amount", or_zero(sums.amount))
-      .text("fees", or_zero(sums.fees));
+  out.number("succeeded", sums.succeeded);
+  out.number("failed", sums.failed, {"Each try that was refused or has expired."});
+  out.number("open", sums.open);
+  out.text("amount", or_zero(sums.amount),
+           {.says = "Of those that succeeded, before refunds.", .as = "AmountText"});
+  out.text("fees", or_zero(sums.fees), {.as = "AmountText"});
 }
 
-std::string json_of_balance(const std::pair<const Micros, std::string>& point) {
-  return JsonObject().text("at", rfc3339(point.first)).text("balance", point.second).done();
+void balance_shape(Shape out, const std::pair<const Micros, std::string>& point) {
+  out.named("BalanceAt");
+  out.text("at", rfc3339(point.first), {.format = "date-time"});
+  out.text("balance", point.second, {.as = "AmountText"});
 }
 
-void append_day(std::string& out, const std::pair<const Currency, Overview::OfCurrency>& one) {
-  const auto hour = [&](const auto& sums) {
-    return json_of_sums(sums.second, one.first).text("at", rfc3339(sums.first)).done();
-  };
-  out += json_of_sums(one.second.day, one.first)
-             .text("currency", one.first.code())
-             .raw("hours", json_array(one.second.hours, hour))
-             .raw("balances", json_array(one.second.balances, json_of_balance))
-             .done();
+void day_shape(Shape out, const std::pair<const Currency, Overview::OfCurrency>& one) {
+  out.named("OverviewDay");
+  overview_sums_rows(out, one.second.day, one.first);
+  out.currency(one.first);
+  out.list("hours", one.second.hours, [&](const auto& hour) {
+    out.named("OverviewHour");
+    overview_sums_rows(out, hour.second, one.first);
+    out.text("at", rfc3339(hour.first), {.format = "date-time"});
+  });
+  out.list("balances", one.second.balances, balance_shape,
+           {"The house's money at banks and operators, or a participant's own, at each hour. Above 100 "
+            "accounts only at both ends of the day; above 1,250 none."});
 }
 
 Task show_overview(Call& call) {
@@ -47,7 +52,7 @@ Task show_overview(Call& call) {
   return search<Overview>(
       std::move(question),
       [](PendingRequest& asker, const Overview& found) {
-        answer_list(asker, "data", found.currencies, append_day);
+        answer_list(asker, "data", found.currencies, day_shape);
       },
       Text());
 }
@@ -65,8 +70,7 @@ Task show_balances(Call& call) {
   const Task read = search<BalanceCourse>(
       ReadBalances{*id, {call.now - days * one_day, call.now}},
       [](PendingRequest& asker, const BalanceCourse& found) {
-        answer_list(asker, "data", found.balances,
-                    [](std::string& out, const auto& point) { out += json_of_balance(point); });
+        answer_list(asker, "data", found.balances, balance_shape);
       },
       say_office("fewer_days"));
   return [read, id = *id](FrontContext context, const PendingPtr& asker) {
@@ -77,18 +81,10 @@ Task show_balances(Call& call) {
 
 Resource overview_resource() {
   return {.schemas = R"json({
-"BalanceAt": {"type": "object", "required": ["at", "balance"], "properties": {"at": {"type": "string", "format": "date-time"}, "balance": {"$ref": "#/components/schemas/AmountText"}}},
 "Balances": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/BalanceAt"}}}},
-"OverviewHour": {"type": "object", "required": ["at", "succeeded", "failed", "open", "amount", "fees"], "properties": {"at": {"type": "string", "format": "date-time"},
-  "succeeded": {"type": "integer"}, "failed": {"type": "integer"}, "open": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "fees": {"$ref": "#/components/schemas/AmountText"}}},
-"OverviewDay": {"type": "object", "required": ["currency", "succeeded", "failed", "open", "amount", "fees", "hours", "balances"], "properties": {"currency": {"$ref": "#/components/schemas/Currency"},
-  "succeeded": {"type": "integer"}, "failed": {"type": "integer", "description": "Each try that was refused or has expired."}, "open": {"type": "integer"},
-  "amount": {"$ref": "#/components/schemas/AmountText", "description": "Of those that succeeded, before refunds."}, "fees": {"$ref": "#/components/schemas/AmountText"},
-  "hours": {"type": "array", "items": {"$ref": "#/components/schemas/OverviewHour"}},
-  "balances": {"type": "array", "items": {"$ref": "#/components/schemas/BalanceAt"},
-    "description": "The house's money at banks and operators, or a participant's own, at each hour. Above 100 accounts only at both ends of the day; above 1,250 none."}}},
 "Overview": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/OverviewDay"}}}}
 })json",
+          .shapes = {described<balance_shape>, described<day_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/overview",

@@ -8,18 +8,24 @@
 
 namespace settled {
 namespace {
-void answer_preview(PendingRequest& asker, const OrderPreview& found, Currency currency) {
-  if (refused(asker, found.refusal)) return;
+void preview_shape(Shape out, const OrderPreview& found, Currency currency) {
+  out.named("Preview");
   const auto step = [&](const OrderPreview::Step& one) {
-    return JsonObject()
-        .text("connector", one.connector)
-        .text("bank", one.bank)
-        .text("amount", format_amount(one.amount, currency))
-        .done();
+    out.text("connector", one.connector);
+    out.text("bank", one.bank, {"Our bank, or the operator."});
+    out.amount("amount", one.amount, currency);
   };
-  answer_json(asker, 200, [&](std::string& out) {
-    out += JsonObject().raw("route", json_array(found.route, step)).done();
-  });
+  out.list("route", found.route, step,
+           {"The first leg of a payment, or the slices of a payout. A participant gets it only for a "
+            "collection."});
+  out.list("data", found.route, step,
+           {"The first leg of a payment, or the slices of a payout. A participant gets it only for a "
+            "collection."});
+  out.json("next_cursor", "null", {.more = R"({"type":"null"})"});
+}
+
+void answer_preview(PendingRequest& asker, const OrderPreview& found, Currency currency) {
+  if (!refused(asker, found.refusal)) answer_with(asker, 200, preview_shape, found, currency);
 }
 
 Task preview(Call& call, Parsed<SettlementOrder> parsed) {
@@ -54,11 +60,7 @@ Route preview_route(std::string_view pattern, std::string_view body, Task (*read
 }  // namespace
 
 Resource preview_resource() {
-  return {.schemas = R"json({
-"Preview": {"type": "object", "required": ["route"], "properties": {"route": {"type": "array", "description": "The first leg of a payment, or the slices of a payout. A participant gets it only for a collection.",
-  "items": {"type": "object", "required": ["connector", "bank", "amount"], "properties": {"connector": {"type": "string"},
-    "bank": {"type": "string", "description": "Our bank, or the operator."}, "amount": {"$ref": "#/components/schemas/AmountText"}}}}}}
-})json",
+  return {.shapes = {described<preview_shape>},
           .routes = {preview_route("/api/v1/payments/preview", "NewPayment",
                                    [](Call& call) {
                                      return preview(call, parse_payment(call.request.body, call.plans));

@@ -18,53 +18,42 @@
 namespace settled {
 namespace {
 /// What became of each settlement of a list. The detail says why one was left out.
-void append_parts(std::string& out, const std::vector<ActionAnswered::Part>& parts, Lang lang) {
-  append_json_name(out, "results");
-  out += '[';
-  for (const auto& [settlement, refusal] : parts) {
-    if (out.back() != '[') out += ',';
-    out += '{';
-    append_json_member(out, "settlement", settlement->id.text());
-    append_json_member(out, "status", to_string(settlement->status));
-    append_json_nullable(out, "detail", refusal.detail.in(lang));
-    out += '}';
-  }
-  out += ']';
+void action_result_shape(Shape out, const ActionAnswered::Part& part, Lang lang) {
+  const auto& [settlement, refusal] = part;
+  out.text("settlement", settlement->id.text());
+  out.text("status", to_string(settlement->status), {.as = "Status"});
+  out.text_or_null("detail", refusal.detail.in(lang), {"Why it was left out."});
 }
 
-void append_action(std::string& out, const OperatorAction& action,
-                   const std::vector<ActionAnswered::Part>& parts = {}, Lang lang = Lang::en) {
+// The rows of the view lists.actions have this schema, too.
+void action_shape(Shape out, const OperatorAction& action, const std::vector<ActionAnswered::Part>& parts,
+                  Lang lang) {
   const auto id = action.id.text();
   const bool open = action.state == ActionState::pending;
-  out += '{';
-  append_json_member(out, "id", id);
-  append_json_member(out, "kind", to_string(action.kind));
-  append_json_member(out, "state", to_string(action.state));
-  append_json_nullable(out, "settlement", action.settlement ? action.settlement.text() : "");
-  if (!action.settlements.empty()) {
-    append_json_name(out, "settlements");
-    out += '[';
-    for (const SettlementId one : action.settlements) {
-      if (out.back() != '[') out += ',';
-      append_json_string(out, one.text());
-    }
-    out += ']';
-    append_json_name(out, "totals");
-    append_sums(out, action.totals);
-    out += '}';
-    if (!parts.empty()) append_parts(out, parts, lang);
-  }
-  append_json_nullable(out, "verdict", action.verdict);
-  append_json_member(out, "reason", action.reason);
-  append_json_nullable(out, "bank_reference", action.bank_reference);
-  append_json_member(out, "shown", action.shown);
-  append_json_member(out, "digest", hex_of(action.digest));
-  append_json_member(out, "requested_by", action.requested_by);
-  append_json_time(out, "requested_at", action.requested_at);
-  append_json_nullable(out, "approved_by", action.approved_by);
-  append_json_time(out, "approved_at", action.approved_at);
-  append_json_nullable(out, "approve", open ? "/api/v1/actions/" + id + "/approve" : "");
-  out += '}';
+  out.named("Action");
+  out.text("id", id, {.like = "act_01m7z0wybfez7rnh5fkc1w62v9"});
+  out.text("kind", to_string(action.kind), {.one_of = "resolve|compensate|decide|recall"});
+  out.text("state", to_string(action.state), {.one_of = "pending|approved|superseded|rejected"});
+  out.id_or_null("settlement", action.settlement, {"Null: the action is about a list."});
+  const Shape of_many = out.only_if(!action.settlements.empty());
+  of_many.json("settlements",
+               json_array(action.settlements, [](SettlementId one) { return json_string(one.text()); }),
+               {.says = "The list.", .more = R"({"type":["array","null"],"items":{"type":"string"}})"});
+  of_many.object("totals", with(sums_shape, action.totals));
+  of_many.only_if(!parts.empty())
+      .list("results", parts, with(action_result_shape, lang),
+            {"In the answer to the approval of a list: what became of each payment."});
+  out.text_or_null("verdict", action.verdict);
+  out.text("reason", action.reason);
+  out.text_or_null("bank_reference", action.bank_reference);
+  out.text("shown", action.shown, {"One fact per line: what the second person reads."});
+  out.text("digest", hex_of(action.digest));
+  out.text("requested_by", action.requested_by);
+  out.time("requested_at", action.requested_at);
+  out.text_or_null("approved_by", action.approved_by);
+  out.time("approved_at", action.approved_at);
+  out.only_if(true).text_or_null("approve", open ? "/api/v1/actions/" + id + "/approve" : "",
+                                 {"Where the second person approves; in lists it is left out."});
 }
 
 template <ActionKind kind>
@@ -146,6 +135,14 @@ Task propose_list(Call& call) {
                              });
 }
 
+void approved_shape(Shape out, const ActionAnswered& answered, const Viewer& viewer) {
+  out.named("Approved");
+  out.object("action", with(action_shape, answered.action, answered.parts, viewer.lang));
+  out.object_or_null("settlement", static_cast<bool>(answered.settlement->id),
+                     with(settlement_shape, *answered.settlement, viewer, Aftermath{}),
+                     {"Null: the action is about a list, and has results."});
+}
+
 Task ask_approval(Call& call, ApproveAction approval) {
   const auto digest = body_of(call, parse_approval(call.request.body));
   if (!digest) return {};
@@ -155,17 +152,7 @@ Task ask_approval(Call& call, ApproveAction approval) {
   return ask<ActionAnswered>(&FrontActors::intake, std::move(approval),
                              [](PendingRequest& asker, const ActionAnswered& answered) {
                                if (refused(asker, answered.refusal)) return;
-                               answer_json(asker, 200, [&](std::string& out) {
-                                 out += '{';
-                                 append_json_name(out, "action");
-                                 append_action(out, answered.action, answered.parts, asker.lang);
-                                 append_json_name(out, "settlement");
-                                 if (answered.settlement->id)
-                                   append_settlement(out, answered.settlement, asker.viewer);
-                                 else
-                                   out += "null";
-                                 out += '}';
-                               });
+                               answer_with(asker, 200, approved_shape, answered, asker.viewer);
                              });
 }
 
@@ -198,6 +185,11 @@ Task reject_action(Call& call) {
                              });
 }
 
+void action_words_shape(Shape out, const InWords& words, Lang lang) {
+  out.named("ActionInWords");
+  words_rows(out, words, lang);
+}
+
 Task describe_action(Call& call) {
   query_of(call);
   const auto id = id_in_path<ActionId>(call);
@@ -206,10 +198,7 @@ Task describe_action(Call& call) {
                       [id = *id](PendingRequest& asker, const InWords& words) {
                         if (words.sentences.empty())
                           return asker.refuse(nothing_here(say_control("no_action_to_describe", id.text())));
-                        answer_json(asker, 200, [&](std::string& out) {
-                          append_words(out += '{', words, asker.lang);
-                          out += '}';
-                        });
+                        answer_with(asker, 200, action_words_shape, words, asker.lang);
                       });
 }
 
@@ -225,7 +214,7 @@ const std::vector<Errc> approval_refusals{Errc::not_found,        Errc::same_per
 }  // namespace
 
 void answer_action(PendingRequest& asker, int status, const OperatorAction& action) {
-  answer_json(asker, status, [&](std::string& out) { append_action(out, action); });
+  answer_with(asker, status, action_shape, action, std::vector<ActionAnswered::Part>(), asker.lang);
 }
 
 Resource action_resource() {
@@ -242,26 +231,12 @@ Resource action_resource() {
   "reason": {"$ref": "#/components/schemas/ReasonText"}}},
 "Approval": {"type": "object", "additionalProperties": false, "required": ["digest"], "properties": {
   "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$", "description": "SHA-256 of exactly what was shown."}}},
-"Action": {"type": "object", "required": ["id", "kind", "state", "settlement", "reason", "shown", "digest", "requested_by", "requested_at"], "properties": {
-  "id": {"type": "string", "examples": ["act_01m7z0wybfez7rnh5fkc1w62v9"]}, "kind": {"enum": ["resolve", "compensate", "decide", "recall"]},
-  "state": {"enum": ["pending", "approved", "superseded", "rejected"]}, "settlement": {"type": ["string", "null"], "description": "Null: the action is about a list."},
-  "settlements": {"type": ["array", "null"], "items": {"type": "string"}, "description": "The list."}, "totals": {"$ref": "#/components/schemas/Sums"},
-  "results": {"type": "array", "description": "In the answer to the approval of a list: what became of each payment.", "items": {"type": "object", "required": ["settlement", "status", "detail"], "properties": {
-    "settlement": {"type": "string"}, "status": {"$ref": "#/components/schemas/Status"}, "detail": {"type": ["string", "null"], "description": "Why it was left out."}}}}, "verdict": {"type": ["string", "null"]},
-  "reason": {"type": "string"}, "bank_reference": {"type": ["string", "null"]},
-  "shown": {"type": "string", "description": "One fact per line: what the second person reads."}, "digest": {"type": "string"},
-  "requested_by": {"type": "string"}, "requested_at": {"$ref": "#/components/schemas/Time"},
-  "approved_by": {"type": ["string", "null"]}, "approved_at": {"$ref": "#/components/schemas/Time"},
-  "approve": {"type": ["string", "null"], "description": "Where the second person approves; in lists it is left out."}}},
 "ActionOnList": {"type": "object", "additionalProperties": false, "required": ["operation", "outcome", "settlements", "reason"], "properties": {
   "operation": {"const": "resolve"}, "outcome": {"enum": ["executed", "not_executed"]}, "reason": {"$ref": "#/components/schemas/ReasonText"},
   "settlements": {"type": "array", "minItems": 1, "maxItems": 1000, "uniqueItems": true, "items": {"type": "string"}}},
-  "examples": [{"operation": "resolve", "outcome": "executed", "settlements": ["set_01m7z0ved7fa29z9vrpd70s9f6"], "reason": "statement of 17 December, page 3"}]},
-"ActionInWords": {"type": "object", "required": ["words"], "properties": {"words": {"$ref": "#/components/schemas/Words"}}},
-"Approved": {"type": "object", "required": ["action", "settlement"], "properties": {
-  "action": {"$ref": "#/components/schemas/Action"},
-  "settlement": {"anyOf": [{"$ref": "#/components/schemas/Settlement"}, {"type": "null"}], "description": "Null: the action is about a list, and has results."}}}
+  "examples": [{"operation": "resolve", "outcome": "executed", "settlements": ["set_01m7z0ved7fa29z9vrpd70s9f6"], "reason": "statement of 17 December, page 3"}]}
 })json",
+      .shapes = {described<action_shape>, described<approved_shape>, described<action_words_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/settlements/{id}/compensate",

@@ -2,10 +2,11 @@
 #pragma once
 
 #include "api/bank_history.hpp"
+#include "http/json/shape.hpp"
 
 #include <string>
 
 namespace settled {
 /// Appends the schema `ConnectorHistory`. A value that was not known is null.
-void append_history(std::string& out, const BankHistory& history);
+void history_shape(Shape out, const BankHistory& history);
 }  // namespace settled

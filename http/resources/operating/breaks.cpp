@@ -15,6 +15,12 @@ const WorkList breaks{.kind = RecordKind::breaks, .states = {"open", "closed"}, 
 Task list_breaks(Call& call) { return list_records(call, breaks); }
 Task sum_up_breaks(Call& call) { return sum_records(call, breaks); }
 
+void closed_break_shape(Shape out, BreakId id) {
+  out.named("ClosedBreak");
+  out.text("id", id.text());
+  out.text("state", "closed", {.more = R"({"const":"closed"})"});
+}
+
 Task close(Call& call) {
   const auto id = id_in_path<BreakId>(call);
   if (!id) return {};
@@ -31,13 +37,15 @@ Task close(Call& call) {
         if (answered.action.id) return answer_action(asker, 202, answered.action);
         if (answered.proposal.proposed(break_closing_type.name, id.text()))
           return answer_changed_record(asker, answered.proposal, break_closing_type.name, id.text(), now);
-        answer_json(asker, 200, [&](std::string& out) {
-          out += '{';
-          append_json_member(out, "id", id.text());
-          append_json_member(out, "state", "closed");
-          out += '}';
-        });
+        answer_with(asker, 200, closed_break_shape, id);
       });
+}
+
+void break_note_shape(Shape out, const NoteBreak& note) {
+  out.named("BreakNote");
+  out.text("break", note.id.text());
+  out.text("by", note.caller.client);
+  out.text("text", note.text);
 }
 
 Task note_break(Call& call) {
@@ -49,13 +57,7 @@ Task note_break(Call& call) {
   return ask<ActionAnswered>(&FrontActors::ledger, note,
                              [note](PendingRequest& asker, const ActionAnswered& answered) {
                                if (refused(asker, answered.refusal)) return;
-                               answer_json(asker, 201, [&](std::string& out) {
-                                 out += '{';
-                                 append_json_member(out, "break", note.id.text());
-                                 append_json_member(out, "by", note.caller.client);
-                                 append_json_member(out, "text", note.text);
-                                 out += '}';
-                               });
+                               answer_with(asker, 201, break_note_shape, note);
                              });
 }
 }  // namespace
@@ -78,10 +80,9 @@ Resource break_resource() {
 "BreakClosing": {"type": "object", "additionalProperties": false, "required": ["reason"], "properties": {
   "reason": {"$ref": "#/components/schemas/ReasonText"},
   "book_to": {"type": "string", "examples": ["suspense"], "description": "Where the difference goes: suspense; nothing, if the bank has corrected its answer; or, for money in transit and for the break of a statement, the id of an account. Left out: the proposed booking, or else suspense. For a break that is closed: the account that gets its item in suspense, once."}}},
-"ClosedBreak": {"type": "object", "required": ["id", "state"], "properties": {"id": {"type": "string"}, "state": {"const": "closed"}}},
-"Note": {"type": "object", "additionalProperties": false, "required": ["text"], "properties": {"text": {"type": "string", "minLength": 1, "maxLength": 500}}},
-"BreakNote": {"type": "object", "required": ["break", "by", "text"], "properties": {"break": {"type": "string"}, "by": {"type": "string"}, "text": {"type": "string"}}}
+"Note": {"type": "object", "additionalProperties": false, "required": ["text"], "properties": {"text": {"type": "string", "minLength": 1, "maxLength": 500}}}
 })json",
+          .shapes = {described<closed_break_shape>, described<break_note_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/breaks",

@@ -11,41 +11,41 @@
 
 namespace settled {
 namespace {
-std::string node_json(const NodeView& node, Lang lang) {
-  std::string out = "{";
-  append_json_member(out, "name", node.name);
-  append_json_member(out, "address", node.address);
-  append_json_member(out, "role", to_string(node.role));
-  append_json_member(out, "version", node.version);
-  append_json_number(out, "schema", node.schema);
-  append_json_bool(out, "can_take_over", node.can_take_over());
-  append_json_nullable(out, "trouble", node.trouble.in(lang));
-  append_json_number(out, "lag_events", node.lag);
-  append_json_time(out, "seen_at", node.seen_at);
-  return out + '}';
+void node_shape(Shape out, const NodeView& node, Lang lang) {
+  out.named("ClusterNode");
+  out.text("name", node.name);
+  out.text("address", node.address, {.like = "10.0.0.5:8087"});
+  out.text("role", to_string(node.role), {.one_of = "owner|standby|away"});
+  out.text("version", node.version);
+  out.number("schema", node.schema);
+  out.flag("can_take_over", node.can_take_over());
+  out.text_or_null("trouble", node.trouble.in(lang));
+  out.number("lag_events", node.lag, {"How far the replica that it reads is behind."});
+  out.time("seen_at", node.seen_at);
 }
 
-std::string replica_json(const ReplicaView& replica) {
-  JsonObject out;
+void replica_shape(Shape out, const ReplicaView& replica) {
+  out.named("Replica", "A standby of PostgreSQL. Without the role pg_monitor, only its name is known.");
   out.text("name", replica.name);
-  if (!replica.state.empty())
-    out.text("state", replica.state).number("lag_bytes", replica.lag_bytes).number("lag_ms", replica.lag_ms);
-  return out.done();
+  const Shape known = out.only_if(!replica.state.empty());
+  known.text("state", replica.state, {.like = "sync"});
+  known.number("lag_bytes", replica.lag_bytes);
+  known.number("lag_ms", replica.lag_ms);
+}
+
+void cluster_shape(Shape out, const ClusterView& cluster, Lang lang) {
+  out.named("Cluster");
+  out.text_or_null("answered_by", cluster.node,
+                   {"A node's name. Null: this process is in no cluster, and the rest is empty."});
+  out.flag("reaches_owner", cluster.reaches_owner);
+  out.list("nodes", cluster.nodes, with(node_shape, lang));
+  out.flag("synchronous", cluster.synchronous, {"A commit waits for a standby of PostgreSQL."});
+  out.list("replicas", cluster.replicas, replica_shape);
+  out.text_or_null("database_trouble", cluster.database_trouble, {"Why the lists are old."});
 }
 
 void show_cluster(PendingRequest& asker, const ClusterView& cluster) {
-  answer_json(asker, 200, [&](std::string& out) {
-    out += '{';
-    append_json_nullable(out, "answered_by", cluster.node);
-    append_json_bool(out, "reaches_owner", cluster.reaches_owner);
-    append_json_name(out, "nodes");
-    out += json_array(cluster.nodes, [&](const NodeView& node) { return node_json(node, asker.lang); });
-    append_json_bool(out, "synchronous", cluster.synchronous);
-    append_json_name(out, "replicas");
-    out += json_array(cluster.replicas, replica_json);
-    append_json_nullable(out, "database_trouble", cluster.database_trouble);
-    out += '}';
-  });
+  answer_with(asker, 200, cluster_shape, cluster, asker.lang);
 }
 
 Task read_cluster(Call&) {
@@ -53,6 +53,12 @@ Task read_cluster(Call&) {
     if (!context.self->state.actors.cluster) return show_cluster(*asker, {});
     context.ask<ClusterView>(&FrontActors::cluster, ReadCluster{}, asker, show_cluster);
   };
+}
+
+void hand_over_shape(Shape out, const HandingOver& begun) {
+  out.named("HandingOver");
+  out.text("from", begun.from);
+  out.text("to", begun.to);
 }
 
 Task hand_over(Call& call) {
@@ -67,13 +73,11 @@ Task hand_over(Call& call) {
     context.ask<HandingOver>(
         &FrontActors::cluster, request, asker, [=](PendingRequest&, const HandingOver& begun) {
           if (refused(*asker, begun.refusal)) return;
-          const auto json = JsonObject{}.text("from", begun.from).text("to", begun.to).done();
+          const auto json = shaped(hand_over_shape, begun);
           // The owner answers all its requests before it stops.
-          context.ask<EventNoted>(&FrontActors::ledger,
-                                  NoteEvent{.kind = "cluster.handover", .payload = json, .caller = by}, asker,
-                                  [json](PendingRequest& noted, const EventNoted&) {
-                                    answer_json(noted, 202, [&](std::string& out) { out = json; });
-                                  });
+          context.ask<EventNoted>(
+              &FrontActors::ledger, NoteEvent{.kind = "cluster.handover", .payload = json, .caller = by},
+              asker, [json](PendingRequest& noted, const EventNoted&) { answer_json(noted, 202, json); });
         });
   };
 }
@@ -81,22 +85,9 @@ Task hand_over(Call& call) {
 
 Resource cluster_resource() {
   return {.schemas = R"json({
-"ClusterNode": {"type": "object", "required": ["name", "address", "role", "version", "schema", "can_take_over", "trouble", "lag_events", "seen_at"], "properties": {
-  "name": {"type": "string"}, "address": {"type": "string", "examples": ["10.0.0.5:8087"]}, "role": {"enum": ["owner", "standby", "away"]},
-  "version": {"type": "string"}, "schema": {"type": "integer"}, "can_take_over": {"type": "boolean"}, "trouble": {"type": ["string", "null"]},
-  "lag_events": {"type": "integer", "description": "How far the replica that it reads is behind."},
-  "seen_at": {"$ref": "#/components/schemas/Time"}}},
-"Replica": {"type": "object", "required": ["name"], "description": "A standby of PostgreSQL. Without the role pg_monitor, only its name is known.", "properties": {
-  "name": {"type": "string"}, "state": {"type": "string", "examples": ["sync"]}, "lag_bytes": {"type": "integer"}, "lag_ms": {"type": "integer"}}},
-"Cluster": {"type": "object", "required": ["answered_by", "reaches_owner", "nodes", "synchronous", "replicas", "database_trouble"], "properties": {
-  "answered_by": {"type": ["string", "null"], "description": "A node's name. Null: this process is in no cluster, and the rest is empty."},
-  "reaches_owner": {"type": "boolean"}, "nodes": {"type": "array", "items": {"$ref": "#/components/schemas/ClusterNode"}},
-  "synchronous": {"type": "boolean", "description": "A commit waits for a standby of PostgreSQL."},
-  "replicas": {"type": "array", "items": {"$ref": "#/components/schemas/Replica"}},
-  "database_trouble": {"type": ["string", "null"], "description": "Why the lists are old."}}},
-"HandOver": {"type": "object", "additionalProperties": false, "properties": {"to": {"type": "string", "description": "A node's name. Default: the fittest standby."}}},
-"HandingOver": {"type": "object", "required": ["from", "to"], "properties": {"from": {"type": "string"}, "to": {"type": "string"}}}
+"HandOver": {"type": "object", "additionalProperties": false, "properties": {"to": {"type": "string", "description": "A node's name. Default: the fittest standby."}}}
 })json",
+          .shapes = {described<cluster_shape>, described<hand_over_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/cluster",

@@ -17,42 +17,37 @@ struct Asked {
   Micros now = 0;
 };
 
-void append_report(std::string& out, const ReadDay& day, const DayReport& report) {
-  out += '{';
-  append_json_member(out, "date", day.date);
-  append_json_member(out, "zone", day.zone);
-  append_json_time(out, "from", report.from);
-  append_json_time(out, "to", report.to);
-  append_json_time(out, "kept_at", report.kept_at);
-  append_json_name(out, "payments");
-  out += '[';
-  for (const auto& one : report.payments) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_nullable(out, "operator", one.at);
-    append_json_member(out, "kind", one.kind);
-    append_json_member(out, "state", one.state);
-    append_json_member(out, "currency", one.currency.code());
-    append_json_number(out, "count", one.count);
-    append_json_member(out, "amount", one.amount);
-    append_json_member(out, "fees", one.fees);
-    out += '}';
-  }
-  out += ']';
-  append_json_name(out, "accounts");
-  out += '[';
-  for (const auto& one : report.accounts) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "operator", one.at);
-    append_json_member(out, "currency", one.currency.code());
-    append_json_member(out, "opening_balance", one.opening);
-    append_json_member(out, "came_in", one.came_in);
-    append_json_member(out, "went_out", one.went_out);
-    append_json_member(out, "other", one.other);
-    append_json_member(out, "closing_balance", one.closing);
-    append_json_bool(out, "agrees", one.agrees);
-    out += '}';
-  }
-  out += "]}";
+void daily_report_shape(Shape out, const ReadDay& day, const DayReport& report) {
+  out.named("DailyReport");
+  out.text("date", day.date, {.format = "date"});
+  out.text("zone", day.zone);
+  out.time("from", report.from);
+  out.time("to", report.to);
+  out.time("kept_at", report.kept_at, {"When the report was kept; null: it was made for this answer."});
+  out.list("payments", report.payments, [&](const auto& one) {
+    out.text_or_null("operator", one.at,
+                     {"The operator or bank that has our money; null: the money stayed in our ledger."});
+    out.text("kind", one.kind, {.one_of = "settlement|transfer|refund|collection|payout|reversal|repayment"});
+    out.text(
+        "state", one.state,
+        {.says = "RETURNED and COMPENSATED: what payers got back on this day; a compensation has negative "
+                 "fees. The last three were open when the report was made.",
+         .one_of = "CONFIRMED|FAILED|EXPIRED|CANCELLED|RETURNED|COMPENSATED|IN_DOUBT|PROCESSING|PENDING"});
+    out.currency(one.currency);
+    out.number("count", one.count);
+    out.text("amount", one.amount, {.as = "AmountText"});
+    out.text("fees", one.fees, {.as = "AmountText"});
+  });
+  out.list("accounts", report.accounts, [&](const auto& one) {
+    out.text("operator", one.at);
+    out.currency(one.currency);
+    out.text("opening_balance", one.opening, {.as = "AmountText"});
+    out.text("came_in", one.came_in, {.as = "AmountText"});
+    out.text("went_out", one.went_out, {.as = "AmountText"});
+    out.text("other", one.other, {.as = "AmountText"});
+    out.text("closing_balance", one.closing, {.as = "AmountText"});
+    out.flag("agrees", one.agrees, {"The confirmed payments add up to what the ledger has booked."});
+  });
 }
 
 void answer(PendingRequest& asker, const Asked& asked, const DayReport& report) {
@@ -69,7 +64,7 @@ void answer(PendingRequest& asker, const Asked& asked, const DayReport& report) 
   }
   const auto [format, lang] = asked.form;
   if (format == ReportForm::Format::json)
-    return answer_json(asker, 200, [&](std::string& out) { append_report(out, asked.day, report); });
+    return answer_with(asker, 200, daily_report_shape, asked.day, report);
   answer_report(asker, asked.form, "payments-" + asked.day.date,
                 format == ReportForm::Format::csv ? daily_csv(asked.day, report, lang)
                                                   : daily_html(asked.day, report, lang, asked.now));
@@ -91,23 +86,7 @@ Task report(Call& call) {
 }  // namespace
 
 Resource daily_report_resource() {
-  return {.schemas = R"json({
-"DailyReport": {"type": "object", "required": ["date", "zone", "from", "to", "kept_at", "payments", "accounts"], "properties": {
-  "date": {"type": "string", "format": "date"}, "zone": {"type": "string"},
-  "from": {"$ref": "#/components/schemas/Time"}, "to": {"$ref": "#/components/schemas/Time"},
-  "kept_at": {"$ref": "#/components/schemas/Time", "description": "When the report was kept; null: it was made for this answer."},
-  "payments": {"type": "array", "items": {"type": "object", "required": ["operator", "kind", "state", "currency", "count", "amount", "fees"], "properties": {
-    "operator": {"type": ["string", "null"], "description": "The operator or bank that has our money; null: the money stayed in our ledger."},
-    "kind": {"enum": ["settlement", "transfer", "refund", "collection", "payout", "reversal", "repayment"]},
-    "state": {"enum": ["CONFIRMED", "FAILED", "EXPIRED", "CANCELLED", "RETURNED", "COMPENSATED", "IN_DOUBT", "PROCESSING", "PENDING"], "description": "RETURNED and COMPENSATED: what payers got back on this day; a compensation has negative fees. The last three were open when the report was made."},
-    "currency": {"$ref": "#/components/schemas/Currency"}, "count": {"type": "integer"},
-    "amount": {"$ref": "#/components/schemas/AmountText"}, "fees": {"$ref": "#/components/schemas/AmountText"}}}},
-  "accounts": {"type": "array", "items": {"type": "object", "required": ["operator", "currency", "opening_balance", "came_in", "went_out", "other", "closing_balance", "agrees"], "properties": {
-    "operator": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
-    "opening_balance": {"$ref": "#/components/schemas/AmountText"}, "came_in": {"$ref": "#/components/schemas/AmountText"}, "went_out": {"$ref": "#/components/schemas/AmountText"},
-    "other": {"$ref": "#/components/schemas/AmountText"}, "closing_balance": {"$ref": "#/components/schemas/AmountText"},
-    "agrees": {"type": "boolean", "description": "The confirmed payments add up to what the ledger has booked."}}}}}}
-})json",
+  return {.shapes = {described<daily_report_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/reports/daily/{date}",

@@ -47,6 +47,24 @@ ResendEvents read_resending(JsonFields& fields, const JsonTree&, std::vector<Ref
   return {from.value_or(1)};
 }
 
+void timeline_shape(Shape out, const EventPage& page, const Viewer& viewer) {
+  out.named("Timeline");
+  out.list("data", page.events, [&](const EventView& event) {
+    event_shape(out, viewer.of_the_house() ? event : for_partner(event));
+  });
+  out.text_or_null("next_cursor", page.next > 0 ? event_id(0, page.next) : "");
+  out.only_if(!page.exchanges.empty())
+      .list(
+          "exchanges", page.exchanges, exchange_shape,
+          {"On the first page, for the house: the first and the last 50 calls to banks, if there are any."});
+}
+
+void nats_resent_shape(Shape out, const ResendEvents& request, const EventsResent& resent) {
+  out.named("NatsResent");
+  out.text("from", event_id(0, request.from));
+  out.number("count", resent.count);
+}
+
 Task resend_to_nats(Call& call) {
   const auto request = body_of(call, parse_object<ResendEvents>(call.request.body, {"from"}, read_resending));
   if (!request) return {};
@@ -56,27 +74,17 @@ Task resend_to_nats(Call& call) {
     context.ask<EventsResent>(
         &FrontActors::nats, request, asker, [=](PendingRequest& t, const EventsResent& resent) {
           if (refused(t, resent.refusal)) return;
-          const auto told =
-              JsonObject{}.text("from", event_id(0, request.from)).number("count", resent.count).done();
-          context.ask<EventNoted>(&FrontActors::ledger,
-                                  NoteEvent{.kind = "nats.resent", .payload = told, .caller = caller}, asker,
-                                  [told](PendingRequest& last, const EventNoted&) {
-                                    answer_json(last, 202, [&](std::string& out) { out = told; });
-                                  });
+          const auto told = shaped(nats_resent_shape, request, resent);
+          context.ask<EventNoted>(
+              &FrontActors::ledger, NoteEvent{.kind = "nats.resent", .payload = told, .caller = caller},
+              asker, [told](PendingRequest& last, const EventNoted&) { answer_json(last, 202, told); });
         });
   };
 }
 }  // namespace
 
 void answer_timeline(PendingRequest& asker, const EventPage& page) {
-  answer_json(asker, 200, [&](std::string& body) {
-    append_page(body, page.events, page.next > 0 ? event_id(0, page.next) : "",
-                [&](std::string& out, const EventView& event) {
-                  append_event(out, asker.viewer.of_the_house() ? event : for_partner(event));
-                });
-    if (!page.exchanges.empty())
-      body.insert(body.size() - 1, ",\"exchanges\":" + json_array(page.exchanges, exchange_json));
-  });
+  answer_with(asker, 200, timeline_shape, page, asker.viewer);
 }
 
 Task ask_timeline(Call& call, const Query& query, Uuid subject) {
@@ -95,17 +103,10 @@ Task ask_timeline(Call& call, const Query& query, Uuid subject) {
 
 Resource event_resource() {
   return {.schemas = R"json({
-"Timeline": {"type": "object", "required": ["data", "next_cursor"], "properties": {
-  "data": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}, "next_cursor": {"type": ["string", "null"]},
-  "exchanges": {"type": "array", "items": {"$ref": "#/components/schemas/Exchange"},
-    "description": "On the first page, for the house: the first and the last 50 calls to banks, if there are any."}}},
 "NatsResend": {"type": "object", "additionalProperties": false, "required": ["from"], "properties": {
-  "from": {"type": ["string", "integer"], "description": "The id or the number of the first event that goes again."}}},
-"NatsResent": {"type": "object", "required": ["from", "count"], "properties": {"from": {"type": "string"}, "count": {"type": "integer"}}},
-"Event": {"type": "object", "required": ["id", "kind", "subject", "at", "payload"], "properties": {
-  "id": {"type": "string", "examples": ["0-17"]}, "kind": {"type": "string", "examples": ["settlement.completed"]},
-  "subject": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}, "payload": {"type": "object"}}}
+  "from": {"type": ["string", "integer"], "description": "The id or the number of the first event that goes again."}}}
 })json",
+          .shapes = {described<event_shape>, described<timeline_shape>, described<nats_resent_shape>},
           .routes = {{.method = "GET",
                       .pattern = "/api/v1/events",
                       .summary = "Committed events as they happen (SSE)",

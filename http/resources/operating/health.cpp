@@ -2,6 +2,7 @@
 #include "http/call.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
+#include "telemetry/version.hpp"
 
 #include <fmt/format.h>
 
@@ -22,51 +23,69 @@ Task ask_health(Show show) {
   };
 }
 
+void health_shape(Shape out, const HealthReport& report) {
+  out.named("Health");
+  out.text("status", std::ranges::all_of(report.items, &HealthItem::ok) ? "ok" : "degraded",
+           {.one_of = "ok|degraded"});
+  out.text("version", this_build.version, {.like = "0.2.0"});
+  out.text("commit", this_build.commit);
+  out.number("schema", this_build.schema, {"The number of the last migration of the database."});
+}
+
+void detailed_health_shape(Shape out, const HealthReport& report) {
+  out.named("HealthDetailed");
+  health_shape(out, report);
+  out.flag("ready", report.ready);
+  out.list("items", report.items, [&](const HealthItem& item) {
+    out.text("name", item.name);
+    out.flag("ok", item.ok);
+    out.text("detail", item.detail);
+  });
+  out.number("in_flight", report.in_flight);
+  out.number("unknown", report.unknown);
+  out.number("recovering", report.recovering);
+}
+
 Task in_short(Call&) {
   return ask_health([](PendingRequest& asker, const HealthReport& report) {
-    answer_json(asker, 200, [&](std::string& out) { append_health(out, report, false); });
+    answer_with(asker, 200, health_shape, report);
   });
 }
 
-std::string concerns_json(const std::vector<Concern>& all, Lang lang) {
-  const auto sum_json = [](const Money& sum) {
-    return JsonObject{}
-        .text("amount", format_amount(sum.minor, sum.currency))
-        .text("currency", sum.currency.code())
-        .done();
-  };
-  return json_array(all, [&](const Concern& one) {
-    const ConcernRow& row = row_of(one.kind);
-    return JsonObject{}
-        .text("kind", row.name)
-        .text("severity", to_string(row.severity))
-        .text("subject", one.subject)
-        .text("title", row.title.in(lang))
-        .text("cause", one.cause.in(lang))
-        .text("since", rfc3339(one.since))
-        .number("count", one.count)
-        .raw("sums", json_array(one.sums, sum_json))
-        .text("remedy", row.remedy.in(lang))
-        .text("runbook", fmt::format("docs/runbook{}.md#{}", lang == Lang::fr ? ".fr" : "", row.section))
-        .done();
-  });
+void concern_shape(Shape out, const Concern& one, Lang lang) {
+  const ConcernRow& row = row_of(one.kind);
+  out.named("Concern");
+  out.text("kind", row.name, {.says = "docs/concerns.md lists them. More may come.", .like = "grave_break"});
+  out.text("severity", to_string(row.severity),
+           {.says = "page wakes a person, attention needs one now, and a notice can wait.",
+            .one_of = "page|attention|notice"});
+  out.text("subject", one.subject, {"Tells those of one kind apart. It may be empty."});
+  out.text("title", row.title.in(lang));
+  out.text("cause", one.cause.in(lang));
+  out.text("since", rfc3339(one.since), {.as = "Time"});
+  out.number("count", one.count);
+  out.list("sums", one.sums, [&](const Money& sum) { out.money(sum); });
+  out.text("remedy", row.remedy.in(lang));
+  out.text("runbook", fmt::format("docs/runbook{}.md#{}", lang == Lang::fr ? ".fr" : "", row.section));
+}
+
+void concerns_shape(Shape out, const ConcernList& list, Lang lang) {
+  out.named("Concerns");
+  out.list("data", list.all, with(concern_shape, lang));
+  out.json("next_cursor", "null", {.more = R"({"type":"null"})"});
+  out.flag("needs_a_person", std::ranges::any_of(list.all, &Concern::needs_a_person));
+  out.time("database_read_at", list.database_read_at);
 }
 
 Task list_concerns(Call&) {
-  return ask<ConcernList>(
-      &FrontActors::concerns, ReadConcerns{}, [](PendingRequest& asker, const ConcernList& list) {
-        answer_json(asker, 200, [&](std::string& out) {
-          out = R"({"data":)" + concerns_json(list.all, asker.lang);
-          append_json_nullable(out, "next_cursor", "");
-          append_json_bool(out, "needs_a_person", std::ranges::any_of(list.all, &Concern::needs_a_person));
-          append_json_time(out, "database_read_at", list.database_read_at);
-          out += '}';
-        });
-      });
+  return ask<ConcernList>(&FrontActors::concerns, ReadConcerns{},
+                          [](PendingRequest& asker, const ConcernList& list) {
+                            answer_with(asker, 200, concerns_shape, list, asker.lang);
+                          });
 }
 
 void show_in_detail(PendingRequest& asker, const HealthReport& report) {
-  answer_json(asker, 200, [&](std::string& out) { append_health(out, report, true); });
+  answer_with(asker, 200, detailed_health_shape, report);
 }
 
 /// Each concern that wakes a person, and is no item already, becomes one.
@@ -95,23 +114,22 @@ Task in_detail(Call&) {
   };
 }
 
+void ready_shape(Shape out, const HealthReport& report) {
+  std::vector<std::string> reasons;
+  // This route needs no key, and what a restore has lost names clients and their keys.
+  for (const HealthItem& item : report.items)
+    if (!item.ok && item.name != "lost") reasons.push_back(item.name + ": " + item.detail);
+  out.named("Ready");
+  out.text("status", report.ready ? "ready" : "not_ready", {.one_of = "ready|not_ready"});
+  out.only_if(!report.ready).texts("reasons", reasons);
+  out.only_if(!report.ready).number("recovering", report.recovering);
+}
+
 Task ready(Call&) {
   return ask_health([](PendingRequest& asker, const HealthReport& report) {
     auto response = json_response(report.ready ? 200 : 503);
-    std::string& out = response.body;
-    if (report.ready) {
-      out = R"({"status":"ready"})";
-    } else {
-      out = R"({"status":"not_ready","reasons":[)";
-      for (const HealthItem& item : report.items) {
-        // This route needs no key, and what a restore has lost names clients and their keys.
-        if (item.ok || item.name == "lost") continue;
-        if (out.back() != '[') out += ',';
-        append_json_string(out, item.name + ": " + item.detail);
-      }
-      fmt::format_to(std::back_inserter(out), "],\"recovering\":{}}}", report.recovering);
-      response.headers.emplace_back("Retry-After", "2");
-    }
+    response.body = shaped(ready_shape, report);
+    if (!report.ready) response.headers.emplace_back("Retry-After", "2");
     asker.answer(std::move(response));
   });
 }
@@ -125,9 +143,8 @@ std::optional<Response> not_ready_while_stopping(const Request&, const FrontStat
 
 Task node_serves(Call&) {
   const auto show = [](PendingRequest& asker, const ClusterView& cluster) {
-    answer_json(asker, cluster.serves ? 200 : 503, [&](std::string& out) {
-      out = cluster.serves ? R"({"status":"ready"})" : R"({"status":"not_ready"})";
-    });
+    answer_json(asker, cluster.serves ? 200 : 503,
+                cluster.serves ? R"({"status":"ready"})" : R"({"status":"not_ready"})");
   };
   return [show](FrontContext context, const PendingPtr& asker) {
     if (!context.self->state.actors.cluster) return show(*asker, {});
@@ -151,28 +168,10 @@ std::optional<Response> metrics(const Request&, const FrontStatus& status) {
 
 Resource health_resource() {
   return {.schemas = R"json({
-"Health": {"type": "object", "required": ["status", "version", "commit", "schema"], "properties": {"status": {"enum": ["ok", "degraded"]},
-  "version": {"type": "string", "examples": ["0.2.0"]}, "commit": {"type": "string"},
-  "schema": {"type": "integer", "description": "The number of the last migration of the database."}}},
-"Concern": {"type": "object", "required": ["kind", "severity", "subject", "title", "cause", "since", "count", "sums", "remedy", "runbook"], "properties": {
-  "kind": {"type": "string", "description": "docs/concerns.md lists them. More may come.", "examples": ["grave_break"]},
-  "severity": {"enum": ["page", "attention", "notice"], "description": "page wakes a person, attention needs one now, and a notice can wait."},
-  "subject": {"type": "string", "description": "Tells those of one kind apart. It may be empty."},
-  "title": {"type": "string"}, "cause": {"type": "string"}, "since": {"$ref": "#/components/schemas/Time"}, "count": {"type": "integer"},
-  "sums": {"type": "array", "items": {"type": "object", "required": ["amount", "currency"], "properties": {"amount": {"type": "string"}, "currency": {"type": "string"}}}},
-  "remedy": {"type": "string"}, "runbook": {"type": "string"}}},
-"Concerns": {"type": "object", "required": ["data", "needs_a_person", "database_read_at"], "properties": {
-  "data": {"type": "array", "items": {"$ref": "#/components/schemas/Concern"}}, "needs_a_person": {"type": "boolean"},
-  "database_read_at": {"$ref": "#/components/schemas/Time"}}},
-"Live": {"type": "object", "required": ["status"], "properties": {"status": {"const": "live"}}},
-"Ready": {"type": "object", "required": ["status"], "properties": {"status": {"enum": ["ready", "not_ready"]},
-  "reasons": {"type": "array", "items": {"type": "string"}}, "recovering": {"type": "integer"}}},
-"HealthDetailed": {"type": "object", "required": ["status", "ready", "items"], "properties": {
-  "status": {"enum": ["ok", "degraded"]}, "ready": {"type": "boolean"},
-  "version": {"type": "string"}, "commit": {"type": "string"}, "schema": {"type": "integer"},
-  "items": {"type": "array", "items": {"type": "object", "properties": {"name": {"type": "string"}, "ok": {"type": "boolean"}, "detail": {"type": "string"}}}},
-  "in_flight": {"type": "integer"}, "unknown": {"type": "integer"}, "recovering": {"type": "integer"}}}
+"Live": {"type": "object", "required": ["status"], "properties": {"status": {"const": "live"}}}
 })json",
+          .shapes = {described<health_shape>, described<detailed_health_shape>, described<concerns_shape>,
+                     described<ready_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/health",

@@ -8,36 +8,26 @@
 
 namespace settled {
 namespace {
-void append_incident(std::string& out, const IncidentView& view, Lang lang) {
+void incident_shape(Shape out, const IncidentView& view, Lang lang) {
   const Incident& i = view.incident;
-  const auto sums = [&](std::string_view name, const Sums& some) {
-    append_json_name(out, name);
-    append_sums(out, some);
-    out += '}';
-  };
-  out += '{';
-  append_json_member(out, "id", i.id.text());
-  append_json_member(out, "connector", i.connector);
-  append_json_member(out, "state", i.closed_at == 0 ? "open" : "closed");
-  append_json_member(out, "cause", i.cause.in(lang));
-  append_json_time(out, "opened_at", i.opened_at);
-  append_json_time(out, "closed_at", i.closed_at);
-  append_json_nullable(out, "owner", i.owner);
-  sums("in_doubt", view.in_doubt);
-  sums("waiting", view.waiting);
-  sums("failed", i.failed);
-  append_json_number(out, "most_in_doubt", i.most_in_doubt);
-  append_json_name(out, "notes");
-  out += '[';
-  for (const IncidentNote& note : i.notes) {
-    if (out.back() != '[') out += ',';
-    out += '{';
-    append_json_time(out, "at", note.at);
-    append_json_member(out, "by", note.by);
-    append_json_member(out, "text", note.text);
-    out += '}';
-  }
-  out += "]}";
+  out.named("Incident");
+  out.text("id", i.id.text(), {.like = "inc_01m7z0wybfez7rnh5fkc1w62v9"});
+  out.text("connector", i.connector);
+  out.text("state", i.closed_at == 0 ? "open" : "closed", {.one_of = "open|closed"});
+  out.text("cause", i.cause.in(lang),
+           {"What was last wrong with the bank, in the reader's language. Empty: not recorded."});
+  out.time("opened_at", i.opened_at);
+  out.time("closed_at", i.closed_at);
+  out.text_or_null("owner", i.owner);
+  out.object("in_doubt", with(sums_shape, view.in_doubt));
+  out.object("waiting", with(sums_shape, view.waiting));
+  out.object("failed", with(sums_shape, i.failed), {"Orders that expired while it was open."});
+  out.number("most_in_doubt", i.most_in_doubt, {"The most payments that were in doubt at once."});
+  out.list("notes", i.notes, [&](const IncidentNote& note) {
+    out.time("at", note.at);
+    out.text("by", note.by);
+    out.text("text", note.text);
+  });
 }
 
 Task list_incidents(Call& call) {
@@ -50,18 +40,15 @@ Task list_incidents(Call& call) {
   if (question.state == "all") question.state.clear();
   question.limit = limit_of(call, *query);
   question.before = cursor_of(call, *query);
-  return ask<IncidentPage>(
-      &FrontActors::reader, std::move(question), [](PendingRequest& asker, const IncidentPage& page) {
-        answer_page(
-            asker, page.incidents, page.next ? base32(page.next) : "",
-            [&](std::string& out, const IncidentView& view) { append_incident(out, view, asker.lang); });
-      });
+  return ask<IncidentPage>(&FrontActors::reader, std::move(question),
+                           [](PendingRequest& asker, const IncidentPage& page) {
+                             answer_page(asker, page.incidents, page.next, with(incident_shape, asker.lang));
+                           });
 }
 
 void show_one(PendingRequest& asker, const IncidentPage& page, IncidentId id) {
   if (page.incidents.empty()) return asker.refuse(nothing_here(say_decision("no_incident", id.text())));
-  answer_json(asker, 200,
-              [&](std::string& out) { append_incident(out, page.incidents.front(), asker.lang); });
+  answer_with(asker, 200, incident_shape, page.incidents.front(), asker.lang);
 }
 
 Task show_incident(Call& call) {
@@ -108,19 +95,10 @@ Task note_incident(Call& call) {
 
 Resource incident_resource() {
   return {.schemas = R"json({
-"Incident": {"type": "object", "required": ["id", "connector", "state", "opened_at", "in_doubt", "waiting", "failed", "most_in_doubt", "notes"], "properties": {
-  "id": {"type": "string", "examples": ["inc_01m7z0wybfez7rnh5fkc1w62v9"]}, "connector": {"type": "string"}, "state": {"enum": ["open", "closed"]},
-  "opened_at": {"$ref": "#/components/schemas/Time"}, "closed_at": {"$ref": "#/components/schemas/Time"},
-  "cause": {"type": "string", "description": "What was last wrong with the bank, in the reader's language. Empty: not recorded."},
-  "owner": {"type": ["string", "null"]},
-  "in_doubt": {"$ref": "#/components/schemas/Sums"}, "waiting": {"$ref": "#/components/schemas/Sums"},
-  "failed": {"$ref": "#/components/schemas/Sums", "description": "Orders that expired while it was open."},
-  "most_in_doubt": {"type": "integer", "description": "The most payments that were in doubt at once."},
-  "notes": {"type": "array", "items": {"type": "object", "required": ["at", "by", "text"], "properties": {
-    "at": {"$ref": "#/components/schemas/Time"}, "by": {"type": "string"}, "text": {"type": "string"}}}}}},
 "IncidentOwner": {"type": "object", "additionalProperties": false, "required": ["owner"], "properties": {
   "owner": {"type": "string", "maxLength": 64, "description": "Empty: nobody."}}}
 })json",
+          .shapes = {described<incident_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/incidents",

@@ -12,19 +12,17 @@
 
 namespace settled {
 namespace {
-void append_job(std::string& out, const JobView& job) {
-  out += '{';
-  append_json_member(out, "name", job.name);
-  append_json_member(out, "purpose", job.purpose);
-  append_json_number(out, "every_seconds", job.every_s);
-  append_json_bool(out, "running", job.running);
-  append_json_number(out, "runs", job.runs);
-  append_json_time(out, "last_started", job.last_started);
-  append_json_time(out, "last_ended", job.last_ended);
-  append_json_name(out, "last_ok");
-  out += job.last_ended == 0 ? "null" : job.last_ok ? "true" : "false";
-  append_json_nullable(out, "last_result", job.last_result);
-  out += '}';
+void job_shape(Shape out, const JobView& job) {
+  out.named("Job");
+  out.text("name", job.name);
+  out.text("purpose", job.purpose);
+  out.number("every_seconds", job.every_s);
+  out.flag("running", job.running);
+  out.number("runs", job.runs);
+  out.time("last_started", job.last_started);
+  out.time("last_ended", job.last_ended);
+  out.flag_or_null("last_ok", job.last_ended != 0, job.last_ok);
+  out.text_or_null("last_result", job.last_result);
 }
 
 Task list_jobs(Call& call) {
@@ -32,7 +30,7 @@ Task list_jobs(Call& call) {
   return ask<JobsReport>(&FrontActors::scheduler, ReadJobs{},
                          [](PendingRequest& asker, const JobsReport& report) {
                            if (refused(asker, report.refusal)) return;
-                           answer_list(asker, "jobs", report.jobs, append_job);
+                           answer_list(asker, "jobs", report.jobs, job_shape);
                          });
 }
 
@@ -47,89 +45,69 @@ Task run(Call& call) {
       refused(asker, {Errc::not_found, "path:id", say_account("no_job", name), say_account("a_job")});
       return;
     }
-    answer_json(asker, 200, [&](std::string& out) { append_job(out, *job); });
+    answer_with(asker, 200, job_shape, *job);
   };
   return ask<JobsReport>(&FrontActors::scheduler, RunJob{call.acting(), name}, show, &FrontLimits::job_max);
 }
 
-void append_recovery(std::string& out, const RecoveryReport& report) {
-  out += '{';
-  append_json_bool(out, "done", report.done);
-  append_json_time(out, "started_at", report.started_at);
-  append_json_time(out, "ended_at", report.ended_at);
-  append_json_number(out, "taken_up", report.taken_up);
-  append_json_name(out, "found");
-  out += '{';
-  append_json_number(out, "FUNDS_LOCKED", report.funds_locked);
-  append_json_number(out, "EXECUTING", report.executing);
-  append_json_number(out, "CONFIRMING", report.confirming);
-  append_json_number(out, "waiting", report.waiting);
-  out += '}';
-  append_json_number(out, "resolved", report.resolved);
-  append_json_number(out, "left", report.left);
-  append_json_number(out, "parked", report.parked);
-  out += '}';
+void recovery_shape(Shape out, const RecoveryReport& report) {
+  out.named("Recovery");
+  out.flag("done", report.done);
+  out.time("started_at", report.started_at);
+  out.time("ended_at", report.ended_at);
+  out.number("taken_up", report.taken_up);
+  out.object("found",
+             [&] {
+               out.number("FUNDS_LOCKED", report.funds_locked);
+               out.number("EXECUTING", report.executing);
+               out.number("CONFIRMING", report.confirming);
+               out.number("waiting", report.waiting);
+             },
+             {"Of those taken up, how many in which state."});
+  out.number("resolved", report.resolved, {"Final by now."});
+  out.number("left", report.left);
+  out.number("parked", report.parked);
 }
 
 Task recovery(Call& call) {
   query_of(call);
-  return ask<RecoveryReport>(
-      &FrontActors::intake, ReadRecovery{}, [](PendingRequest& asker, const RecoveryReport& report) {
-        answer_json(asker, 200, [&](std::string& out) { append_recovery(out, report); });
-      });
+  return ask<RecoveryReport>(&FrontActors::intake, ReadRecovery{},
+                             [](PendingRequest& asker, const RecoveryReport& report) {
+                               answer_with(asker, 200, recovery_shape, report);
+                             });
 }
 
-void append_invariants(std::string& out, const InvariantReport& report) {
-  out += '{';
-  append_json_name(out, "ok");
-  out += !report.checked ? "null" : report.ok ? "true" : "false";
-  append_json_time(out, "checked_at", report.at);
-  append_json_name(out, "seconds");
-  fmt::format_to(std::back_inserter(out), "{:.3f}", report.seconds);
-  append_json_name(out, "invariants");
-  out += '[';
-  for (const InvariantView& each : report.invariants) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "name", each.name);
-    append_json_number(out, "violations", each.violations);
-    append_json_nullable(out, "example", each.example);
-    out += '}';
-  }
-  out += ']';
-  append_json_nullable(out, "failure", report.failure);
-  append_json_bool(out, "stale", report.stale);
-  out += '}';
+void invariants_shape(Shape out, const InvariantReport& report) {
+  out.named("Invariants");
+  out.flag_or_null("ok", report.checked, report.ok,
+                   {"Null: nothing was checked yet. False stops all sends."});
+  out.time("checked_at", report.at);
+  out.json("seconds", fmt::format("{:.3f}", report.seconds), {.more = R"({"type":"number"})"});
+  out.list("invariants", report.invariants, [&](const InvariantView& each) {
+    out.text("name", each.name);
+    out.number("violations", each.violations);
+    out.text_or_null("example", each.example);
+  });
+  out.text_or_null("failure", report.failure,
+                   {"Why the last check could not run; the rest is then of the one before. Repeated, it "
+                    "stops all sends."});
+  out.flag("stale", report.stale, {"Three checks should have run since."});
 }
 
 Task invariants(Call& call) {
   query_of(call);
-  return ask<InvariantReport>(
-      &FrontActors::scheduler, ReadInvariants{}, [](PendingRequest& asker, const InvariantReport& report) {
-        answer_json(asker, 200, [&](std::string& out) { append_invariants(out, report); });
-      });
+  return ask<InvariantReport>(&FrontActors::scheduler, ReadInvariants{},
+                              [](PendingRequest& asker, const InvariantReport& report) {
+                                answer_with(asker, 200, invariants_shape, report);
+                              });
 }
 }  // namespace
 
 Resource job_resource() {
   return {.schemas = R"json({
-"Recovery": {"type": "object", "required": ["done", "taken_up", "found", "resolved", "left", "parked"], "properties": {
-  "done": {"type": "boolean"}, "started_at": {"$ref": "#/components/schemas/Time"}, "ended_at": {"$ref": "#/components/schemas/Time"},
-  "taken_up": {"type": "integer"}, "found": {"type": "object", "description": "Of those taken up, how many in which state.", "properties": {
-    "FUNDS_LOCKED": {"type": "integer"}, "EXECUTING": {"type": "integer"}, "CONFIRMING": {"type": "integer"}, "waiting": {"type": "integer"}}},
-  "resolved": {"type": "integer", "description": "Final by now."}, "left": {"type": "integer"}, "parked": {"type": "integer"}}},
-"Job": {"type": "object", "required": ["name", "purpose", "every_seconds", "running", "runs", "last_started", "last_ended", "last_ok", "last_result"], "properties": {
-  "name": {"type": "string"}, "purpose": {"type": "string"}, "every_seconds": {"type": "integer"}, "running": {"type": "boolean"}, "runs": {"type": "integer"},
-  "last_started": {"$ref": "#/components/schemas/Time"}, "last_ended": {"$ref": "#/components/schemas/Time"},
-  "last_ok": {"type": ["boolean", "null"]}, "last_result": {"type": ["string", "null"]}}},
-"Jobs": {"type": "object", "required": ["jobs"], "properties": {"jobs": {"type": "array", "items": {"$ref": "#/components/schemas/Job"}}}},
-"Invariants": {"type": "object", "required": ["ok", "checked_at", "seconds", "invariants", "failure", "stale"], "properties": {
-  "ok": {"type": ["boolean", "null"], "description": "Null: nothing was checked yet. False stops all sends."},
-  "checked_at": {"$ref": "#/components/schemas/Time"}, "seconds": {"type": "number"},
-  "invariants": {"type": "array", "items": {"type": "object", "required": ["name", "violations", "example"], "properties": {
-    "name": {"type": "string"}, "violations": {"type": "integer"}, "example": {"type": ["string", "null"]}}}},
-  "failure": {"type": ["string", "null"], "description": "Why the last check could not run; the rest is then of the one before. Repeated, it stops all sends."},
-  "stale": {"type": "boolean", "description": "Three checks should have run since."}}}
+"Jobs": {"type": "object", "required": ["jobs"], "properties": {"jobs": {"type": "array", "items": {"$ref": "#/components/schemas/Job"}}}}
 })json",
+          .shapes = {described<job_shape>, described<recovery_shape>, described<invariants_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/recovery",

@@ -8,20 +8,17 @@
 
 namespace settled {
 namespace {
-void append_own_approval(std::string& out, const OwnApprovals::One& one, Lang lang) {
+void own_approval_shape(Shape out, const OwnApprovals::One& one, Lang lang) {
   const SettlementOrder& order = one.settlement->order;
-  out += '{';
-  append_json_member(out, "id", one.settlement->id.text());
-  append_json_nullable(out, "payout", order.payout.id ? order.payout.id.text() : "");
-  append_words(
-      out,
-      {one.words, Money{order.payout.id ? order.payout.amount : order.amount.minor, order.amount.currency}},
-      lang);
-  append_json_member(out, "shown", one.action.shown);
-  append_json_member(out, "digest", hex_of(one.action.digest));
-  append_json_member(out, "requested_by", one.action.requested_by);
-  append_json_time(out, "requested_at", one.action.requested_at);
-  out += '}';
+  out.named("OwnApproval");
+  out.text("id", one.settlement->id.text(), {"Of its settlement; for a payout, of the first slice."});
+  out.id_or_null("payout", order.payout.id);
+  sentences_row(out, one.words, lang);
+  out.money({order.payout.id ? order.payout.amount : order.amount.minor, order.amount.currency});
+  out.text("shown", one.action.shown);
+  out.text("digest", hex_of(one.action.digest));
+  out.text("requested_by", one.action.requested_by);
+  out.time("requested_at", one.action.requested_at);
 }
 
 Task list_own_approvals(Call& call) {
@@ -29,13 +26,10 @@ Task list_own_approvals(Call& call) {
   if (!query) return {};
   const ReadOwnApprovals question{
       call.acting().participant, {cursor_of(call, *query)}, limit_of(call, *query)};
-  return ask<OwnApprovals>(&FrontActors::ledger, question,
-                           [](PendingRequest& asker, const OwnApprovals& found) {
-                             answer_page(asker, found.all, found.next ? base32(found.next.uuid) : "",
-                                         [&](std::string& out, const OwnApprovals::One& one) {
-                                           append_own_approval(out, one, asker.lang);
-                                         });
-                           });
+  return ask<OwnApprovals>(
+      &FrontActors::ledger, question, [](PendingRequest& asker, const OwnApprovals& found) {
+        answer_page(asker, found.all, found.next.uuid, with(own_approval_shape, asker.lang));
+      });
 }
 
 Task decide_as_participant(Call& call, ApproveAction decision) {
@@ -64,12 +58,7 @@ Task reject_own_payment(Call& call) {
 
 Resource own_approval_resource() {
   return {
-      .schemas = R"json({
-"OwnApproval": {"type": "object", "required": ["id", "payout", "words", "amount", "currency", "shown", "digest", "requested_by", "requested_at"], "properties": {
-  "id": {"type": "string", "description": "Of its settlement; for a payout, of the first slice."}, "payout": {"type": ["string", "null"]},
-  "words": {"$ref": "#/components/schemas/Words"}, "amount": {"type": "string"}, "currency": {"type": "string"},
-  "shown": {"type": "string"}, "digest": {"type": "string"}, "requested_by": {"type": "string"}, "requested_at": {"$ref": "#/components/schemas/Time"}}}
-})json",
+      .shapes = {described<own_approval_shape>},
       .routes = {
           {.method = "GET",
            .pattern = "/api/v1/approvals",

@@ -20,22 +20,19 @@
 
 namespace settled {
 namespace {
-void append_found(std::string& out, const FoundThings& found) {
-  out += "{\"data\":[";
-  for (const auto& thing : found.things) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "type", thing.type);
-    append_json_member(out, "id", thing.id);
-    append_json_member(out, "matched", thing.matched);
-    append_json_member(out, "title", thing.title);
-    append_json_nullable(out, "status", thing.status);
-    append_json_time(out, "at", thing.at);
-    out += '}';
-  }
-  out += ']';
-  append_json_nullable(out, "next_cursor", "");
-  append_json_bool(out, "more", found.more);
-  out += '}';
+void found_shape(Shape out, const FoundThings& found) {
+  out.named("Found");
+  out.list("data", found.things, [&](const auto& thing) {
+    out.text("type", thing.type, {.like = "settlement|transfer|account|action|break|client"});
+    out.text("id", thing.id);
+    out.text("matched", thing.matched, {.says = "The field that has the text.", .like = "bank_reference"});
+    out.text("title", thing.title);
+    out.text_or_null("status", thing.status);
+    out.time("at", thing.at);
+  });
+  out.json("next_cursor", "null", {.more = R"({"type":"null"})"});
+  out.flag("more", found.more,
+           {"There may be more. The list of settlements has filters that search further."});
 }
 
 Task find(Call& call) {
@@ -47,9 +44,7 @@ Task find(Call& call) {
     call.errors.push_back(not_allowed("text", question.text, say("characters", 1, longest)));
   return search<FoundThings>(
       std::move(question),
-      [](PendingRequest& asker, const FoundThings& found) {
-        answer_json(asker, 200, [&](std::string& out) { append_found(out, found); });
-      },
+      [](PendingRequest& asker, const FoundThings& found) { answer_with(asker, 200, found_shape, found); },
       say_request("whole_id"));
 }
 
@@ -57,32 +52,26 @@ constexpr std::array<std::string_view, 6> groups{"completed", "failed",   "expir
                                                  "cancelled", "in_doubt", "waiting"};
 
 /// One object for each connector and currency, with a sum for each group.
-void append_payments(std::string& out, const GroupSums& payments) {
+void payments_rows(Shape out, const GroupSums& payments) {
   std::vector<std::pair<std::string, Currency>> keys;
   for (const GroupSum& sum : payments.rows) keys.emplace_back(sum.connector, sum.currency);
   std::sort(keys.begin(), keys.end());
   keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
-  out += '[';
-  for (const auto& [connector, currency] : keys) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "connector", connector);
-    append_json_member(out, "currency", currency.code());
+  out.list("payments", keys, [&](const auto& key) {
+    out.text("connector", key.first);
+    out.currency(key.second);
     for (const auto group : groups) {
-      const auto sum =
-          std::find_if(payments.rows.begin(), payments.rows.end(),
-                       [&, &connector = connector, &currency = currency](const GroupSum& one) {
-                         return one.of == group && one.connector == connector && one.currency == currency;
-                       });
+      const auto sum = std::ranges::find_if(payments.rows, [&](const GroupSum& one) {
+        return one.of == group && one.connector == key.first && one.currency == key.second;
+      });
       const bool any = sum != payments.rows.end();
-      append_json_name(out, group);
-      out += '{';
-      append_json_number(out, "count", any ? sum->count : 0);
-      append_json_member(out, "amount", any ? sum->amount : format_amount(0, currency));
-      out += '}';
+      out.object(group, [&] {
+        out.named("CountAndAmount");
+        out.number("count", any ? sum->count : 0);
+        out.text("amount", any ? sum->amount : format_amount(0, key.second), {.as = "AmountText"});
+      });
     }
-    out += '}';
-  }
-  out += ']';
+  });
 }
 
 /// Under which heading of the report an event stands.
@@ -95,36 +84,25 @@ std::string_view heading_of(std::string_view kind) {
   return "others";
 }
 
-void append_report(std::string& out, const ReadShift& period, const ShiftReport& report) {
-  out += '{';
-  append_json_time(out, "since", period.from);
-  append_json_time(out, "until", period.to);
-  append_json_name(out, "payments");
-  append_payments(out, report.payments);
-  append_json_name(out, "open_breaks");
-  out += '[';
-  for (const GroupSum& sum : report.breaks.rows) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "kind", sum.of);
-    append_json_member(out, "connector", sum.connector);
-    append_json_member(out, "currency", sum.currency.code());
-    append_json_number(out, "count", sum.count);
-    append_json_member(out, "amount", sum.amount);
-    out += '}';
-  }
-  out += ']';
+void shift_report_shape(Shape out, const ReadShift& period, const ShiftReport& report) {
+  out.named("ShiftReport");
+  out.time("since", period.from);
+  out.time("until", period.to);
+
+  payments_rows(out, report.payments);
+  out.list("open_breaks", report.breaks.rows, [&](const GroupSum& sum) {
+    out.text("kind", sum.of);
+    out.text("connector", sum.connector);
+    out.currency(sum.currency);
+    out.number("count", sum.count);
+    out.text("amount", sum.amount, {.as = "AmountText"});
+  });
   for (const std::string_view heading : {"incidents", "decisions", "notes", "others"}) {
-    append_json_name(out, heading);
-    out += '[';
-    for (const EventView& event : report.events) {
-      if (heading_of(event.kind) != heading) continue;
-      if (out.back() != '[') out += ',';
-      append_event(out, event);
-    }
-    out += ']';
+    auto events = report.events;
+    std::erase_if(events, [&](const EventView& event) { return heading_of(event.kind) != heading; });
+    out.list(heading, events, event_shape);
   }
-  append_json_bool(out, "more", report.more);
-  out += '}';
+  out.flag("more", report.more, {"There are more events than the first 1,000."});
 }
 
 Task report_shift(Call& call) {
@@ -141,47 +119,29 @@ Task report_shift(Call& call) {
   return search<ShiftReport>(
       period,
       [period](PendingRequest& asker, const ShiftReport& found) {
-        answer_json(asker, 200, [&](std::string& out) { append_report(out, period, found); });
+        answer_with(asker, 200, shift_report_shape, period, found);
       },
       say_request("shorter_period"));
+}
+
+void shift_note_shape(Shape out, const std::string& by, const std::string& text) {
+  out.named("ShiftNote");
+  out.text("by", by);
+  out.text("text", text);
 }
 
 Task note_shift(Call& call) {
   const auto text = body_of(call, parse_note(call.request.body));
   if (!text) return {};
-  const auto note = JsonObject{}.text("by", call.caller()).text("text", *text).done();
+  const auto note = shaped(shift_note_shape, call.caller(), *text);
   return ask<EventNoted>(&FrontActors::ledger,
                          NoteEvent{.kind = "shift.noted", .payload = note, .caller = call.acting()},
-                         [note](PendingRequest& asker, const EventNoted&) {
-                           answer_json(asker, 201, [&](std::string& out) { out += note; });
-                         });
+                         [note](PendingRequest& asker, const EventNoted&) { answer_json(asker, 201, note); });
 }
 }  // namespace
 
 Resource report_resource() {
-  return {.schemas = R"json({
-"Found": {"type": "object", "required": ["data", "more"], "properties": {
-  "data": {"type": "array", "items": {"type": "object", "required": ["type", "id", "matched", "title", "status", "at"], "properties": {
-    "type": {"type": "string", "examples": ["settlement", "transfer", "account", "action", "break", "client"]}, "id": {"type": "string"},
-    "matched": {"type": "string", "description": "The field that has the text.", "examples": ["bank_reference"]},
-    "title": {"type": "string"}, "status": {"type": ["string", "null"]}, "at": {"$ref": "#/components/schemas/Time"}}}},
-  "next_cursor": {"type": "null"},
-  "more": {"type": "boolean", "description": "There may be more. The list of settlements has filters that search further."}}},
-"CountAndAmount": {"type": "object", "required": ["count", "amount"], "properties": {"count": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}}},
-"ShiftNote": {"type": "object", "required": ["by", "text"], "properties": {"by": {"type": "string"}, "text": {"type": "string"}}},
-"ShiftReport": {"type": "object", "required": ["since", "until", "payments", "open_breaks", "incidents", "decisions", "notes", "others", "more"], "properties": {
-  "since": {"$ref": "#/components/schemas/Time"}, "until": {"$ref": "#/components/schemas/Time"},
-  "payments": {"type": "array", "items": {"type": "object", "required": ["connector", "currency", "completed", "failed", "expired", "cancelled", "in_doubt", "waiting"], "properties": {
-    "connector": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"},
-    "completed": {"$ref": "#/components/schemas/CountAndAmount"}, "failed": {"$ref": "#/components/schemas/CountAndAmount"},
-    "expired": {"$ref": "#/components/schemas/CountAndAmount"}, "cancelled": {"$ref": "#/components/schemas/CountAndAmount"},
-    "in_doubt": {"$ref": "#/components/schemas/CountAndAmount"}, "waiting": {"$ref": "#/components/schemas/CountAndAmount"}}}},
-  "open_breaks": {"type": "array", "items": {"type": "object", "required": ["kind", "connector", "currency", "count", "amount"], "properties": {
-    "kind": {"type": "string"}, "connector": {"type": "string"}, "currency": {"$ref": "#/components/schemas/Currency"}, "count": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}}}},
-  "incidents": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}, "decisions": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}},
-  "notes": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}}, "others": {"type": "array", "items": {"$ref": "#/components/schemas/Event"}},
-  "more": {"type": "boolean", "description": "There are more events than the first 1,000."}}}
-})json",
+  return {.shapes = {described<found_shape>, described<shift_report_shape>, described<shift_note_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/find",

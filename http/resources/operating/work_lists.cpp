@@ -74,8 +74,7 @@ Task list_records(Call& call, const WorkList& list) {
   return search<WorkItemPage>(
       std::move(*question),
       [](PendingRequest& asker, const WorkItemPage& page) {
-        answer_page(asker, page.items, page.next ? base32(page.next) : "",
-                    [](std::string& out, const std::string& item) { out += item; });
+        answer_page(asker, page.items, page.next, stored_shape);
       },
       list.narrower);
 }
@@ -85,9 +84,7 @@ Task sum_records(Call& call, const WorkList& list) {
   if (!question) return {};
   return search<GroupSums>(
       SumRecords{std::move(*question)},
-      [](PendingRequest& asker, const GroupSums& sums) {
-        answer_json(asker, 200, [&](std::string& out) { append_sums(out, sums); });
-      },
+      [](PendingRequest& asker, const GroupSums& sums) { answer_with(asker, 200, group_sums_shape, sums); },
       list.narrower);
 }
 
@@ -123,11 +120,6 @@ Resource work_list_resource() {
   "created_at": {"$ref": "#/components/schemas/Time"},
   "expires_at": {"$ref": "#/components/schemas/Time", "description": "A payment that a rule against fraud holds fails then."},
   "action": {"type": ["string", "null"]}}},
-"Sums": {"type": "object", "required": ["count", "amounts", "more"], "properties": {
-  "count": {"type": "integer"},
-  "amounts": {"type": "array", "items": {"type": "object", "required": ["currency", "amount", "count"], "properties": {
-    "currency": {"$ref": "#/components/schemas/Currency"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "count": {"type": "integer"}}}},
-  "more": {"type": "boolean", "description": "There are more. Counting stops at 100,000."}}},
 "Compensation": {"type": "object", "required": ["id", "settlement", "action", "amount", "currency", "reason", "at"], "properties": {
   "id": {"type": "string"}, "settlement": {"type": "string"}, "action": {"type": "string"},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
@@ -135,6 +127,7 @@ Resource work_list_resource() {
   "requested_by": {"type": ["string", "null"]}, "approved_by": {"type": ["string", "null"]},
   "reason": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}}}
 })json",
+          .shapes = {described<sums_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/fund-locks",

@@ -10,24 +10,25 @@
 namespace settled {
 namespace {
 
-void append_bank_file(std::string& out, const BankFile& file, Lang lang) {
-  out += '{';
-  append_json_member(out, "id", file.id.text());
-  append_json_member(out, "connector", file.connector);
-  append_json_member(out, "direction", file.incoming ? "in" : "out");
-  append_json_nullable(out, "format", file.format);
-  append_json_member(out, "name", file.name);
-  append_json_nullable(out, "message_id", file.message_id);
-  append_json_member(out, "state", to_string(file.state));
-  append_json_member(out, "sha256", file.sha256);
-  append_json_number(out, "size", file.size);
-  append_json_number(out, "payments", file.payments);
-  append_json_number(out, "uploads", file.uploads);
-  append_json_nullable(out, "problem", file.problem.in(lang));
-  append_json_nullable(out, "statement", file.statement ? StatementFileId{file.statement}.text() : "");
-  append_json_time(out, "created_at", file.created_at);
-  append_json_time(out, "delivered_at", file.delivered_at);
-  out += '}';
+void bank_file_shape(Shape out, const BankFile& file, Lang lang) {
+  out.named("BankFile");
+  out.text("id", file.id.text());
+  out.text("connector", file.connector);
+  out.text("direction", file.incoming ? "in" : "out", {.one_of = "out|in"});
+  out.text_or_null("format", file.format, {.like = "pain.001.001.09"});
+  out.text("name", file.name);
+  out.text_or_null("message_id", file.message_id);
+  out.text("state", to_string(file.state),
+           {.one_of = "written|in_doubt|delivered|withdrawn|read|quarantined"});
+  out.text("sha256", file.sha256);
+  out.number("size", file.size);
+  out.number("payments", file.payments, {"That it orders."});
+  out.number("uploads", file.uploads, {"That may have reached the bank."});
+  out.text_or_null("problem", file.problem.in(lang));
+  out.text_or_null("statement", file.statement ? StatementFileId{file.statement}.text() : "",
+                   {"As which it was imported."});
+  out.time("created_at", file.created_at);
+  out.time("delivered_at", file.delivered_at);
 }
 
 Task list_bank_files(Call& call) {
@@ -42,11 +43,10 @@ Task list_bank_files(Call& call) {
   if (!question.state.empty() && !file_state_from(question.state))
     call.errors.push_back(not_allowed(
         "state", question.state, verbatim("written, in_doubt, delivered, withdrawn, read, quarantined")));
-  return ask<BankFilePage>(
-      &FrontActors::payouts, question, [](PendingRequest& asker, const BankFilePage& page) {
-        answer_page(asker, page.files, page.next ? base32(page.next) : "",
-                    [&](std::string& out, const BankFile& one) { append_bank_file(out, one, asker.lang); });
-      });
+  return ask<BankFilePage>(&FrontActors::payouts, question,
+                           [](PendingRequest& asker, const BankFilePage& page) {
+                             answer_page(asker, page.files, page.next, with(bank_file_shape, asker.lang));
+                           });
 }
 
 Task with_file(Call& call,
@@ -64,7 +64,7 @@ Task with_file(Call& call,
 Task show_bank_file(Call& call) {
   query_of(call);
   return with_file(call, [](FrontContext, const PendingPtr& asker, const BankFile& file) {
-    answer_json(*asker, 200, [&](std::string& out) { append_bank_file(out, file, asker->lang); });
+    answer_with(*asker, 200, bank_file_shape, file, asker->lang);
   });
 }
 
@@ -92,14 +92,7 @@ Task download_bank_file(Call& call) {
 }  // namespace
 
 Resource bank_file_resource() {
-  return {.schemas = R"json({
-"BankFile": {"type": "object", "required": ["id", "connector", "direction", "name", "state", "sha256", "size", "payments", "created_at"], "properties": {
-  "id": {"type": "string"}, "connector": {"type": "string"}, "direction": {"enum": ["out", "in"]}, "format": {"type": ["string", "null"], "examples": ["pain.001.001.09"]},
-  "name": {"type": "string"}, "message_id": {"type": ["string", "null"]}, "state": {"enum": ["written", "in_doubt", "delivered", "withdrawn", "read", "quarantined"]},
-  "sha256": {"type": "string"}, "size": {"type": "integer"}, "payments": {"type": "integer", "description": "That it orders."},
-  "uploads": {"type": "integer", "description": "That may have reached the bank."}, "problem": {"type": ["string", "null"]},
-  "statement": {"type": ["string", "null"], "description": "As which it was imported."}, "created_at": {"$ref": "#/components/schemas/Time"}, "delivered_at": {"$ref": "#/components/schemas/Time"}}}
-})json",
+  return {.shapes = {described<bank_file_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/bank-files",

@@ -26,11 +26,11 @@ void answer_new_payout(FrontContext context, const PendingPtr& asker, const Subm
     if (now && patience)
       response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(patience->count()));
     if (replayed) mark_replayed(response);
-    now ? append_payout(response.body, *now, asker->viewer) : append_payout_receipt(response.body, first);
+    response.body = now ? shaped(payout_shape, *now, asker->viewer) : shaped(payout_receipt_shape, first);
     asker->answer(std::move(response));
   };
-  patience ? await_payout(context, asker, first->id, std::chrono::steady_clock::now() + *patience, answer)
-           : answer(nullptr);
+  if (!patience) return answer(nullptr);
+  await_payout(context, asker, first->id, std::chrono::steady_clock::now() + *patience, answer);
 }
 
 void order_payout(Call& call, NewOrders& orders) {
@@ -44,9 +44,7 @@ void order_payout(Call& call, NewOrders& orders) {
 }
 
 WithPayout shown_to(const PendingPtr& asker, int status = 200) {
-  return [=](const PayoutView& payout) {
-    answer_json(*asker, status, [&](std::string& out) { append_payout(out, payout, asker->viewer); });
-  };
+  return [=](const PayoutView& payout) { answer_with(*asker, status, payout_shape, payout, asker->viewer); };
 }
 
 /// A payout is also found by the id of a slice.
@@ -97,8 +95,7 @@ Task list_payouts(Call& call) {
       .filter = filter_of(call, *query, "payout")};
   return ask_for_much<PayoutPage>(
       &FrontActors::payouts, question, [](PendingRequest& asker, const PayoutPage& page) {
-        answer_page(asker, page.payouts, page.next ? base32(page.next) : "",
-                    [&](std::string& out, const PayoutView& one) { append_payout(out, one, asker.viewer); });
+        answer_page(asker, page.payouts, page.next, with(payout_shape, asker.viewer));
       });
 }
 
@@ -142,6 +139,7 @@ std::vector<Errc> with_payout(std::vector<Errc> own) {
 
 Resource payout_resource() {
   return {.schemas = payout_schemas,
+          .shapes = {described<payout_receipt_shape>, described<payout_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/payouts",

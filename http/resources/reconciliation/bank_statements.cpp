@@ -46,6 +46,13 @@ void set_for_import(ImportStatement& request, std::string_view name, const std::
   }
 }
 
+void import_shape(Shape out, const StatementImported& done, Lang lang) {
+  file_shape(out, done.file, lang);
+  out.flag("duplicate", done.duplicate);
+  out.id_or_null("replaces", done.replaces);
+  reports_rows(out, done.reports);
+}
+
 /// Asks the reconciler, and answers with the file and the state of its accounts.
 template <class Question>
 Task change_statements(Question question, int status) {
@@ -57,11 +64,7 @@ Task change_statements(Question question, int status) {
         if (done.duplicate) mark_replayed(response);
         if (response.status == 201)
           response.headers.emplace_back("Location", "/api/v1/bank-statements/" + done.file.id.text());
-        begin_file_json(response.body, done.file, asker.lang);
-        append_json_bool(response.body, "duplicate", done.duplicate);
-        append_json_nullable(response.body, "replaces", done.replaces ? done.replaces.text() : "");
-        append_reports_json(response.body, done.reports);
-        response.body += '}';
+        response.body = shaped(import_shape, done, asker.lang);
         asker.answer(std::move(response));
       },
       &FrontLimits::statement_max);
@@ -102,11 +105,7 @@ Task list_statement_files(Call& call) {
       limit_of(call, *query)};
   return ask_for_much<StatementFilesFound>(
       &FrontActors::statements, question, [](PendingRequest& asker, const StatementFilesFound& found) {
-        answer_page(asker, found.files, found.next ? base32(found.next) : "",
-                    [&](std::string& out, const ImportedFile& file) {
-                      begin_file_json(out, file, asker.lang);
-                      out += '}';
-                    });
+        answer_page(asker, found.files, found.next, with(file_shape, asker.lang));
       });
 }
 
@@ -117,10 +116,8 @@ Task show_statement_file(Call& call) {
   return ask_for_much<StatementFilesFound>(&FrontActors::statements, ReadStatementFile{*id},
                                            [](PendingRequest& asker, const StatementFilesFound& found) {
                                              if (refused(asker, found.refusal)) return;
-                                             answer_json(asker, 200, [&](std::string& out) {
-                                               begin_file_json(out, found.files.at(0), asker.lang);
-                                               out += '}';
-                                             });
+                                             answer_with(asker, 200, file_shape, found.files.at(0),
+                                                         asker.lang);
                                            });
 }
 
@@ -133,7 +130,7 @@ Task list_lines(Call& call) {
       ReadStatementLines{*id, number_cursor_of(call, *query), limit_of(call, *query)},
       [](PendingRequest& asker, const StatementLinesFound& found) {
         if (refused(asker, found.refusal)) return;
-        answer_page(asker, found.lines, found.next ? std::to_string(found.next) : "", append_line_json);
+        answer_page(asker, found.lines, found.next, line_shape);
       });
 }
 

@@ -1,156 +1,143 @@
 #include "http/resources/reconciliation/reconciliation_json.hpp"
 
 #include "formats/statements/statement_json.hpp"
+#include "http/json/json_out.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
 namespace {
-/// Null for 0.
-void append_row_id(std::string& out, std::string_view name, std::int64_t id) {
-  append_json_name(out, name);
-  out += id == 0 ? "null" : std::to_string(id);
+
+void compared_item_shape(Shape out, const ItemView& item) {
+  out.named("ComparedItem");
+  out.number("id", item.name.id);
+  out.text("amount", item.amount, {.as = "AmountText"});
+  out.text("date", item.day, {.format = "date"});
+  out.text_or_null("reference", item.reference);
+  out.text_or_null("party", item.party);
+  out.text_or_null("text", item.text);
+  out.text_or_null("source", item.source,
+                   {"The id of a line's file, or of an entry's settlement or journal."});
 }
 
-void append_side(std::string& out, std::string_view name, const std::vector<ItemView>& items,
-                 ItemName::Of side) {
-  append_json_name(out, name);
-  out += '[';
+void both_sides_shape(Shape out, const std::vector<ItemView>& items, std::int64_t line_count,
+                      std::int64_t entry_count) {
+  std::vector<ItemView> lines, entries;
   for (const ItemView& item : items) {
-    if (item.name.of != side) continue;
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_number(out, "id", item.name.id);
-    append_json_member(out, "amount", item.amount);
-    append_json_member(out, "date", item.day);
-    append_json_nullable(out, "reference", item.reference);
-    append_json_nullable(out, "party", item.party);
-    append_json_nullable(out, "text", item.text);
-    append_json_nullable(out, "source", item.source);
-    out += '}';
+    if (item.name.of == ItemName::Of::line) lines.push_back(item);
+    if (item.name.of == ItemName::Of::entry) entries.push_back(item);
   }
-  out += ']';
+  out.named("BothSides");
+  out.number("line_count", line_count);
+  out.number("entry_count", entry_count);
+  out.list("lines", lines, compared_item_shape,
+           {"Of the bank: at most 100,000 in a proof, and 20 in a match."});
+  out.list("entries", entries, compared_item_shape, {"Of our books, with the same limits."});
 }
 
-void append_both_sides(std::string& out, const std::vector<ItemView>& items) {
-  append_side(out, "lines", items, ItemName::Of::line);
-  append_side(out, "entries", items, ItemName::Of::entry);
-}
-
-void append_balances(std::string& out, const Proof& proof) {
+void balances_shape(Shape out, const Proof& proof) {
   const Account& account = proof.account;
-  const auto append_amount = [&](std::string_view name, std::optional<std::int64_t> minor) {
-    append_json_nullable(out, name, minor ? format_amount(*minor, account.currency) : "");
+  out.named("ProofBalances",
+            "book_balance + not_in_books - not_at_bank + opening_difference + unexplained = bank_balance, at "
+            "the end of the day in UTC. A negative amount leaves our account.");
+  const auto if_known = [&](std::optional<std::int64_t> minor) {
+    return minor ? format_amount(*minor, account.currency) : "";
   };
-  append_json_member(out, "account", account.id.text());
-  append_json_nullable(out, "bank", account.bank);
-  append_json_nullable(out, "external_id", account.external_id);
-  append_json_member(out, "currency", account.currency.code());
-  append_json_member(out, "date", proof.day);
-  append_amount("book_balance", proof.book_balance);
-  append_amount("not_in_books", proof.open_lines);
-  append_amount("not_at_bank", proof.open_entries);
-  append_amount("opening_difference", proof.opening_difference);
-  append_amount("bank_balance", proof.bank_balance);
-  append_json_nullable(out, "bank_balance_date", proof.bank_day);
-  append_amount("unexplained", proof.unexplained());
-  append_json_bool(out, "evidence", proof.evidence);
+  out.text("account", account.id.text());
+  out.text_or_null("bank", account.bank);
+  out.text_or_null("external_id", account.external_id);
+  out.currency(account.currency);
+  out.text("date", proof.day, {.format = "date"});
+  out.amount("book_balance", proof.book_balance, account.currency);
+  out.amount("not_in_books", proof.open_lines, account.currency);
+  out.amount("not_at_bank", proof.open_entries, account.currency);
+  out.amount("opening_difference", proof.opening_difference, account.currency);
+  out.text_or_null("bank_balance", if_known(proof.bank_balance), {"Null: no statement has a balance."});
+  out.text_or_null("bank_balance_date", proof.bank_day);
+  out.text_or_null("unexplained", if_known(proof.unexplained()),
+                   {"Zero, unless a statement is missing or wrong."});
+  out.flag("evidence", proof.evidence, {"The bank's balance is from a file that was fetched or accepted."});
 }
 }  // namespace
 
-void begin_file_json(std::string& out, const ImportedFile& file, Lang lang) {
-  out += '{';
-  append_json_member(out, "id", file.id.text());
-  append_json_member(out, "file_name", file.name);
-  append_json_member(out, "sha256", hex_of(file.hash));
-  append_json_number(out, "size", file.size);
-  append_json_member(out, "standing", to_string(file.standing));
-  append_json_nullable(out, "fetched_from", file.fetched_from);
-  append_json_member(out, "imported_by", file.imported_by);
-  append_json_time(out, "imported_at", file.imported_at);
-  append_json_nullable(out, "object", file.object);
-  append_json_name(out, "columns");
-  out += '{';
-  for (const auto& [field, title] : file.reading.columns) append_json_member(out, field, title);
-  out += '}';
-  append_reading_members(out, file.reading);
-  append_json_number(out, "statement_count", file.statement_count);
-  append_json_number(out, "lines", file.lines);
-  append_json_number(out, "repeated", file.repeated);
-  append_json_number(out, "errors", file.errors);
-  append_json_number(out, "warnings", file.warnings);
-  append_json_name(out, "statements");
-  out += '[';
-  for (const ImportedStatement& one : file.statements) {
-    out += out.back() == '[' ? "{" : ",{";
-    append_json_member(out, "our_account", one.account.text());
-    append_json_number(out, "repeated", one.repeated);
-    append_statement_members(out, one.statement, lang);
-    out += '}';
-  }
-  out += ']';
+void file_shape(Shape out, const ImportedFile& file, Lang lang) {
+  out.text("id", file.id.text());
+  out.text("file_name", file.name);
+  out.text("sha256", hex_of(file.hash));
+  out.number("size", file.size);
+  out.text("standing", to_string(file.standing));
+  out.text_or_null("fetched_from", file.fetched_from);
+  out.text("imported_by", file.imported_by);
+  out.time("imported_at", file.imported_at);
+  out.text_or_null("object", file.object);
+  JsonObject columns;
+  for (const auto& [field, title] : file.reading.columns) columns.text(field, title);
+  out.json("columns", columns.done());
+  std::string reading;
+  append_reading_members(reading, file.reading);
+  out.stored_members(reading);
+  out.number("statement_count", file.statement_count);
+  out.number("lines", file.lines);
+  out.number("repeated", file.repeated);
+  out.number("errors", file.errors);
+  out.number("warnings", file.warnings);
+  out.list("statements", file.statements, [&](const ImportedStatement& one) {
+    out.text("our_account", one.account.text());
+    out.number("repeated", one.repeated);
+    std::string members;
+    append_statement_members(members, one.statement, lang);
+    out.stored_members(members);
+  });
 }
 
-void append_line_json(std::string& out, const LineView& line) {
-  append_entry_json(out, line.entry);
-  out.pop_back();
-  append_json_number(out, "id", line.id);
-  append_json_member(out, "our_account", line.account.text());
-  append_row_id(out, "repeats", line.repeats);
-  append_row_id(out, "may_repeat", line.may_repeat);
-  append_row_id(out, "match", line.match);
-  append_json_bool(out, "open", line.open);
-  out += '}';
+void line_shape(Shape out, const LineView& line) {
+  std::string entry;
+  append_entry_json(entry, line.entry);
+  stored_shape(out, entry);
+  out.number("id", line.id);
+  out.text("our_account", line.account.text());
+  out.number_or_null("repeats", line.repeats != 0, line.repeats);
+  out.number_or_null("may_repeat", line.may_repeat != 0, line.may_repeat);
+  out.number_or_null("match", line.match != 0, line.match);
+  out.flag("open", line.open);
 }
 
-void append_match_json(std::string& out, const MatchView& match, Lang lang) {
-  out += '{';
-  append_json_number(out, "id", match.id);
-  append_json_member(out, "account", match.account.text());
-  append_json_member(out, "state", to_string(match.state));
-  append_json_member(out, "reason", to_string(match.reason));
-  append_json_member(out, "why", why_matched(match).in(lang));
-  append_json_member(out, "amount", format_amount(match.amount, match.currency));
-  append_json_member(out, "currency", match.currency.code());
-  append_json_number(out, "value_days", match.value_days);
-  append_json_number(out, "line_count", match.line_count);
-  append_json_number(out, "entry_count", match.entry_count);
-  append_both_sides(out, match.items);
-  append_json_nullable(out, "by", match.by);
-  append_json_time(out, "at", match.at);
-  out += '}';
+void match_shape(Shape out, const MatchView& match, Lang lang) {
+  out.named("Match");
+  out.number("id", match.id);
+  out.text("account", match.account.text());
+  out.text("state", to_string(match.state), {.one_of = "matched|suggested|undone"});
+  out.text("reason", to_string(match.reason), {.like = "reference|amount_and_party|file_total|by_hand"});
+  out.text("why", why_matched(match).in(lang));
+  out.amount("amount", match.amount, match.currency);
+  out.currency(match.currency);
+  out.number("value_days", match.value_days, {"From our entry to the bank's value date."});
+  out.extends(with(both_sides_shape, match.items, match.line_count, match.entry_count));
+  out.text_or_null("by", match.by, {"Who made or undid it."});
+  out.time("at", match.at);
 }
 
-void append_proof_json(std::string& out, const Proof& proof) {
-  out += '{';
-  append_balances(out, proof);
-  append_json_number(out, "line_count", proof.open_line_count);
-  append_json_number(out, "entry_count", proof.open_entry_count);
-  append_both_sides(out, proof.items);
-  out += '}';
+void proof_shape(Shape out, const Proof& proof) {
+  out.named("Proof");
+  out.extends(with(balances_shape, proof));
+  out.extends(with(both_sides_shape, proof.items, proof.open_line_count, proof.open_entry_count));
 }
 
-void append_report_json(std::string& out, const ReconciliationReport& report) {
-  out += '{';
-  append_json_number(out, "id", report.id);
-  append_json_time(out, "at", report.at);
-  append_balances(out, report.proof);
-  append_json_number(out, "recent_lines", report.lines);
-  append_json_number(out, "unmatched_lines", report.unmatched_lines);
-  append_json_number(out, "unmatched_entries", report.unmatched_entries);
-  append_json_number(out, "suggestions", report.suggestions);
-  append_json_number(out, "breaks", report.breaks);
-  append_json_number(out, "lost", report.lost);
-  out += '}';
+void report_shape(Shape out, const ReconciliationReport& report) {
+  out.named("ReconciliationReport");
+  out.number("id", report.id);
+  out.time("at", report.at);
+  out.extends(with(balances_shape, report.proof));
+  out.number("recent_lines", report.lines, {"Of the last 31 days."});
+  out.number("unmatched_lines", report.unmatched_lines);
+  out.number("unmatched_entries", report.unmatched_entries);
+  out.number("suggestions", report.suggestions);
+  out.number("breaks", report.breaks);
+  out.number("lost", report.lost, {"Payments with a reference of ours that the books do not have."});
 }
 
-void append_reports_json(std::string& out, const std::vector<ReconciliationReport>& reports) {
-  append_json_name(out, "reports");
-  out += '[';
-  for (const ReconciliationReport& report : reports) {
-    if (out.back() != '[') out += ',';
-    append_report_json(out, report);
-  }
-  out += ']';
+void reports_rows(Shape out, const std::vector<ReconciliationReport>& reports) {
+  out.list("reports", reports, report_shape);
 }
 
 }  // namespace settled

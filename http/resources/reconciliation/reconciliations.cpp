@@ -18,7 +18,11 @@ AccountId account_filter(Call& call, const Query& query) {
   return {id_in_query<AccountId>(call, query, "account", say_request("account_id"))};
 }
 
-std::string cursor_text(std::int64_t next) { return next == 0 ? "" : std::to_string(next); }
+void compared_shape(Shape out, const ReportsFound& found) {
+  out.named("Compared");
+  reports_rows(out, found.reports);
+  out.text_or_null("trouble", found.trouble, {"What could not be fetched or compared."});
+}
 
 Task run_comparison(Call& call) {
   const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
@@ -31,12 +35,7 @@ Task run_comparison(Call& call) {
       &FrontActors::reconciler, std::move(*request),
       [](PendingRequest& asker, const ReportsFound& found) {
         if (refused(asker, found.refusal)) return;
-        answer_json(asker, 200, [&](std::string& out) {
-          out += '{';
-          append_reports_json(out, found.reports);
-          append_json_nullable(out, "trouble", found.trouble);
-          out += '}';
-        });
+        answer_with(asker, 200, compared_shape, found);
       },
       &FrontLimits::statement_max);
 }
@@ -48,7 +47,7 @@ Task list_reports(Call& call) {
                              limit_of(call, *query)};
   return ask<ReportsFound>(&FrontActors::statements, question,
                            [](PendingRequest& asker, const ReportsFound& found) {
-                             answer_page(asker, found.reports, cursor_text(found.next), append_report_json);
+                             answer_page(asker, found.reports, found.next, report_shape);
                            });
 }
 
@@ -63,8 +62,7 @@ Task show_proof(Call& call) {
       [form = report_form_of(call, *query), now = call.now](PendingRequest& asker, const ProofFound& found) {
         if (refused(asker, found.refusal)) return;
         const Proof& proof = found.proof;
-        if (form.format == ReportForm::Format::json)
-          return answer_json(asker, 200, [&](std::string& out) { append_proof_json(out, proof); });
+        if (form.format == ReportForm::Format::json) return answer_with(asker, 200, proof_shape, proof);
         answer_report(asker, form, "proof-" + proof.account.id.text() + '-' + proof.day,
                       form.format == ReportForm::Format::csv ? proof_csv(proof, form.lang)
                                                              : proof_html(proof, form.lang, now));
@@ -83,9 +81,7 @@ Task list_matches(Call& call) {
                              .limit = limit_of(call, *query)};
   return ask_for_much<MatchesFound>(
       &FrontActors::statements, question, [](PendingRequest& asker, const MatchesFound& found) {
-        answer_page(
-            asker, found.matches, cursor_text(found.next),
-            [&](std::string& out, const MatchView& match) { append_match_json(out, match, asker.lang); });
+        answer_page(asker, found.matches, found.next, with(match_shape, asker.lang));
       });
 }
 
@@ -107,8 +103,7 @@ Task ask_for_match(Actor FrontActors::*whom, Question question, int status) {
         if (const auto waiting = found.proposal.proposals(); !waiting.empty())
           return answer_changed_record(asker, found.proposal, waiting.front()->kind, waiting.front()->name,
                                        waiting.front()->at);
-        answer_json(asker, status,
-                    [&](std::string& out) { append_match_json(out, found.matches.at(0), asker.lang); });
+        answer_with(asker, status, match_shape, found.matches.at(0), asker.lang);
       },
       &FrontLimits::statement_max);
 }
@@ -161,35 +156,6 @@ constexpr std::string_view comparison_schemas = R"json({
 "Comparison": {"type": "object", "additionalProperties": false, "properties": {
   "account": {"type": "string", "description": "Left out: all that have statements."},
   "fetch": {"type": "boolean", "description": "First ask the banks for the statements that the accounts' rules want."}}},
-"Compared": {"type": "object", "required": ["reports", "trouble"], "properties": {
-  "reports": {"type": "array", "items": {"$ref": "#/components/schemas/ReconciliationReport"}},
-  "trouble": {"type": ["string", "null"], "description": "What could not be fetched or compared."}}},
-"ProofBalances": {"type": "object", "description": "book_balance + not_in_books - not_at_bank + opening_difference + unexplained = bank_balance, at the end of the day in UTC. A negative amount leaves our account.",
-  "required": ["account", "currency", "date", "book_balance", "not_in_books", "not_at_bank", "opening_difference", "bank_balance", "unexplained", "evidence"], "properties": {
-  "account": {"type": "string"}, "bank": {"type": ["string", "null"]}, "external_id": {"type": ["string", "null"]}, "currency": {"$ref": "#/components/schemas/Currency"}, "date": {"type": "string", "format": "date"},
-  "book_balance": {"$ref": "#/components/schemas/AmountText"}, "not_in_books": {"$ref": "#/components/schemas/AmountText"}, "not_at_bank": {"$ref": "#/components/schemas/AmountText"},
-  "opening_difference": {"$ref": "#/components/schemas/AmountText"}, "bank_balance": {"type": ["string", "null"], "description": "Null: no statement has a balance."},
-  "bank_balance_date": {"type": ["string", "null"]}, "unexplained": {"type": ["string", "null"], "description": "Zero, unless a statement is missing or wrong."},
-  "evidence": {"type": "boolean", "description": "The bank's balance is from a file that was fetched or accepted."}}},
-"ReconciliationReport": {"allOf": [{"$ref": "#/components/schemas/ProofBalances"}, {"type": "object", "required": ["id", "at", "recent_lines", "unmatched_lines", "unmatched_entries", "suggestions", "breaks", "lost"], "properties": {
-  "id": {"type": "integer"}, "at": {"$ref": "#/components/schemas/Time"}, "recent_lines": {"type": "integer", "description": "Of the last 31 days."},
-  "unmatched_lines": {"type": "integer"}, "unmatched_entries": {"type": "integer"}, "suggestions": {"type": "integer"}, "breaks": {"type": "integer"},
-  "lost": {"type": "integer", "description": "Payments with a reference of ours that the books do not have."}}}]},
-"Proof": {"allOf": [{"$ref": "#/components/schemas/ProofBalances"}, {"$ref": "#/components/schemas/BothSides"}]},
-"BothSides": {"type": "object", "required": ["line_count", "entry_count", "lines", "entries"], "properties": {
-  "line_count": {"type": "integer"}, "entry_count": {"type": "integer"},
-  "lines": {"type": "array", "items": {"$ref": "#/components/schemas/ComparedItem"}, "description": "Of the bank: at most 100,000 in a proof, and 20 in a match."},
-  "entries": {"type": "array", "items": {"$ref": "#/components/schemas/ComparedItem"}, "description": "Of our books, with the same limits."}}},
-"ComparedItem": {"type": "object", "required": ["id", "amount", "date"], "properties": {
-  "id": {"type": "integer"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "date": {"type": "string", "format": "date"},
-  "reference": {"type": ["string", "null"]}, "party": {"type": ["string", "null"]}, "text": {"type": ["string", "null"]},
-  "source": {"type": ["string", "null"], "description": "The id of a line's file, or of an entry's settlement or journal."}}},
-"Match": {"allOf": [{"$ref": "#/components/schemas/BothSides"}, {"type": "object", "required": ["id", "account", "state", "reason", "why", "amount", "currency", "at"], "properties": {
-  "id": {"type": "integer"}, "account": {"type": "string"}, "state": {"enum": ["matched", "suggested", "undone"]},
-  "reason": {"type": "string", "examples": ["reference", "amount_and_party", "file_total", "by_hand"]}, "why": {"type": "string"},
-  "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "value_days": {"type": "integer", "description": "From our entry to the bank's value date."},
-  "by": {"type": ["string", "null"], "description": "Who made or undid it."}, "at": {"$ref": "#/components/schemas/Time"}}}]},
 "HandMatch": {"type": "object", "additionalProperties": false, "required": ["account"], "properties": {
   "account": {"type": "string"}, "lines": {"type": "array", "items": {"type": "integer"}}, "entries": {"type": "array", "items": {"type": "integer"}}}}
 })json";
@@ -213,6 +179,8 @@ Route match_decision(std::string_view pattern, std::string_view summary, Task (*
 
 Resource reconciliation_resource() {
   return {.schemas = comparison_schemas,
+          .shapes = {described<proof_shape>, described<match_shape>, described<report_shape>,
+                     described<compared_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/reconciliations",

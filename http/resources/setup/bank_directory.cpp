@@ -14,13 +14,12 @@ Task show_directory(Call& call) {
     wrong->field = "path:country_code";
     call.errors.push_back(std::move(*wrong));
   }
-  return ask<RecordsFound>(
-      &FrontActors::ledger, ReadRecords{std::string(bank_directory_type.name), country},
-      [country, now = call.now](PendingRequest& asker, const RecordsFound& found) {
-        const Record* record = found.records.in_force(bank_directory_type.name, country, now);
-        answer_json(asker, 200,
-                    [&](std::string& out) { out = record ? record->value : BankDirectory(country).json(); });
-      });
+  return ask<RecordsFound>(&FrontActors::ledger, ReadRecords{std::string(bank_directory_type.name), country},
+                           [country, now = call.now](PendingRequest& asker, const RecordsFound& found) {
+                             const Record* record =
+                                 found.records.in_force(bank_directory_type.name, country, now);
+                             answer_json(asker, 200, record ? record->value : BankDirectory(country).json());
+                           });
 }
 }  // namespace
 

@@ -6,19 +6,18 @@
 
 namespace settled {
 namespace {
-void append_bank(std::string& out, const BankProfile& bank) {
-  out += '{';
-  append_json_member(out, "bic", bank.bic);
-  append_json_member(out, "name", bank.name);
-  append_json_member(out, "status", to_string(bank.status));
-  out += '}';
+void bank_shape(Shape out, const BankProfile& bank) {
+  out.named("Bank");
+  out.text("bic", bank.bic, {.as = "Bic"});
+  out.text("name", bank.name);
+  out.text("status", to_string(bank.status), {.one_of = "active|suspended"});
 }
 
 Task list_banks(Call& call) {
   query_of(call);
   return ask_rules([](PendingRequest& asker, const Rules& rules) {
     answer_list(asker, "banks", rules.banks,
-                [](std::string& out, const auto& entry) { append_bank(out, entry.second); });
+                [](Shape out, const auto& entry) { bank_shape(out, entry.second); });
   });
 }
 
@@ -31,10 +30,9 @@ Task put_bank(Call& call) {
   }
   const auto bank = body_of(call, parse_bank(call.request.body, std::move(*bic)));
   if (!bank) return {};
-  return change_rules(call, bank_type, bank->bic, {.put_bank = *bank},
-                      [bank = *bank](PendingRequest& asker, const Rules&) {
-                        answer_json(asker, 200, [&](std::string& out) { append_bank(out, bank); });
-                      });
+  return change_rules(
+      call, bank_type, bank->bic, {.put_bank = *bank},
+      [bank = *bank](PendingRequest& asker, const Rules&) { answer_with(asker, 200, bank_shape, bank); });
 }
 }  // namespace
 
@@ -42,10 +40,9 @@ Resource bank_resource() {
   return {.schemas = R"json({
 "BankChange": {"type": "object", "additionalProperties": false, "required": ["status"], "properties": {
   "name": {"type": "string", "maxLength": 140}, "status": {"enum": ["active", "suspended"]}}},
-"Bank": {"type": "object", "required": ["bic", "name", "status"], "properties": {
-  "bic": {"$ref": "#/components/schemas/Bic"}, "name": {"type": "string"}, "status": {"enum": ["active", "suspended"]}}},
 "Banks": {"type": "object", "required": ["banks"], "properties": {"banks": {"type": "array", "items": {"$ref": "#/components/schemas/Bank"}}}}
 })json",
+          .shapes = {described<bank_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/banks",

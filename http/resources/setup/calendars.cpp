@@ -7,28 +7,22 @@
 namespace settled {
 namespace {
 /// With its holidays of `year` and the next one.
-void append_calendar(std::string& out, const Calendar& calendar, int year) {
-  out += value_of(calendar);
-  out.pop_back();  // one more member
-  append_json_name(out, "next");
-  out += '[';
-  for (const int each : {year, year + 1})
-    for (const Holiday& holiday : holidays_in(calendar, each)) {
-      out += out.back() == '[' ? "{" : ",{";
-      append_json_member(out, "date", to_string(holiday.date));
-      append_json_member(out, "name", holiday.name);
-      append_json_bool(out, "substitute", holiday.substitute);
-      append_json_bool(out, "provisional", holiday.provisional);
-      out += '}';
-    }
-  out += "]}";
+void calendar_shape(Shape out, const Calendar& calendar, int year) {
+  auto next = holidays_in(calendar, year);
+  std::ranges::copy(holidays_in(calendar, year + 1), std::back_inserter(next));
+  stored_shape(out, value_of(calendar));
+  out.list("next", next, [&](const Holiday& holiday) {
+    out.text("date", to_string(holiday.date));
+    out.text("name", holiday.name);
+    out.flag("substitute", holiday.substitute);
+    out.flag("provisional", holiday.provisional);
+  });
 }
 
 Task list_calendars(Call& call) {
   query_of(call);
   return ask_rules([year = call.year()](PendingRequest& asker, const Rules& rules) {
-    answer_list(asker, "calendars", rules.calendars,
-                [&](std::string& out, const Calendar& calendar) { append_calendar(out, calendar, year); });
+    answer_list(asker, "calendars", rules.calendars, with(calendar_shape, year));
   });
 }
 
@@ -39,8 +33,7 @@ Task put_calendar(Call& call) {
   if (!calendar) return {};
   return change_rules(call, calendar_type, calendar->name, {.put_calendar = *calendar},
                       [calendar = *calendar, year = call.year()](PendingRequest& asker, const Rules&) {
-                        answer_json(asker, 200,
-                                    [&](std::string& out) { append_calendar(out, calendar, year); });
+                        answer_with(asker, 200, calendar_shape, calendar, year);
                       });
 }
 
@@ -49,13 +42,12 @@ Task add_holiday(Call& call) {
   if (!call.errors.empty()) return {};
   const auto holiday = body_of(call, parse_holiday(call.request.body));
   if (!holiday) return {};
-  return change_rules(call, calendar_type, name, {.calendar = name, .put_holiday = *holiday},
-                      [name, year = call.year()](PendingRequest& asker, const Rules& rules) {
-                        const auto* calendar = find_calendar(rules.calendars, name);
-                        answer_json(asker, 201, [&](std::string& out) {
-                          append_calendar(out, calendar ? *calendar : Calendar{name, {}}, year);
-                        });
-                      });
+  return change_rules(
+      call, calendar_type, name, {.calendar = name, .put_holiday = *holiday},
+      [name, year = call.year()](PendingRequest& asker, const Rules& rules) {
+        const auto* calendar = find_calendar(rules.calendars, name);
+        answer_with(asker, 201, calendar_shape, calendar ? *calendar : Calendar{name, {}}, year);
+      });
 }
 
 Task drop_holiday(Call& call) {

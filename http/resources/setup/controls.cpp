@@ -9,6 +9,26 @@
 
 namespace settled {
 namespace {
+struct ControlFinding {
+  std::string_view kind;
+  std::string name;
+  Text words;
+};
+
+void controls_shape(Shape out, const GateRules& gate, const std::vector<ControlFinding>& findings,
+                    Lang lang) {
+  out.named("Controls");
+  out.number("level", gate.controls, {"The setting security.controls."});
+  out.text("environment", gate.environment);
+  out.list("findings", findings,
+           [&](const ControlFinding& one) {
+             out.text("kind", one.kind, {.one_of = "hole|key|identity|connector|people|play_money"});
+             out.text("name", one.name);
+             out.text("detail", one.words.in(lang));
+           },
+           {"Development has none."});
+}
+
 class ControlsReview {
  public:
   ControlsReview(GateRules gate, Micros now) : gate_(std::move(gate)), now_(now) {}
@@ -36,29 +56,10 @@ class ControlsReview {
         findings_.push_back(
             {"play_money", currency, say_level("play_money", sum.amount + ' ' + currency, sum.count)});
       }
-    const auto finding_json = [&](const Finding& one) {
-      return JsonObject{}
-          .text("kind", one.kind)
-          .text("name", one.name)
-          .text("detail", one.words.in(asker.lang))
-          .done();
-    };
-    answer_json(asker, 200, [&](std::string& out) {
-      out = JsonObject{}
-                .number("level", gate_.controls)
-                .text("environment", gate_.environment)
-                .raw("findings", json_array(findings_, finding_json))
-                .done();
-    });
+    answer_with(asker, 200, controls_shape, gate_, findings_, asker.lang);
   }
 
  private:
-  struct Finding {
-    std::string_view kind;
-    std::string name;
-    Text words;
-  };
-
   void name_holes() {
     const std::initializer_list<std::pair<const char*, Text>> holes{
         {"keys", say_level("hole_keys")},
@@ -114,7 +115,7 @@ class ControlsReview {
   const GateRules gate_;
   const Micros now_;
   Records records_;
-  std::vector<Finding> findings_;
+  std::vector<ControlFinding> findings_;
 };
 
 /// Reads the kinds one after the other, and then answers.
@@ -146,12 +147,7 @@ Task show_controls(Call& call) {
 }  // namespace
 
 Resource control_resource() {
-  return {.schemas = R"json({
-"Controls": {"type": "object", "required": ["level", "environment", "findings"], "properties": {
-  "level": {"type": "integer", "description": "The setting security.controls."}, "environment": {"type": "string"},
-  "findings": {"type": "array", "description": "Development has none.", "items": {"type": "object", "required": ["kind", "name", "detail"], "properties": {
-    "kind": {"enum": ["hole", "key", "identity", "connector", "people", "play_money"]}, "name": {"type": "string"}, "detail": {"type": "string"}}}}}}
-})json",
+  return {.shapes = {described<controls_shape>},
           .routes = {{.method = "GET",
                       .pattern = "/api/v1/controls",
                       .summary = "The level of controls, its open holes, and what level 2 stops",

@@ -27,6 +27,16 @@ std::optional<Response> root(const Request& request, const FrontStatus&) {
   return response;
 }
 
+void problem_type_shape(Shape out, Errc code) {
+  out.named("ProblemType");
+  out.text("type", type_uri(code));
+  out.text("code", to_string(code));
+  out.number("status", http_status(code));
+  out.text("title", title(code, Lang::en));
+  out.text("title_fr", title(code, Lang::fr));
+  out.flag("retryable", transient(code));
+}
+
 std::optional<Response> problem_page(const Request& request, const FrontStatus&) {
   std::string name(request.path.substr(request.path.rfind('/') + 1));
   std::replace(name.begin(), name.end(), '-', '_');
@@ -38,26 +48,16 @@ std::optional<Response> problem_page(const Request& request, const FrontStatus&)
     return problem_response(problem, {lang_from(request), request.trace_id});
   }
   Response response;
-  std::string& out = response.body;
-  out = '{';
-  append_json_member(out, "type", type_uri(*code));
-  append_json_member(out, "code", to_string(*code));
-  append_json_name(out, "status");
-  out += std::to_string(http_status(*code));
-  append_json_member(out, "title", title(*code, Lang::en));
-  append_json_member(out, "title_fr", title(*code, Lang::fr));
-  append_json_name(out, "retryable");
-  out += transient(*code) ? "true}" : "false}";
+  response.body = shaped(problem_type_shape, *code);
   return response;
 }
 }  // namespace
 
 Resource document_resource() {
   return {.schemas = R"json({
-"Places": {"type": "object", "additionalProperties": {"type": "string"}},
-"ProblemType": {"type": "object", "properties": {"type": {"type": "string"}, "code": {"type": "string"}, "status": {"type": "integer"},
-  "title": {"type": "string"}, "title_fr": {"type": "string"}, "retryable": {"type": "boolean"}}}
+"Places": {"type": "object", "additionalProperties": {"type": "string"}}
 })json",
+          .shapes = {described<problem_type_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/",

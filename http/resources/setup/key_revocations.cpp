@@ -39,43 +39,50 @@ struct Offspring {
 };
 using ShowOffspring = void (*)(PendingRequest&, const Revocation&, const Offspring&);
 
-void show_in_body(PendingRequest& asker, const Revocation& asked, const Offspring& found) {
+void record_name_shape(Shape out, const Record& record) {
+  out.named("RecordName");
+  out.text("kind", record.kind);
+  out.text("name", record.name);
+}
+
+void offspring_shape(Shape out, const Revocation& asked, const Offspring& found) {
   const MadeWithKey& made = found.in_ledger.made;
-  const auto key_json = [&](const AccessKey& key) {
-    std::string out;
-    append_key(out, key, 0, asked.now);
-    return out;
-  };
-  const auto webhook_json = [](const Webhook& one) {
-    return JsonObject{}
-        .text("id", one.id.text())
-        .text("origin", origin_of(one))
-        .text("state", one.state)
-        .done();
-  };
-  const auto record_json = [](const Record& one) {
-    return JsonObject{}.text("kind", one.kind).text("name", one.name).done();
-  };
-  const auto id_json = [](auto id) { return json_string(id.text()); };
   // Records name only their client, so they would all stand in a list that has no beginning.
-  const auto if_stolen = [&](std::string list) { return asked.stolen_since ? std::move(list) : "[]"; };
-  answer_json(asker, 200, [&](std::string& out) {
-    out = JsonObject{}
-              .text("key", asked.key)
-              .raw("all_ended", asked.ends_all() ? "true" : "false")
-              .raw("keys", json_array(found.living_keys(asked), key_json))
-              .raw("webhooks", json_array(found.webhooks, webhook_json))
-              .raw("identities", if_stolen(json_strings(made.identities)))
-              .raw("proposals", if_stolen(json_array(made.proposals, record_json)))
-              .raw("actions", if_stolen(json_array(found.in_ledger.actions, id_json)))
-              .raw("files",
-                   json_array(found.files, [](const BulkJob& job) { return json_string(job.id.text()); }))
-              .raw("changes", json_array(made.changes, record_json))
-              .raw("waiting_orders", json_array(found.orders, id_json))
-              .raw("sent_orders", json_array(found.sent_orders, id_json))
-              .raw("paid_orders", json_array(found.paid_orders, id_json))
-              .done();
-  });
+  const auto if_stolen = [&](const auto& all) {
+    return std::span(all).first(asked.stolen_since ? all.size() : 0);
+  };
+  std::vector<BulkId> files;
+  std::ranges::transform(found.files, std::back_inserter(files), &BulkJob::id);
+  out.named("MadeWithKey");
+  out.text("key", asked.key);
+  out.flag("all_ended", asked.ends_all(), {"False: what is listed goes on."});
+  out.list("keys", found.living_keys(asked), with(key_shape, 0, asked.now, ""),
+           {"Its successors, and the keys that they have made, as they were before this request."});
+  out.list("webhooks", found.webhooks,
+           [&](const Webhook& one) {
+             out.text("id", one.id.text());
+             out.text("origin", origin_of(one));
+             out.text("state", one.state);
+           },
+           {"One that they have made is removed. One that they have changed is disabled."});
+  out.texts("identities", if_stolen(made.identities));
+  out.list("proposals", if_stolen(made.proposals), record_name_shape);
+  out.texts("actions", if_stolen(found.in_ledger.actions), {"Requests for a second person, which end."});
+  out.texts("files", files, {"Files of payments that they have uploaded or signed. They are stopped."});
+  out.list("changes", made.changes, record_name_shape,
+           {"Other records that they have changed or approved. These stay: read them."});
+  out.texts(
+      "waiting_orders", found.orders,
+      {"Unpaid orders that these clients have sent, replayed or approved since then. They are recalled."});
+  out.texts("sent_orders", found.sent_orders,
+            {"Those of them that may have left already, and end as their banks say."});
+  out.texts("paid_orders", found.paid_orders,
+            {"Their slices of payouts and collections at banks that are paid. What comes back of them is not "
+             "sent again."});
+}
+
+void show_in_body(PendingRequest& asker, const Revocation& asked, const Offspring& found) {
+  answer_with(asker, 200, offspring_shape, asked, found);
 }
 
 void show_in_headers(PendingRequest& asker, const Revocation& asked, const Offspring& found) {
@@ -261,22 +268,9 @@ Resource key_revocation_resource() {
       .schemas = R"json({
 "KeyRevocation": {"type": "object", "additionalProperties": false, "properties": {
   "stolen_since": {"type": "string", "description": "A day or a time. What the key has made since then ends with it. The key may be revoked already.", "examples": ["2026-12-24T18:00:00Z"]},
-  "dry_run": {"type": "boolean", "description": "Only the list: nothing ends."}}},
-"RecordName": {"type": "object", "required": ["kind", "name"], "properties": {"kind": {"type": "string"}, "name": {"type": "string"}}},
-"MadeWithKey": {"type": "object", "required": ["key", "all_ended", "keys", "webhooks", "identities", "proposals", "actions", "files", "changes", "waiting_orders", "sent_orders", "paid_orders"], "properties": {
-  "key": {"type": "string"}, "all_ended": {"type": "boolean", "description": "False: what is listed goes on."},
-  "keys": {"type": "array", "items": {"$ref": "#/components/schemas/Key"}, "description": "Its successors, and the keys that they have made, as they were before this request."},
-  "webhooks": {"type": "array", "description": "One that they have made is removed. One that they have changed is disabled.", "items": {"type": "object", "required": ["id", "origin", "state"], "properties": {
-    "id": {"type": "string"}, "origin": {"type": "string"}, "state": {"type": "string"}}}},
-  "identities": {"type": "array", "items": {"type": "string"}},
-  "proposals": {"type": "array", "items": {"$ref": "#/components/schemas/RecordName"}},
-  "actions": {"type": "array", "items": {"type": "string"}, "description": "Requests for a second person, which end."},
-  "files": {"type": "array", "items": {"type": "string"}, "description": "Files of payments that they have uploaded or signed. They are stopped."},
-  "changes": {"type": "array", "items": {"$ref": "#/components/schemas/RecordName"}, "description": "Other records that they have changed or approved. These stay: read them."},
-  "waiting_orders": {"type": "array", "items": {"type": "string"}, "description": "Unpaid orders that these clients have sent, replayed or approved since then. They are recalled."},
-  "paid_orders": {"type": "array", "items": {"type": "string"}, "description": "Their slices of payouts and collections at banks that are paid. What comes back of them is not sent again."},
-  "sent_orders": {"type": "array", "items": {"type": "string"}, "description": "Those of them that may have left already, and end as their banks say."}}}
+  "dry_run": {"type": "boolean", "description": "Only the list: nothing ends."}}}
 })json",
+      .shapes = {described<offspring_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/keys/{name}/revoke",

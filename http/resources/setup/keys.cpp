@@ -55,7 +55,7 @@ void show_new(PendingRequest& asker, const RecordsFound& found, const NewKey& ma
   const auto key = access_key_from(found.records, made.id).value();
   auto response = json_response(key.proposed ? 202 : 201);
   response.headers.emplace_back("Cache-Control", "no-store");
-  append_key(response.body, key, 0, now, made.text);
+  response.body = shaped(key_shape, key, 0, now, made.text);
   asker.answer(std::move(response));
 }
 
@@ -99,10 +99,9 @@ Task list_keys(Call& call) {
         &FrontActors::ledger, all_keys(), asker,
         [=, keys = context.self->state.keys](PendingRequest& t, const RecordsFound& found) {
           const auto all = keys_seen_by(caller, found.records, whole_team);
-          answer_list(t, "keys", client.empty() ? all : keys_of(client, all),
-                      [&](std::string& out, const AccessKey& key) {
-                        append_key(out, key, keys->last_used(key.id), now);
-                      });
+          answer_list(
+              t, "keys", client.empty() ? all : keys_of(client, all),
+              [&](Shape out, const AccessKey& key) { key_shape(out, key, keys->last_used(key.id), now); });
         });
   };
 }
@@ -244,27 +243,33 @@ Task rotate(Call& call) {
 constexpr Route::OtherAnswer waits_for_second_half{202, "The key waits for a second person", "Key"};
 }  // namespace
 
-void append_key(std::string& out, const AccessKey& key, Micros last_used, Micros now,
-                const std::string& itself) {
+void key_shape(Shape out, const AccessKey& key, Micros last_used, Micros now, const std::string& itself) {
   const bool expired = key.expires_at != 0 && key.expires_at <= now;
-  out += '{';
-  if (!itself.empty()) append_json_member(out, key.proposed ? "first_half" : "key", itself);
-  append_json_member(out, "id", key.id);
-  append_json_member(out, "client", key.client);
-  append_json_member(out, "begins_with", std::string(key.test ? test_key_start : key_start) + key.id);
-  append_json_bool(out, "test", key.test);
-  append_json_member(out, "state",
-                     key.revoked_at != 0 ? "revoked"
-                     : key.proposed      ? "proposed"
-                     : expired           ? "expired"
-                                         : "valid");
-  if (!key.replaces.empty()) append_json_member(out, "replaces", key.replaces);
-  append_json_member(out, "created_by", key.created_by);
-  append_json_time(out, "created_at", key.created_at);
-  append_json_time(out, "expires_at", key.expires_at);
-  append_json_time(out, "revoked_at", key.revoked_at);
-  append_json_time(out, "last_used_at", last_used);
-  out += '}';
+  out.named("Key");
+  out.only_if(!itself.empty() && key.proposed)
+      .text("first_half", itself,
+            {"In its place, if a second person must approve the key: POST /api/v1/records/key/{id}/approve "
+             "gives that person the second half."});
+  out.only_if(!itself.empty() && !key.proposed)
+      .text("key", itself, {"The key itself. Only the answer to its creation has it."});
+  out.text("id", key.id);
+  out.text("client", key.client);
+  out.text("begins_with", std::string(key.test ? test_key_start : key_start) + key.id,
+           {.like = "sk_live_a1b2c3d4"});
+  out.flag("test", key.test, {"It was made outside production, and begins with sk_test_."});
+  out.text("state",
+           key.revoked_at != 0 ? "revoked"
+           : key.proposed      ? "proposed"
+           : expired           ? "expired"
+                               : "valid",
+           {.one_of = "valid|expired|revoked|proposed"});
+  out.only_if(!key.replaces.empty())
+      .text("replaces", key.replaces, {"The id of the key whose rotation has made this one."});
+  out.text("created_by", key.created_by);
+  out.time("created_at", key.created_at);
+  out.time("expires_at", key.expires_at);
+  out.time("revoked_at", key.revoked_at);
+  out.time("last_used_at", last_used, {"To the minute. Null: not since the last start."});
 }
 
 Task with_key(const Client& client, const std::string& id, const WithKey& next, bool also_revoked) {
@@ -301,17 +306,9 @@ Resource key_resource() {
 "KeyRotation": {"type": "object", "additionalProperties": false, "properties": {
   "overlap_hours": {"type": "integer", "minimum": 0, "maximum": 2160, "description": "How long the old key stays valid. Left out: 24 hours."},
   "two_people": {"$ref": "#/components/schemas/KeyOfTwoPeople"}}},
-"Key": {"type": "object", "required": ["id", "client", "begins_with", "state", "created_by", "created_at", "expires_at", "revoked_at", "last_used_at"], "properties": {
-  "key": {"type": "string", "description": "The key itself. Only the answer to its creation has it."},
-  "first_half": {"type": "string", "description": "In its place, if a second person must approve the key: POST /api/v1/records/key/{id}/approve gives that person the second half."},
-  "id": {"type": "string"}, "client": {"type": "string"}, "begins_with": {"type": "string", "examples": ["sk_live_a1b2c3d4"]},
-  "test": {"type": "boolean", "description": "It was made outside production, and begins with sk_test_."},
-  "replaces": {"type": "string", "description": "The id of the key whose rotation has made this one."},
-  "state": {"enum": ["valid", "expired", "revoked", "proposed"]}, "created_by": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"},
-  "expires_at": {"$ref": "#/components/schemas/Time"}, "revoked_at": {"$ref": "#/components/schemas/Time"},
-  "last_used_at": {"$ref": "#/components/schemas/Time", "description": "To the minute. Null: not since the last start."}}},
 "Keys": {"type": "object", "required": ["keys"], "properties": {"keys": {"type": "array", "items": {"$ref": "#/components/schemas/Key"}}}}
 })json",
+          .shapes = {described<key_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/keys",

@@ -55,11 +55,20 @@ Result<std::shared_ptr<const ProviderFacts>> facts_for_sign_in(const TokenRules&
   return Refusal{Errc::peer_unavailable, "", say_access("provider_away")};
 }
 
+void provider_shape(Shape out, const ProviderNames& names) {
+  out.named("IdentityProvider");
+  out.text_or_null("issuer", names.client_id.empty() ? "" : names.issuer,
+                   {"Null: people sign in with keys only."});
+}
+
+void sign_in_shape(Shape out, const std::string& url) {
+  out.named("SignInBegun");
+  out.text("url", url, {"Send the browser there."});
+}
+
 std::optional<Response> show_provider(const Request&, const FrontStatus& status) {
-  const ProviderNames& names = status.gate.tokens.names;
   auto response = json_response(200);
-  append_json_nullable(response.body += '{', "issuer", names.client_id.empty() ? "" : names.issuer);
-  response.body += '}';
+  response.body = shaped(provider_shape, status.gate.tokens.names);
   return response;
 }
 
@@ -81,7 +90,7 @@ std::optional<Response> begin_sign_in(const Request& request, const FrontStatus&
          "&redirect_uri=" + percent_encoded(rules.names.redirect_uri);
   if (rules.strict_for_people) url += "&max_age=0";  // asks for the claim auth_time
   auto response = json_response(200);
-  response.body = JsonObject{}.text("url", url).done();
+  response.body = shaped(sign_in_shape, url);
   set_cookie(response, request, SignInSecret::cookie(request), secret.verifier, sign_in_lasts);
   return response;
 }
@@ -156,12 +165,10 @@ Task end_sign_in(Call& call) {
 Resource provider_resource() {
   return {
       .schemas = R"json({
-"IdentityProvider": {"type": "object", "required": ["issuer"], "properties": {
-  "issuer": {"type": ["string", "null"], "description": "Null: people sign in with keys only."}}},
-"SignInBegun": {"type": "object", "required": ["url"], "properties": {"url": {"type": "string", "description": "Send the browser there."}}},
 "SignInCode": {"type": "object", "additionalProperties": false, "required": ["code", "state"], "properties": {
   "code": {"type": "string"}, "state": {"type": "string"}}}
 })json",
+      .shapes = {described<provider_shape>, described<sign_in_shape>},
       .routes = {
           {.method = "GET",
            .pattern = "/api/v1/session/provider",

@@ -26,51 +26,51 @@
 
 namespace settled {
 namespace {
-void append_record(std::string& out, const Record& record) {
-  out += '{';
-  append_json_member(out, "kind", record.kind);
-  append_json_member(out, "name", record.name);
-  append_json_number(out, "version", record.version);
-  append_json_member(out, "state", to_string(record.state));
-  append_json_name(out, "value");
-  out += record.removed() ? "null" : record.value;
-  append_json_time(out, "valid_from", record.valid_from);
-  append_json_member(out, "changed_by", record.changed_by);
-  append_json_nullable(out, "approved_by", record.approved_by);
-  append_json_nullable(out, "reason", record.reason);
-  append_json_time(out, "at", record.at);
-  out += '}';
+void record_shape(Shape out, const Record& record) {
+  out.named("Record");
+  out.text("kind", record.kind);
+  out.text("name", record.name);
+  out.number("version", record.version);
+  out.text("state", to_string(record.state), {.one_of = "in_force|proposed|rejected"});
+  out.json(
+      "value", record.removed() ? "null" : record.value,
+      {.says = "Null: from this version on the record is removed.", .more = R"({"type":["object","null"]})"});
+  out.time("valid_from", record.valid_from);
+  out.text("changed_by", record.changed_by);
+  out.text_or_null("approved_by", record.approved_by);
+  out.text_or_null("reason", record.reason);
+  out.time("at", record.at);
 }
 
 /// {"current":…, "proposal":…, "history":[…]}, the newest version first.
-void append_story(std::string& out, const Records& records, std::string_view kind, std::string_view name,
-                  Micros now, const InWords* words = nullptr, Lang lang = Lang::en) {
-  const auto versions = records.history(kind, name);
-  const Record* current = records.in_force(kind, name, now);
-  out += '{';
-  append_json_name(out, "current");
-  if (current)
-    append_record(out, *current);
-  else
-    out += "null";
-  append_json_name(out, "proposal");
-  if (const Record* proposal = records.proposed(kind, name)) {
-    const auto shown = shown_text(*proposal, records);
-    out += '{';
-    append_json_member(out, "shown", shown);
-    append_json_member(out, "digest", hex_of(sha256(shown)));
-    if (words) append_words(out, *words, lang);
-    out += '}';
-  } else {
-    out += "null";
-  }
-  append_json_name(out, "history");
-  out += '[';
-  for (auto version = versions.rbegin(); version != versions.rend(); ++version) {
-    if (out.back() != '[') out += ',';
-    append_record(out, *version);
-  }
-  out += "]}";
+struct RecordStory {
+  std::string_view kind, name;
+  Micros now = 0;
+  const InWords* words = nullptr;
+  std::string second_half = {};  // of a key
+};
+
+void story_shape(Shape out, const Records& records, const RecordStory& story, Lang lang) {
+  const auto versions = records.history(story.kind, story.name);
+  const Record *current = records.in_force(story.kind, story.name, story.now),
+               *proposal = records.proposed(story.kind, story.name);
+  const auto shown = proposal ? shown_text(*proposal, records) : "";
+  out.named("RecordStory");
+  out.object_or_null("current", current != nullptr, with(record_shape, current ? *current : Record{}),
+                     {"The version that holds now."});
+  out.object_or_null("proposal", proposal != nullptr,
+                     [&] {
+                       out.text("shown", shown, {"One fact per line: what the digest stands for."});
+                       out.text("digest", hex_of(sha256(shown)));
+                       words_rows(out.only_if(story.words != nullptr), story.words ? *story.words : InWords{},
+                                  lang);
+                     },
+                     {"The newest version, if it waits for a second person."});
+  out.list("history", std::vector(versions.rbegin(), versions.rend()), record_shape,
+           {"All versions, the newest first."});
+  out.only_if(!story.second_half.empty())
+      .text("second_half", story.second_half,
+            {"Only in the answer to the approval of a key. Its holder writes it behind the first half."});
 }
 
 /// The type that the path names, if the client may see it.
@@ -92,8 +92,7 @@ const RecordType* type_in_path(Call& call, bool for_a_decision = false) {
 }
 
 void answer_with_records(PendingRequest& asker, const std::vector<const Record*>& records) {
-  answer_list(asker, "records", records,
-              [](std::string& out, const Record* record) { append_record(out, *record); });
+  answer_list(asker, "records", records, [](Shape out, const Record* record) { record_shape(out, *record); });
 }
 
 /// A client of a participant sees those of its team.
@@ -146,9 +145,7 @@ Task show_record(Call& call) {
                             say_decision("name_of_record", kind)},
                            MoneyState::none));
           const auto show = [=](PendingRequest& last, const InWords* words) {
-            answer_json(last, 200, [&](std::string& out) {
-              append_story(out, *records, kind, name, now, words, last.lang);
-            });
+            answer_with(last, 200, story_shape, *records, RecordStory{kind, name, now, words}, last.lang);
           };
           if (!proposal) return show(t, nullptr);
           if (is_about_the_books(*proposal))
@@ -231,11 +228,9 @@ Task approve_key(const Call& call, DecideRecord decision) {
         if (!found.refusals.empty()) return asker.refuse(problem_of(found.refusals, MoneyState::untouched));
         auto response = json_response(200);
         response.headers.emplace_back("Cache-Control", "no-store");
-        append_story(response.body, found.records, decision.kind, decision.name,
-                     std::max(now, found.records.history(decision.kind, decision.name).back().at));
-        response.body.pop_back();
-        append_json_member(response.body, "second_half", half);
-        response.body += '}';
+        const Micros at = std::max(now, found.records.history(decision.kind, decision.name).back().at);
+        response.body = shaped(story_shape, found.records,
+                               RecordStory{decision.kind, decision.name, at, nullptr, half}, asker.lang);
         asker.answer(std::move(response));
       });
 }
@@ -360,8 +355,8 @@ void answer_changed_record(PendingRequest& asker, const Records& records, std::s
                            std::string_view name, Micros now) {
   // The change may be a moment younger than the request.
   const auto at = std::max(now, records.history(kind, name).back().at);
-  answer_json(asker, records.proposed(kind, name) ? 202 : 200,
-              [&](std::string& out) { append_story(out, records, kind, name, at); });
+  answer_with(asker, records.proposed(kind, name) ? 202 : 200, story_shape, records,
+              RecordStory{kind, name, at}, asker.lang);
 }
 
 Task change_record(const ChangeRecord& change, Micros now) {
@@ -376,22 +371,10 @@ Resource record_resource() {
   "based_on": {"type": "integer", "description": "The newest version that you have read, or 0 for a new record. If there is a newer one, the change is refused."},
   "reason": {"$ref": "#/components/schemas/ReasonText"}},
   "examples": [{"value": {"kind": "bank", "name": "Banque d'Abidjan", "bic": "ABIDCIAB"}, "reason": "joins on 1 December"}]},
-"Record": {"type": "object", "required": ["kind", "name", "version", "state", "value", "valid_from", "changed_by", "at"], "properties": {
-  "kind": {"type": "string"}, "name": {"type": "string"}, "version": {"type": "integer"},
-  "state": {"enum": ["in_force", "proposed", "rejected"]},
-  "value": {"type": ["object", "null"], "description": "Null: from this version on the record is removed."},
-  "valid_from": {"$ref": "#/components/schemas/Time"}, "changed_by": {"type": "string"}, "approved_by": {"type": ["string", "null"]},
-  "reason": {"type": ["string", "null"]}, "at": {"$ref": "#/components/schemas/Time"}}},
 "Records": {"type": "object", "required": ["records"], "properties": {"records": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}}}},
-"Words": {"type": "array", "items": {"type": "string"}, "description": "What the second person reads: sentences with amounts, accounts, names and the bank's text, in the language of the request. Only the answer to a GET has them."},
-"RecordStory": {"type": "object", "required": ["current", "proposal", "history"], "properties": {
-  "current": {"anyOf": [{"$ref": "#/components/schemas/Record"}, {"type": "null"}], "description": "The version that holds now."},
-  "proposal": {"type": ["object", "null"], "description": "The newest version, if it waits for a second person.", "required": ["shown", "digest"], "properties": {
-    "shown": {"type": "string", "description": "One fact per line: what the digest stands for."}, "digest": {"type": "string"},
-    "words": {"$ref": "#/components/schemas/Words"}, "amount": {"type": "string", "description": "With the words, if the approval books money."}, "currency": {"type": "string"}}},
-  "second_half": {"type": "string", "description": "Only in the answer to the approval of a key. Its holder writes it behind the first half."},
-  "history": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}, "description": "All versions, the newest first."}}}
+"Words": {"type": "array", "items": {"type": "string"}, "description": "What the second person reads: sentences with amounts, accounts, names and the bank's text, in the language of the request. Only the answer to a GET has them."}
 })json",
+          .shapes = {described<record_shape>, described<story_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/proposals",

@@ -24,26 +24,24 @@ Response not_signed_in(const Request& request, Text why) {
                                     MoneyState::none));
 }
 
+void signed_in_shape(Shape out, const Client& client, Micros ends_at, const GateRules& gate) {
+  out.named("SignedIn");
+  out.text("client", client.id, {.like = "awa"});
+  out.flag("person", client.person);
+  out.text("participant", client.participant, {.like = "house"});
+  std::vector<std::string_view> scopes;
+  for (std::size_t i = 1; i < scope_count; ++i)
+    if (const auto scope = static_cast<Scope>(i); client.scopes.has(scope))
+      scopes.push_back(to_string(scope));
+  out.texts("scopes", scopes);
+  out.flag("production", !gate.development, {"The rules of production hold, as they do in staging too."});
+  out.text("environment", gate.environment, {.one_of = "development|staging|production"});
+  out.time("ends_at", ends_at, {"Of a browser's session, or of a token. Null if the request has a key."});
+}
+
 Response shown(const Client& client, Micros ends_at, const FrontStatus& status) {
   auto response = json_response(200);
-  std::string& out = response.body;
-  out += '{';
-  append_json_member(out, "client", client.id);
-  append_json_bool(out, "person", client.person);
-  append_json_member(out, "participant", client.participant);
-  append_json_name(out, "scopes");
-  out += '[';
-  for (std::size_t i = 1; i < scope_count; ++i) {
-    const auto scope = static_cast<Scope>(i);
-    if (!client.scopes.has(scope)) continue;
-    if (out.back() != '[') out += ',';
-    append_json_string(out, to_string(scope));
-  }
-  out += ']';
-  append_json_bool(out, "production", !status.gate.development);
-  append_json_member(out, "environment", status.gate.environment);
-  append_json_time(out, "ends_at", ends_at);
-  out += '}';
+  response.body = shaped(signed_in_shape, client, ends_at, status.gate);
   return response;
 }
 
@@ -120,14 +118,9 @@ void open_session(Response& response, const Request& request, const Digest& key,
 Resource session_resource() {
   return {.schemas = R"json({
 "SessionKey": {"type": "object", "additionalProperties": false, "required": ["key"], "properties": {
-  "key": {"type": "string", "description": "An API key."}}},
-"SignedIn": {"type": "object", "required": ["client", "person", "participant", "scopes", "production", "ends_at"], "properties": {
-  "client": {"type": "string", "examples": ["awa"]}, "person": {"type": "boolean"},
-  "participant": {"type": "string", "examples": ["house"]}, "scopes": {"type": "array", "items": {"type": "string"}},
-  "production": {"type": "boolean", "description": "The rules of production hold, as they do in staging too."},
-  "environment": {"enum": ["development", "staging", "production"]},
-  "ends_at": {"$ref": "#/components/schemas/Time", "description": "Of a browser's session, or of a token. Null if the request has a key."}}}
+  "key": {"type": "string", "description": "An API key."}}}
 })json",
+          .shapes = {described<signed_in_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/session",

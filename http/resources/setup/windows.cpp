@@ -6,28 +6,27 @@
 
 namespace settled {
 namespace {
-void append_window(std::string& out, const WindowDefinition& window) { out += value_of(window); }
+void window_shape(Shape out, const WindowDefinition& window) { stored_shape(out, value_of(window)); }
 
 Task list_windows(Call& call) {
   query_of(call);
   return ask_rules([](PendingRequest& asker, const Rules& rules) {
-    answer_list(asker, "windows", rules.windows, append_window);
+    answer_list(asker, "windows", rules.windows, window_shape);
   });
 }
 
-void append_answer(std::string& out, const WindowAnswer& answer, Lang lang) {
+void next_window_shape(Shape out, const WindowAnswer& answer, Lang lang) {
   constexpr std::int64_t second = 1'000'000;
   const bool none = answer.state == WindowState::none;
-  out += '{';
-  append_json_member(out, "state", to_string(answer.state));
-  append_json_nullable(out, "window", answer.window);
-  append_json_nullable(out, "zone", answer.zone);
-  append_json_time(out, "opens_at", none ? 0 : answer.opens_at * second);
-  append_json_time(out, "closes_at", none ? 0 : answer.closes_at * second);
-  append_json_time(out, "next_cut_off", none ? 0 : answer.next_cut_off * second);
-  append_json_nullable(out, "value_date", none ? "" : to_string(answer.value_date));
-  append_json_nullable(out, "reason", answer.reason.in(lang));
-  out += '}';
+  out.named("NextWindow");
+  out.text("state", to_string(answer.state), {.one_of = "open|after_cut_off|closed|none"});
+  out.text_or_null("window", answer.window);
+  out.text_or_null("zone", answer.zone);
+  out.time("opens_at", none ? 0 : answer.opens_at * second);
+  out.time("closes_at", none ? 0 : answer.closes_at * second);
+  out.time("next_cut_off", none ? 0 : answer.next_cut_off * second);
+  out.text_or_null("value_date", none ? "" : to_string(answer.value_date), {.format = "date"});
+  out.text_or_null("reason", answer.reason.in(lang), {"Why it is not open."});
 }
 
 Task next(Call& call) {
@@ -44,10 +43,10 @@ Task next(Call& call) {
     if (!method) call.errors.push_back(not_allowed("method", text, verbatim("SWIFT, SEPA, LOCAL_ACH, MOCK")));
     question.method = method.value_or(question.method);
   }
-  return ask<WindowFound>(
-      &FrontActors::intake, question, [](PendingRequest& asker, const WindowFound& found) {
-        answer_json(asker, 200, [&](std::string& out) { append_answer(out, found.answer, asker.lang); });
-      });
+  return ask<WindowFound>(&FrontActors::intake, question,
+                          [](PendingRequest& asker, const WindowFound& found) {
+                            answer_with(asker, 200, next_window_shape, found.answer, asker.lang);
+                          });
 }
 
 Task put_window(Call& call) {
@@ -57,7 +56,7 @@ Task put_window(Call& call) {
   if (!window) return {};
   return change_rules(call, window_type, window->name, {.put_window = *window},
                       [window = *window](PendingRequest& asker, const Rules&) {
-                        answer_json(asker, 200, [&](std::string& out) { append_window(out, window); });
+                        answer_with(asker, 200, window_shape, window);
                       });
 }
 
@@ -83,12 +82,9 @@ Resource window_resource() {
   "effective_from": {"type": ["string", "null"], "format": "date"}, "effective_to": {"type": ["string", "null"], "format": "date"},
   "sessions": {"type": "array", "minItems": 1, "maxItems": 24, "items": {"$ref": "#/components/schemas/Session"}}},
   "examples": [{"currency": "XOF", "zone": "Africa/Abidjan", "weekdays": [1, 2, 3, 4, 5], "calendar": "UEMOA", "sessions": [{"opens": "08:00", "closes": "15:30", "cut_off": "15:00"}]}]},
-"Windows": {"type": "object", "required": ["windows"], "properties": {"windows": {"type": "array", "items": {"$ref": "#/components/schemas/Window"}}}},
-"NextWindow": {"type": "object", "required": ["state", "window", "zone", "opens_at", "closes_at", "next_cut_off", "value_date", "reason"], "properties": {
-  "state": {"enum": ["open", "after_cut_off", "closed", "none"]}, "window": {"type": ["string", "null"]}, "zone": {"type": ["string", "null"]},
-  "opens_at": {"$ref": "#/components/schemas/Time"}, "closes_at": {"$ref": "#/components/schemas/Time"}, "next_cut_off": {"$ref": "#/components/schemas/Time"},
-  "value_date": {"type": ["string", "null"], "format": "date"}, "reason": {"type": ["string", "null"], "description": "Why it is not open."}}}
+"Windows": {"type": "object", "required": ["windows"], "properties": {"windows": {"type": "array", "items": {"$ref": "#/components/schemas/Window"}}}}
 })json",
+          .shapes = {described<next_window_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/windows",

@@ -11,73 +11,72 @@
 namespace settled {
 namespace {
 struct ObjectWriter {
-  std::string& out;
+  Shape out;
   const ClientEvent& event;
   const Client& reader;
   const Viewer viewer{reader, Lang::en};
 
-  void operator()(std::monostate) const { out += JsonObject{}.text("id", event.subject).done(); }
+  void operator()(std::monostate) const { out.text("id", event.subject); }
   void operator()(const Settlement& s) const {
-    row_of(s.order.flow).carrier == Carrier::banks ? append_settlement(out, s, viewer)
-                                                   : append_transfer_now(out, s, viewer);
+    if (row_of(s.order.flow).carrier == Carrier::banks) return settlement_shape(out, s, viewer, {});
+    transfer_now_shape(out, s, viewer);
   }
   void operator()(const PaymentView& whole) const {
     const PaymentView payment = as_seen(viewer, whole);
     if (const auto refund = refund_in(payment.legs, SettlementId::from(event.subject).value()))
-      append_refund(out, payment, *refund, viewer.lang);
+      refund_shape(out, payment, *refund, viewer.lang);
     else
-      append_payment(out, payment, viewer.lang);
+      payment_shape(out, payment, viewer.lang);
   }
-  void operator()(const PayoutView& payout) const { append_payout(out, payout, viewer); }
-  void operator()(const BulkView& file) const { append_bulk(out, file, viewer.lang); }
-  void operator()(const HubCaseView& view) const { append_hub_status(out, view, reader.dfsp, viewer.lang); }
+  void operator()(const PayoutView& payout) const { payout_shape(out, payout, viewer); }
+  void operator()(const BulkView& file) const { bulk_shape(out, file, viewer.lang); }
+  void operator()(const HubCaseView& view) const { hub_status_shape(out, view, reader.dfsp, viewer.lang); }
 };
 }  // namespace
 
-void append_client_event(std::string& out, const ClientEvent& event, const EventObject& object,
-                         const Client& reader) {
-  out += '{';
-  append_json_member(out, "id", event.id.text());
-  append_json_member(out, "type", event.type);
-  append_json_time(out, "timestamp", event.at);
-  append_json_name(out, "data");
-  std::visit(ObjectWriter{out, event, reader}, object);
-  out += '}';
+void client_event_shape(Shape out, const ClientEvent& event, const EventObject& object,
+                        const Client& reader) {
+  out.named("WebhookEvent");
+  out.text("id", event.id.text());
+  out.text("type", event.type, {.like = "payment.succeeded"});
+  out.time("timestamp", event.at);
+  out.json("data", shaped([&](Shape data) {
+             std::visit(ObjectWriter{data, event, reader}, object);
+           }),
+           {"The object as its GET shows it now."});
 }
 
-void append_webhook(std::string& out, const Webhook& webhook, const std::string& secret) {
-  out += '{';
-  append_json_member(out, "id", webhook.id.text());
-  if (!secret.empty()) append_json_member(out, "secret", secret);
-  append_json_member(out, "participant", webhook.participant);
-  append_json_member(out, "url", webhook.url);
-  append_json_name(out, "types");
-  out += json_strings(webhook.types);
-  append_json_nullable(out, "description", webhook.description);
-  append_json_member(out, "state", webhook.state);
-  append_json_time(out, "failing_since", webhook.failing_since);
-  append_json_time(out, "former_secret_ends_at", webhook.former_ends_at);
-  append_json_member(out, "created_by", webhook.created_by);
-  append_json_time(out, "created_at", webhook.created_at);
-  out += '}';
+void webhook_shape(Shape out, const Webhook& webhook, const std::string& secret) {
+  out.named("Webhook");
+  out.text("id", webhook.id.text());
+  out.only_if(!secret.empty()).text("secret", secret, {"Only in the answer that has made it."});
+  out.text("participant", webhook.participant);
+  out.text("url", webhook.url);
+  out.json("types", json_strings(webhook.types), {.as = "EventTypes"});
+  out.text_or_null("description", webhook.description);
+  out.text("state", webhook.state,
+           {.says = "gone: it has answered 410. failed: it has taken nothing for three days.",
+            .one_of = "enabled|disabled|gone|failed"});
+  out.time("failing_since", webhook.failing_since);
+  out.time("former_secret_ends_at", webhook.former_ends_at);
+  out.text("created_by", webhook.created_by);
+  out.time("created_at", webhook.created_at);
 }
 
-void append_delivery(std::string& out, const WebhookDelivery& delivery) {
-  out += '{';
-  append_json_number(out, "number", delivery.number);
-  append_json_member(out, "event", delivery.event.id.text());
-  append_json_member(out, "type", delivery.event.type);
-  append_json_member(out, "subject", delivery.event.subject);
-  append_json_member(out, "state", delivery.state);
-  append_json_number(out, "attempts", delivery.attempts);
-  append_json_time(out, "last_at", delivery.last_at);
-  append_json_name(out, "status");
-  out += delivery.status == 0 ? "null" : std::to_string(delivery.status);
-  append_json_nullable(out, "error", delivery.error);
-  append_json_number(out, "took_ms", delivery.took_ms);
-  append_json_time(out, "next_at",
-                   delivery.state == "pending" && delivery.due_at > delivery.last_at ? delivery.due_at : 0);
-  out += '}';
+void delivery_shape(Shape out, const WebhookDelivery& delivery) {
+  out.named("Delivery");
+  out.number("number", delivery.number);
+  out.text("event", delivery.event.id.text());
+  out.text("type", delivery.event.type);
+  out.text("subject", delivery.event.subject);
+  out.text("state", delivery.state, {.one_of = "pending|delivered|failed"});
+  out.number("attempts", delivery.attempts);
+  out.time("last_at", delivery.last_at);
+  out.number_or_null("status", delivery.status != 0, delivery.status, {"The receiver's last answer."});
+  out.text_or_null("error", delivery.error, {.like = "timeout|redirect|tls|address_refused"});
+  out.number("took_ms", delivery.took_ms);
+  out.time("next_at",
+           delivery.state == "pending" && delivery.due_at > delivery.last_at ? delivery.due_at : 0);
 }
 
 const char* const webhook_schemas = R"json({
@@ -90,25 +89,6 @@ const char* const webhook_schemas = R"json({
   "enabled": {"type": "boolean", "description": "While it is off, its events wait."}}},
 "SecretRotation": {"type": "object", "additionalProperties": false, "properties": {
   "overlap_hours": {"type": "integer", "minimum": 0, "maximum": 168, "default": 24, "description": "So long the old secret signs, too."}}},
-"Webhook": {"type": "object", "required": ["id", "participant", "url", "types", "state", "failing_since", "created_at"], "properties": {
-  "id": {"type": "string"}, "secret": {"type": "string", "description": "Only in the answer that has made it."}, "participant": {"type": "string"},
-  "url": {"type": "string"}, "types": {"$ref": "#/components/schemas/EventTypes"}, "description": {"type": ["string", "null"]},
-  "state": {"enum": ["enabled", "disabled", "gone", "failed"], "description": "gone: it has answered 410. failed: it has taken nothing for three days."},
-  "failing_since": {"$ref": "#/components/schemas/Time"}, "former_secret_ends_at": {"$ref": "#/components/schemas/Time"},
-  "created_by": {"type": "string"}, "created_at": {"$ref": "#/components/schemas/Time"}}},
-"Delivery": {"type": "object", "required": ["number", "event", "type", "subject", "state", "attempts"], "properties": {
-  "number": {"type": "integer"}, "event": {"type": "string"}, "type": {"type": "string"}, "subject": {"type": "string"},
-  "state": {"enum": ["pending", "delivered", "failed"]}, "attempts": {"type": "integer"}, "last_at": {"$ref": "#/components/schemas/Time"},
-  "status": {"type": ["integer", "null"], "description": "The receiver's last answer."},
-  "error": {"type": ["string", "null"], "examples": ["timeout", "redirect", "tls", "address_refused"]}, "took_ms": {"type": "integer"},
-  "next_at": {"$ref": "#/components/schemas/Time"}}},
-"Resend": {"type": "object", "additionalProperties": false, "properties": {"delivery": {"type": "integer", "description": "Its number. Left out: all that have failed."}}},
-"Resent": {"type": "object", "required": ["queued"], "properties": {"queued": {"type": "integer"}}},
-"WebhookEvent": {"type": "object", "required": ["id", "type", "timestamp", "data"], "properties": {
-  "id": {"type": "string"}, "type": {"type": "string", "examples": ["payment.succeeded"]}, "timestamp": {"$ref": "#/components/schemas/Time"},
-  "data": {"type": "object", "description": "The object as its GET shows it now."}}},
-"WebhookEvents": {"type": "object", "required": ["data", "next_cursor", "more"], "properties": {
-  "data": {"type": "array", "items": {"$ref": "#/components/schemas/WebhookEvent"}}, "next_cursor": {"type": "string"},
-  "more": {"type": "boolean", "description": "Ask again at once, also if this page is empty."}}}
+"Resend": {"type": "object", "additionalProperties": false, "properties": {"delivery": {"type": "integer", "description": "Its number. Left out: all that have failed."}}}
 })json";
 }  // namespace settled

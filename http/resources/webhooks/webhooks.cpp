@@ -70,7 +70,8 @@ Task task_to_change(const Call& call, const char* event, const ChangeWebhook& ch
   return [=, caller = call.acting()](FrontContext context, const PendingPtr& asker) {
     change_webhook(context, asker, caller, event, change, [asker](const WebhookPage& changed) {
       auto response = json_response(asker->route.status);
-      if (!asker->route.answer.empty()) append_webhook(response.body, changed.webhooks.at(0), changed.secret);
+      if (!asker->route.answer.empty())
+        response.body = shaped(webhook_shape, changed.webhooks.at(0), changed.secret);
       asker->answer(std::move(response));
     });
   };
@@ -101,9 +102,9 @@ Task rotate_secret(Call& call) {
 
 /// Only who may change a webhook reads its whole address.
 auto webhook_writer_for(const Client& client) {
-  return [whole = !cannot_change_webhooks(client)](std::string& out, Webhook one) {
+  return [whole = !cannot_change_webhooks(client)](Shape out, Webhook one) {
     if (!whole) one.url = origin_of(one) + "/…";
-    append_webhook(out, one, "");
+    webhook_shape(out, one, "");
   };
 }
 
@@ -114,8 +115,8 @@ Task list_webhooks(Call& call) {
       {{}, call.client().only_owner()}, cursor_of(call, *query), limit_of(call, *query)};
   return ask<WebhookPage>(
       &FrontActors::webhooks, question,
-      [append = webhook_writer_for(call.client())](PendingRequest& asker, const WebhookPage& page) {
-        answer_page(asker, page.webhooks, page.next ? base32(page.next) : "", append);
+      [own_shape = webhook_writer_for(call.client())](PendingRequest& asker, const WebhookPage& page) {
+        answer_page(asker, page.webhooks, page.next, own_shape);
       });
 }
 
@@ -123,9 +124,8 @@ Task show_webhook(Call& call) {
   query_of(call);
   return ask<WebhookPage>(
       &FrontActors::webhooks, ListWebhooks{webhook_in_path(call)},
-      [append = webhook_writer_for(call.client())](PendingRequest& asker, const WebhookPage& page) {
-        if (!refused(asker, page.refusal))
-          answer_json(asker, 200, [&](std::string& out) { append(out, page.webhooks.at(0)); });
+      [own_shape = webhook_writer_for(call.client())](PendingRequest& asker, const WebhookPage& page) {
+        if (!refused(asker, page.refusal)) answer_with(asker, 200, own_shape, page.webhooks.at(0));
       });
 }
 
@@ -140,18 +140,21 @@ Task list_deliveries(Call& call) {
   return ask<DeliveryPage>(&FrontActors::webhooks, question,
                            [](PendingRequest& asker, const DeliveryPage& page) {
                              if (!refused(asker, page.refusal))
-                               answer_page(asker, page.deliveries,
-                                           page.next == 0 ? "" : std::to_string(page.next), append_delivery);
+                               answer_page(asker, page.deliveries, page.next, delivery_shape);
                            });
 }
 
 Task send_test_event(Call& call) {
-  return ask<DeliveryPage>(
-      &FrontActors::webhooks, QueueTestEvent{webhook_in_path(call)},
-      [](PendingRequest& asker, const DeliveryPage& page) {
-        if (!refused(asker, page.refusal))
-          answer_json(asker, 202, [&](std::string& out) { append_delivery(out, page.deliveries.at(0)); });
-      });
+  return ask<DeliveryPage>(&FrontActors::webhooks, QueueTestEvent{webhook_in_path(call)},
+                           [](PendingRequest& asker, const DeliveryPage& page) {
+                             if (!refused(asker, page.refusal))
+                               answer_with(asker, 202, delivery_shape, page.deliveries.at(0));
+                           });
+}
+
+void resent_shape(Shape out, std::int64_t queued) {
+  out.named("Resent");
+  out.number("queued", queued);
 }
 
 Task resend_deliveries(Call& call) {
@@ -166,12 +169,21 @@ Task resend_deliveries(Call& call) {
   const ResendDeliveries question{
       webhook_in_path(call),
       body_of(call, parse_object<std::int64_t>(call.request.body, {"delivery"}, read)).value_or(0)};
-  return ask<DeliveryPage>(
-      &FrontActors::webhooks, question, [](PendingRequest& asker, const DeliveryPage& page) {
-        if (!refused(asker, page.refusal))
-          answer_json(asker, 202,
-                      [&](std::string& out) { out = JsonObject{}.number("queued", page.queued).done(); });
-      });
+  return ask<DeliveryPage>(&FrontActors::webhooks, question,
+                           [](PendingRequest& asker, const DeliveryPage& page) {
+                             if (!refused(asker, page.refusal))
+                               answer_json(asker, 202, shaped(resent_shape, page.queued));
+                           });
+}
+
+void client_events_shape(Shape out, const ClientEventPage& page, const Client& reader) {
+  std::vector<std::pair<ClientEvent, EventObject>> events;
+  out.named("WebhookEvents");
+  events.reserve(page.events.size());
+  for (std::size_t i = 0; i < page.events.size(); ++i) events.emplace_back(page.events[i], page.objects[i]);
+  out.list("data", events, [&](const auto& one) { client_event_shape(out, one.first, one.second, reader); });
+  out.text("next_cursor", event_id(0, page.next));
+  out.flag("more", page.more, {"Ask again at once, also if this page is empty."});
 }
 
 Task list_client_events(Call& call) {
@@ -188,24 +200,18 @@ Task list_client_events(Call& call) {
     call.errors.push_back(not_allowed("cursor", cursor, say_request("next_cursor")));
   Client reader = call.client();
   reader.scopes = {};  // so that each event is as in a webhook
-  return ask_for_much<ClientEventPage>(
-      &FrontActors::webhooks, question, [reader](PendingRequest& asker, const ClientEventPage& page) {
-        if (refused(asker, page.refusal)) return;
-        answer_json(asker, 200, [&](std::string& out) {
-          out += "{\"data\":[";
-          for (std::size_t i = 0; i < page.events.size(); ++i)
-            append_client_event(out += i == 0 ? "" : ",", page.events[i], page.objects[i], reader);
-          out += ']';
-          append_json_member(out, "next_cursor", event_id(0, page.next));
-          append_json_bool(out, "more", page.more);
-          out += '}';
-        });
-      });
+  return ask_for_much<ClientEventPage>(&FrontActors::webhooks, question,
+                                       [reader](PendingRequest& asker, const ClientEventPage& page) {
+                                         if (refused(asker, page.refusal)) return;
+                                         answer_with(asker, 200, client_events_shape, page, reader);
+                                       });
 }
 }  // namespace
 
 Resource webhook_resource() {
   return {.schemas = webhook_schemas,
+          .shapes = {described<client_event_shape>, described<webhook_shape>, described<delivery_shape>,
+                     described<resent_shape>, described<client_events_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/webhooks",
