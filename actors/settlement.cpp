@@ -196,7 +196,7 @@ void reject(AdvanceSettlement& step, const SettlementState& state, const RailAns
   if (refusal.withdrawn) {
     step.failure_code = to_string(refusal.withdrawn->code);
     step.failure_detail = refusal.withdrawn->detail;
-  } else if (is_slice(state.settlement->order) || state.context->capability.takes_files) {
+  } else if (from_treasury(state.settlement->order) || state.context->capability.takes_files) {
     const ReasonClass reason = class_of_reason(refusal.code);
     if (reason == ReasonClass::compliance) step.decline = Decline::compliance;
     step.failure_detail = say_payout("bank_has_refused", reason_in_words(refusal.code));

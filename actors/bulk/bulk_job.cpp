@@ -69,7 +69,7 @@ void take_answer(JobSelf self, std::int64_t begun, std::vector<BulkRow>& rows, c
     const Submission& one = answer.results.at(i);
     const Settlement& payment = one.settlement;
     if (one.kind != Submission::Kind::refused) {
-      if (!final_status(payment.status) && !is_slice(payment.order)) {
+      if (!final_status(payment.status) && !from_treasury(payment.order)) {
         ++state.open;
         ++state.opened;
       }

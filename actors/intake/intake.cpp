@@ -20,7 +20,7 @@ Refusal bank_is_full(const IntakeState& state, std::size_t rail) {
 std::size_t rail_for(const IntakeState& state, const SettlementOrder& order) {
   const auto& rules = state.settings.rules;
   std::size_t best = rules.size();
-  if (!at_operators(order) && !is_slice(order))
+  if (!at_operators(order) && !from_treasury(order))
     return route(rules, order, state.settings.works).value_or(best);
   for (std::size_t i = 0; i < rules.size(); ++i)
     if (may_carry(rules[i], order) && (best == rules.size() || room_on(state, i) > room_on(state, best)))

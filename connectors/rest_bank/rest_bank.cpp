@@ -185,14 +185,14 @@ std::string RestBank::encode_order(const Settlement& settlement, bool with_benef
   append_json_member(json, "reference", settlement.reference);
   append_json_member(json, "amount", format_amount(order.amount.minor, order.amount.currency));
   append_json_member(json, "currency", order.amount.currency.code());
-  append_json_member(json, "debtor_bank", is_slice(order) ? paying_bank : order.payer.bank);
-  if (is_slice(order)) append_json_member(json, "debtor_account", order.payer.id.id);
+  append_json_member(json, "debtor_bank", from_treasury(order) ? paying_bank : order.payer.bank);
+  if (from_treasury(order)) append_json_member(json, "debtor_account", order.payer.id.id);
   append_json_member(json, "creditor_bank", order.payee.bank);
   append_json_member(json, "settlement_date", order.settlement_date);
   append_json_member(json, "method", to_string(order.method));
   if (!order.purpose.empty()) append_json_member(json, "purpose", order.purpose);
   if (collects(order)) append_json_member(json, "direction", "COLLECT");
-  if (with_beneficiary || is_slice(order)) append_beneficiary(json, order);
+  if (with_beneficiary || pays_beneficiary(order)) append_beneficiary(json, order);
   return json.append(1, '}');
 }
 

@@ -18,7 +18,7 @@ bool serves(const RailRule& rail, const SettlementOrder& order) {
 }
 
 bool may_carry(const RailRule& rail, const SettlementOrder& order) {
-  if (is_slice(order)) return rail.open && !rail.terms.payouts.bank.empty();
+  if (from_treasury(order)) return rail.open && !rail.terms.payouts.bank.empty();
   const bool in = collects(order);
   const auto& wished = outer_party(order).bank;
   return rail.open && rail.wallets && (in ? rail.collects : rail.pays) &&

@@ -63,6 +63,13 @@ struct FlowRow {
   /// After a refusal another connector may take it. Clients know a refund or a transfer as one settlement, so
   /// these end with their first refusal.
   bool tries_elsewhere = false;
+  /// Its payee is a customer of a bank. So its message is a customer transfer, and a bank's refusal for
+  /// compliance holds the other payments to that account.
+  bool pays_beneficiary = false;
+  /// Its review has a time limit only if a rule sets one. It gets a cut-off when it is released.
+  bool review_outlasts_window = false;
+  /// It is a part of a payout: clients know the whole, and one that has failed can be replayed.
+  bool is_slice = false;
   /// The flow of the settlement that its end opens.
   std::optional<Flow> if_paid = {}, if_unpaid = {};
   /// In place of `if_paid`, if it was paid after we gave it up. Its client knows it as failed, and may have
@@ -154,7 +161,10 @@ inline constexpr auto flow_rows = std::array{
             .name = "payout_slice",
             .kind = OrderKind::payout,
             .carrier = Carrier::treasury,
-            .tries_elsewhere = true},
+            .tries_elsewhere = true,
+            .pays_beneficiary = true,
+            .review_outlasts_window = true,
+            .is_slice = true},
     FlowRow{.flow = Flow::refund_collection,
             .name = "refund_collection",
             .kind = OrderKind::collection,

@@ -13,11 +13,18 @@ inline bool stays_inside(const SettlementOrder& order) {
   return row_of(order.flow).carrier == Carrier::ledger;
 }
 inline bool among_banks(const SettlementOrder& order) { return row_of(order.flow).carrier == Carrier::banks; }
-inline bool is_slice(const SettlementOrder& order) { return row_of(order.flow).carrier == Carrier::treasury; }
-inline bool has_window(const SettlementOrder& order) { return among_banks(order) || is_slice(order); }
+inline bool from_treasury(const SettlementOrder& order) {
+  return row_of(order.flow).carrier == Carrier::treasury;
+}
+inline bool has_window(const SettlementOrder& order) { return among_banks(order) || from_treasury(order); }
 inline bool at_operators(const SettlementOrder& order) {
   return row_of(order.flow).carrier == Carrier::operators;
 }
+inline bool pays_beneficiary(const SettlementOrder& order) { return row_of(order.flow).pays_beneficiary; }
+inline bool review_outlasts_window(const SettlementOrder& order) {
+  return row_of(order.flow).review_outlasts_window;
+}
+inline bool is_slice(const SettlementOrder& order) { return row_of(order.flow).is_slice; }
 /// The connector of settlements that stay inside: none takes part.
 inline constexpr std::string_view house_connector = "house";
 

@@ -137,7 +137,7 @@ void IsoFormat::write_pacs(const IsoElement& message, const FileHead& head,
     group.amount("TtlIntrBkSttlmAmt", {total_of(payments), all.amount.currency}).text("IntrBkSttlmDt", day);
   // The bank that gets the message debits our account with it.
   const auto settled_by = group.add("SttlmInf").text("SttlmMtd", "INDA");
-  if (is_slice(all)) add_account(settled_by.add("SttlmAcct"), all.payer.id);
+  if (from_treasury(all)) add_account(settled_by.add("SttlmAcct"), all.payer.id);
 
   for (const Settlement& s : payments) {
     const auto transfer = message.add("CdtTrfTxInf");
@@ -149,10 +149,10 @@ void IsoFormat::write_pacs(const IsoElement& message, const FileHead& head,
     add_payment_type(transfer, all);
     transfer.amount("IntrBkSttlmAmt", s.order.amount)
         .text("IntrBkSttlmDt", swift ? day : "")
-        .text("ChrgBr", is_slice(all) ? charge_bearer(all) : "");
+        .text("ChrgBr", pays_beneficiary(all) ? charge_bearer(all) : "");
     add_agent(transfer, "InstgAgt", holder_.bic);
     add_agent(transfer, "InstdAgt", holder_.bank);
-    if (is_slice(all)) {
+    if (pays_beneficiary(all)) {
       transfer.text("UltmtDbtr/Nm", carried(all, s.order.payer.name, sepa_name_max));
       add_debtor(transfer, all);
       add_creditor(transfer, s.order);
@@ -188,12 +188,12 @@ Result<WrittenFile> IsoFormat::write(const FileHead& head, std::span<const Settl
   for (const Settlement& s : payments)
     if (auto wrong = against_scheme(s.order, holder_, basic_latin(s.order))) return std::move(*wrong);
   const SettlementOrder& all = payments.front()->order;
-  const std::string name(is_slice(all) ? to_string(profile_.message) : "pacs.009.001.08");
-  const bool has_schema = profile_.schema && is_slice(all);
+  const std::string name(pays_beneficiary(all) ? to_string(profile_.message) : "pacs.009.001.08");
+  const bool has_schema = profile_.schema && pays_beneficiary(all);
   const IsoDocument document(has_schema ? profile_.schema->target_namespace() : name);
-  const auto message = document.root().add(!between_banks() ? "CstmrCdtTrfInitn"
-                                           : is_slice(all)  ? "FIToFICstmrCdtTrf"
-                                                            : "FICdtTrf");
+  const auto message = document.root().add(!between_banks()        ? "CstmrCdtTrfInitn"
+                                           : pays_beneficiary(all) ? "FIToFICstmrCdtTrf"
+                                                                   : "FICdtTrf");
   between_banks() ? write_pacs(message, head, payments) : write_pain(message, head, payments);
   if (const auto fault = has_schema ? profile_.schema->fault_in(document.text()) : ""; !fault.empty())
     return Refusal{Errc::invalid_value, "", say_bank_file("against_schema", fault),

@@ -76,7 +76,7 @@ class MtFormat final : public PaymentFormat {
   }
 
   Result<WrittenFile> write(const FileHead& head, std::span<const SettlementPtr> payments) const override {
-    WrittenFile file{is_slice(payments.front()->order) ? "MT103" : "MT202", ".fin", ""};
+    WrittenFile file{pays_beneficiary(payments.front()->order) ? "MT103" : "MT202", ".fin", ""};
     for (const Settlement& s : payments) {
       if (auto wrong = does_not_fit(s.order)) return std::move(*wrong);
       file.bytes.append(file.bytes.empty() ? "" : "$").append(message(s, head.at));
@@ -86,7 +86,7 @@ class MtFormat final : public PaymentFormat {
 
  private:
   std::optional<Refusal> does_not_fit(const SettlementOrder& order) const {
-    if (auto wrong = against_scheme(order, holder_, true); wrong || !is_slice(order)) return wrong;
+    if (auto wrong = against_scheme(order, holder_, true); wrong || !pays_beneficiary(order)) return wrong;
     const auto address = PostalAddress::from(order.payout.address);
     if (auto wrong = cannot_carry("MT103", "/beneficiary/name", order.payee.name, mt_name_max)) return wrong;
     if (auto wrong = cannot_carry("MT103", "/beneficiary/street", address.street, numbered_line))
@@ -99,7 +99,7 @@ class MtFormat final : public PaymentFormat {
   std::string message(const Settlement& s, Micros at) const {
     const SettlementOrder& order = s.order;
     std::string out = "{1:F01" + terminal_of(holder_.bic, 'A') + "0000000000}{2:I" +
-                      (is_slice(order) ? "103" : "202") + terminal_of(holder_.bank, 'X') +
+                      (pays_beneficiary(order) ? "103" : "202") + terminal_of(holder_.bank, 'X') +
                       (order.priority == Priority::URGENT ? 'U' : 'N') + "}{3:{121:" + uetr_of(s.reference) +
                       "}}{4:\r\n";
     const auto field = [&out](std::string_view tag, std::string_view value) {
@@ -109,7 +109,7 @@ class MtFormat final : public PaymentFormat {
     std::erase(day, '-');
     const auto reference = s.reference.substr(0, short_reference_size);
     field("20", reference);
-    if (is_slice(order)) {
+    if (pays_beneficiary(order)) {
       field("23B", "CRED");
       field("32A", day + mt_amount(order.amount));
       field("33B", mt_amount(order.amount));

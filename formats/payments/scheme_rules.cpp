@@ -16,7 +16,7 @@ std::optional<Refusal> against_sepa(const SettlementOrder& order, const AccountH
     return Refusal{Errc::invalid_value, field, std::move(why), say_bank_file("another_method")};
   };
   if (order.amount.currency.code() != "EUR") return refuse("/currency", say_bank_file("sepa_only_euros"));
-  if (!is_slice(order)) return std::nullopt;
+  if (!pays_beneficiary(order)) return std::nullopt;
   if (order.payee.id.type != IdType::IBAN || !in_sepa(country_of_account(order)))
     return refuse("/beneficiary/iban", say_bank_file("sepa_needs_iban"));
   if (order.payer.id.type != IdType::IBAN)
@@ -51,7 +51,7 @@ std::optional<Refusal> against_scheme(const SettlementOrder& order, const Accoun
   if (order.amount.minor > largest_amount(order.method))
     return Refusal{Errc::amount_above_max, "/amount", say_bank_file("amount_beyond_scheme", scheme),
                    say_bank_file("smaller_or_slices")};
-  if (!is_slice(order)) return std::nullopt;
+  if (!pays_beneficiary(order)) return std::nullopt;
 
   const auto address = PostalAddress::from(order.payout.address);
   const bool needs_address = order.method == Method::SWIFT || !address.street.empty() ||

@@ -14,7 +14,7 @@ constexpr int later_tries_max = 6;  // next banks and replays
 
 bool RestoreCheck::awaits_statements(const Settlement& s) const {
   if (known.without_statement.empty()) return false;
-  if (!is_slice(s.order))
+  if (!from_treasury(s.order))
     return pays_obligation(s.order) && known.without_statement.contains(s.credit_account) &&
            settings_.terms_of(s.connector)->takes_files && !settings_.quarantined();
   const auto rails = settings_.rails();

@@ -21,7 +21,7 @@ std::vector<Screener::PaymentSide> Screener::parties_of(const Settlement& s) con
   add(core_.accounts().find(s.debit_account), field_of(s.debit_account, "/sender_msisdn", "/from_bank"));
   add(core_.accounts().find(s.credit_account), field_of(s.credit_account, "/receiver_msisdn", "/to_bank"));
   if (stays_inside(order)) return parties;
-  if (const AccountRow* treasury = is_slice(order) ? core_.accounts().find(s.credit_account) : nullptr)
+  if (const AccountRow* treasury = from_treasury(order) ? core_.accounts().find(s.credit_account) : nullptr)
     parties.push_back({.bank = treasury->bank(), .field = "/method"});
   parties.push_back({.phone = order.payer.phone,
                      .bank = order.payer.bank,

@@ -16,7 +16,7 @@ struct PlanFacts {
   const RecordBook& records;
   const OpenOrders& open;
   const FundsCheck& funds;
-  const RouteChooser& ways;
+  const RouteChooser& routes;
   const Slicer& slicer;
 };
 
@@ -26,7 +26,7 @@ struct Draft {
   SettlementPtr original = {};                   // the payment that it gives back
   bool on_us = false;                            // its connector settles in this ledger
   std::span<const std::string> full_rails = {};  // connectors that have no room for it
-  std::string way = {};                          // the choice of its way with the reasons, for an event
+  std::string route = {};                        // the choice of its route with the reasons, for an event
   std::vector<SliceCut> slices = {};             // of a payout
   const Settlement* before = nullptr;            // the settlement that it follows
 };
@@ -36,6 +36,14 @@ using Objection = std::optional<Refusal>;
 /// Completes the settlement, or says why it cannot be made. An account of the house that was never needed
 /// stays empty.
 Objection plan(const PlanFacts& facts, Draft& draft);
+
+struct PlannedPart {
+  Settlement s;
+  std::string idempotency_key;
+};
+/// The settlements that one commit records for a planned order. Most orders are one. The first is the one
+/// that its client knows. It takes the draft's settlement away.
+std::vector<PlannedPart> parts_of(const PlanFacts& facts, Draft& draft, const std::string& key);
 
 Objection plan_between_banks(const PlanFacts& facts, Draft& draft);
 Objection plan_bank_collection(const PlanFacts& facts, Draft& draft);

@@ -104,7 +104,7 @@ Objection take_next_refund(const PlanFacts& facts, SettlementOrder& order, const
 Objection leaves_too_little(const PlanFacts& facts, const SettlementOrder& order, const Settlement& paid) {
   const Currency currency = order.amount.currency;
   const auto left = paid.order.amount.minor - paid.refunded, rest = left - order.amount.minor;
-  for (const Operator& one : facts.ways.operators_now())
+  for (const Operator& one : facts.routes.operators_now())
     if ((one.code == paid.order.payer.bank || one.code == paid.order.payee.bank) && rest != 0 &&
         rest < one.min)
       return Refusal{
@@ -132,9 +132,9 @@ Objection no_way_on(const PlanFacts& facts, const Settlement& collection) {
 
 Objection over_an_operator(const PlanFacts& facts, Draft& draft) {
   Settlement& s = draft.s;
-  auto way = facts.ways.choose_route(s, draft.full_rails);
+  auto way = facts.routes.choose_route(s, draft.full_rails);
   if (!way) return std::move(way.refusal());
-  draft.way = std::move(*way);
+  draft.route = std::move(*way);
   // The account that can pay, if there are several.
   const AccountRow* outside = nullptr;
   for (const AccountId id : facts.core.nostros(outer_party(s.order).bank, s.order.amount.currency))

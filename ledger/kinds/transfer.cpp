@@ -22,7 +22,7 @@ const Operator* scheme_for(const PlanFacts& facts, const SettlementOrder& order)
   const Currency currency = order.amount.currency;
   if (facts.core.accounts().wallet(order.payee.phone, currency)) return nullptr;
   // A scheme has no numbers of its own. We take part in it if we have a position there.
-  for (const Operator& one : facts.ways.operators_now())
+  for (const Operator& one : facts.routes.operators_now())
     if (one.prefixes.empty() && fit(one, order.payee.phone) &&
         !facts.core.nostros(one.code, currency).empty())
       return &one;

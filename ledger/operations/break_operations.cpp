@@ -129,7 +129,7 @@ void BreakOperations::bar(PastPayment& past, LedgerBatch& batch) {
     return;
   facts_.add(past, {.kind = FactKind::barred, .amount = s->order.amount.minor}, batch);
   steps_.stop_rivals(past.rivals, batch, Stop::compliance);
-  if (is_slice(s->order)) steps_.hold_beneficiary(s, batch);
+  if (pays_beneficiary(s->order)) steps_.hold_beneficiary(s, batch);
 }
 
 void BreakOperations::end_watch(const Settlement& s, const Attempt& attempt, LedgerBatch& batch) {

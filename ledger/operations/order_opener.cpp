@@ -56,7 +56,8 @@ void OrderOpener::Checked::hold(Text why) {
 
 std::optional<Refusal> OrderOpener::check_accounts(const OpenSettlements::Item& item, Draft& draft) const {
   Settlement& s = draft.s;
-  if (item.connector.empty() && !at_operators(s.order) && !is_slice(s.order)) return no_connector(s.order);
+  if (item.connector.empty() && !at_operators(s.order) && !from_treasury(s.order))
+    return no_connector(s.order);
   if (auto refusal = plan(facts_, draft)) return refusal;
   const AccountTable& accounts = core_.accounts();
   if (stays_inside(s.order)) s.order.payee_owner = accounts.owner(accounts.find(s.credit_account));
@@ -76,12 +77,21 @@ void OrderOpener::check_past(const Draft& draft, Admission& admission) const {
   // The queue holds it for two people. Until then it counts like any order, because it may go without them.
   if (admission.waiting == Waiting::no && restore_.awaits_statements(s))
     wait(Waiting::window, say_try("awaits_statements"));
-  if (!is_slice(s.order) || admission.waiting == Waiting::compliance) return;
+  if (!from_treasury(s.order) || admission.waiting == Waiting::compliance) return;
 
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty())
     wait(Waiting::compliance, say_try("beneficiary_refused", refused.front().text()));
   else if (restore_.may_have_left(s, draft.slices.size() == 1 ? draft.slices.front().connector : ""))
     wait(Waiting::compliance, say_try("a_bank_shows_it"));
+}
+
+void OrderOpener::screen_further_banks(const Draft& whole, Checked& found) const {
+  for (std::size_t i = 1; settings_.listed && i < whole.slices.size(); ++i) {
+    if (whole.slices[i].account == whole.slices[i - 1].account) continue;
+    Settlement slice = whole.s;
+    facts_.slicer.apply(whole.slices[i], slice);
+    found.hold(screener_.held_because(slice, found.admission.waiting_detail.in(Lang::en)));
+  }
 }
 
 std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& draft, Checked& found) {
@@ -108,8 +118,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
       return Refusal{Errc::forbidden, "path:id", std::move(why), say_control("own_key_or_mandate")};
     found.hold(std::move(why));
   }
-  // A slice under review has a time limit only if a rule sets one. It gets a cut-off when it is released.
-  if (is_slice(s.order) && admission.waiting == Waiting::compliance) s.next_cut_off = 0;
+  if (review_outlasts_window(s.order) && admission.waiting == Waiting::compliance) s.next_cut_off = 0;
   found.risk = risk_check_.assess_risk(s, admission);
   if (found.risk && found.risk->admission) admission = *found.risk->admission;
   return check_own_rule(caller, s, found);
@@ -127,14 +136,15 @@ std::optional<Refusal> OrderOpener::check_own_rule(const Caller& caller, Settlem
   const bool by_house = std::exchange(admission.waiting, Waiting::compliance) == Waiting::compliance;
   admission.waiting_detail =
       for_own_second_person(caller.client, caller.participant, by_house ? admission.waiting_detail : Text());
-  if (is_slice(s.order) && !by_house) s.next_cut_off = 0;
+  if (review_outlasts_window(s.order) && !by_house) s.next_cut_off = 0;
   return std::nullopt;
 }
 
 std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us, Checked& found) {
   const Waiting waiting = found.admission.waiting;
-  const AccountRow* lacking =
-      waiting == Waiting::no && !is_slice(s.order) ? funds_.account_to_wait_for(s, open_.awaited()) : nullptr;
+  const AccountRow* lacking = waiting == Waiting::no && !from_treasury(s.order)
+                                  ? funds_.account_to_wait_for(s, open_.awaited())
+                                  : nullptr;
   found.lacking = lacking;
   found.waits = waiting != Waiting::no || (lacking && (s.queue_if_short || settings_.quarantined()));
   // A refund counts on its transfer in the commit that opens it, so it is paid now or not at all.
@@ -146,7 +156,7 @@ std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us,
     return Refusal{Errc::illegal_transition, "", say_decision("refund_would_wait", why),
                    say_decision("refund_later")};
   }
-  if (found.waits || is_slice(s.order)) return open_.waiting().no_room_for(s.caller);
+  if (found.waits || from_treasury(s.order)) return open_.waiting().no_room_for(s.caller);
   return on_us && !lacking && !(found.risk && found.risk->refusal) ? funds_.cannot_receive(s) : std::nullopt;
 }
 
@@ -159,7 +169,7 @@ void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch)
     s.waiting = admission.waiting;
     set_waiting_detail(s, admission.waiting_detail);
     s.release_at = admission.release_at;
-  } else if (is_slice(s.order)) {
+  } else if (from_treasury(s.order)) {
     steps_.send_or_queue_slice(s, batch);
   } else if (!found.lacking) {
     steps_.lock_and_send(s, s.created_at, batch);
@@ -208,23 +218,28 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
 
   // From here on it cannot fail.
   steps_.open_house_accounts(s, batch);
-  if (is_slice(s.order)) {
-    auto opened = open_slices(draft, item, found, batch);
-    count(caller, opened.settlement, s.order.amount, found, batch);
-    return opened;
+  const Money amount = s.order.amount;
+  if (found.risk && found.risk->refusal && !draft.slices.empty()) {  // it fails as a whole
+    draft.slices.resize(1);
+    draft.slices.front().amount = amount.minor;
   }
-  begin(s, found, batch);
-  const auto row = record(std::move(s), item.order.idempotency_key, item.order.request_digest, batch);
-  if (!draft.way.empty())
-    core_.event(batch, row->created_at, routed_event, row->id.uuid, std::move(draft.way));
-  count(caller, row, row->order.amount, found, batch);
+  Submission opened{.kind = Submission::Kind::accepted};
+  for (auto& [part, key] : parts_of(facts_, draft, item.order.idempotency_key)) {
+    begin(part, found, batch);
+    SettlementPtr& place = opened.settlement->id ? opened.other_slices.emplace_back() : opened.settlement;
+    place = record(std::move(part), std::move(key), item.order.request_digest, batch);
+  }
+  const SettlementPtr& row = opened.settlement;
+  if (!draft.route.empty())
+    core_.event(batch, row->created_at, routed_event, row->id.uuid, std::move(draft.route));
+  count(caller, row, amount, found, batch);
   if (row->order.flow == Flow::refund && row->status == Status::COMPLETED) {
     Settlement given_back = original;
     given_back.refunded += row->order.amount.minor;
     batch.change_again(std::move(given_back), Status::COMPLETED);
   }
 
-  return {.kind = Submission::Kind::accepted, .settlement = row, .refusal = {}};
+  return opened;
 }
 
 OrderPreview OrderOpener::preview(const SettlementOrder& order) const {

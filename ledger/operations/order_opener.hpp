@@ -65,9 +65,7 @@ class OrderOpener {
   /// `check_controls` sees the bank of a payout's first slice. A blocked one among the others holds all
   /// slices, too.
   void screen_further_banks(const Draft& whole, Checked& found) const;
-  /// Records the slices of a payout that has passed its checks as a whole (payout_opener.cpp).
-  Submission open_slices(const Draft& whole, const OpenSettlements::Item& item, const Checked& found,
-                         LedgerBatch& batch);
+
   /// Records an order in its first state.
   SettlementPtr record(Settlement s, std::string key, const Digest& digest, LedgerBatch& batch);
   /// Counts it for the rules against fraud, and for the daily sum of its client.

@@ -61,7 +61,7 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   Rooms rooms(request);
   const auto is_full = [&](const Settlement& s) {
     return rooms.full(s.connector) ||
-           (is_slice(s.order) && open_.slices().is_full(s, settings_.terms_of(s.connector)->payouts));
+           (from_treasury(s.order) && open_.slices().is_full(s, settings_.terms_of(s.connector)->payouts));
   };
   for (const SettlementId id : open_.waiting().in_turn()) {
     const SettlementPtr& waits = open_.at(id);
@@ -127,11 +127,11 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   using Next = Turn::Next;
   if (s.stopped != Stop::no) return {.next = Next::fail, .refusal = refusal_of(s.stopped)};
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
-  if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && is_slice(s.order))
+  if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
     return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
   if (!open_.is_released(s.id) && restore_.awaits_statements(s))
     return {.next = Next::review, .why = say_try("awaits_statements")};
-  if (!open_.is_released(s.id) && is_slice(s.order) &&
+  if (!open_.is_released(s.id) && from_treasury(s.order) &&
       restore_.may_have_left(s, whole_amount(s.order) == s.order.amount.minor ? s.connector : ""))
     return {.next = Next::review, .why = say_try("a_bank_shows_it")};
   if (auto refusal = closed_while_waiting(core_, s))
@@ -186,7 +186,7 @@ void OrderQueue::wait_on(Settlement s, const Turn& turn, Micros now, LedgerBatch
 void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& batch) {
   s.status = *next(s.status, Event::validate);
   s.waiting = Waiting::compliance;
-  if (is_slice(s.order)) s.next_cut_off = 0;  // see held_by_rule
+  if (review_outlasts_window(s.order)) s.next_cut_off = 0;  // see held_by_rule
   set_waiting_detail(s, why);
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));
   const SettlementPtr row(std::move(s));
@@ -207,7 +207,8 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
     gates.emplace(Kind{one.currency, one.method, one.settlement_date}, &one);
   for (const SettlementId id : waiting) {
     Settlement s = open_.at(id);
-    if (!has_window(s.order) || (is_slice(s.order) && s.waiting == Waiting::compliance)) continue;
+    if (!has_window(s.order) || (review_outlasts_window(s.order) && s.waiting == Waiting::compliance))
+      continue;
     if (s.release_at <= now) continue;  // release_waiting tries it each time, with the windows of that moment
     const auto at = gates.find(Kind{s.order.amount.currency, s.order.method, s.order.settlement_date});
     if (at == gates.end()) continue;

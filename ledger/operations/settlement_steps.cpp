@@ -128,7 +128,7 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
   if (step.contradicts) open_contradiction(row, step.attempt.answer, batch);
   if (!final_status(row->status)) return SettlementFound{true, row, true};
   end_doubt(row, batch);
-  if (is_slice(row->order) && row->decline == Decline::compliance)
+  if (pays_beneficiary(row->order) && row->decline == Decline::compliance)
     return SettlementFound{true, hold_beneficiary(row, batch), true};
   if (row->status == Status::ROLLED_BACK && row->stopped != Stop::no)
     return SettlementFound{true, row, true, open_successor(row, batch)};

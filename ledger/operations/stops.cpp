@@ -46,7 +46,7 @@ SettlementPtr SettlementSteps::hold_beneficiary(const SettlementPtr& refused, Le
   if (open_.refused_to(beneficiary).empty())
     stop_where(
         [&](const Settlement& s) {
-          return is_slice(s.order) && !holds_nothing(s.status) && s.order.payee.id == beneficiary;
+          return pays_beneficiary(s.order) && !holds_nothing(s.status) && s.order.payee.id == beneficiary;
         },
         Stop::compliance, batch);
   open_.note_refused(beneficiary, refused->id);

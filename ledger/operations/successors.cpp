@@ -66,7 +66,7 @@ SettlementPtr SettlementSteps::try_elsewhere(const SettlementPtr& ended, LedgerB
   auto order = next_try_of(ended);
   Settlement probe;
   probe.order = order;
-  return facts_.ways.choose_route(probe) ? open_after(ended, std::move(order), batch) : SettlementPtr();
+  return facts_.routes.choose_route(probe) ? open_after(ended, std::move(order), batch) : SettlementPtr();
 }
 
 // It cannot fail: the money is in the transit account, and each franc there has one settlement that takes it
@@ -115,7 +115,7 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   }
   s.opened_as = s.status;
   core_.event(batch, now, event_kind(s.status), s.id.uuid, opened_payload(s));
-  if (!draft.way.empty()) core_.event(batch, now, routed_event, s.id.uuid, std::move(draft.way));
+  if (!draft.route.empty()) core_.event(batch, now, routed_event, s.id.uuid, std::move(draft.route));
   SettlementPtr row(std::move(s));
   batch.opened.push_back({.settlement = row, .idempotency_key = key, .request_digest = {}});
   if (final_status(row->status)) return open_successor(row, batch);

@@ -109,7 +109,7 @@ bool TwoPeople::can_be_recalled(const Settlement& s) const {
   // Until the next start, a removed connector leaves a closed rule without terms.
   if (own != rails->end() && (own->open || own->terms.takes_files)) return own->terms.recalls;
   const auto bank = core_.accounts().at(s.credit_account).bank();
-  return is_slice(s.order) && std::ranges::any_of(*rails, [&](const RailRule& rail) {
+  return from_treasury(s.order) && std::ranges::any_of(*rails, [&](const RailRule& rail) {
            return rail.terms.recalls && one_bank(rail.terms.payouts.bank, bank);
          });
 }

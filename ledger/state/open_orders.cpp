@@ -61,7 +61,8 @@ std::string_view OpenOrders::approved_of(SettlementId id) const {
 }
 
 void OpenOrders::keep(const SettlementPtr& s) {
-  if (const SettlementPtr* before = is_slice(s->order) ? find(s->id) : nullptr) slices_.count(*before, -1);
+  if (const SettlementPtr* before = from_treasury(s->order) ? find(s->id) : nullptr)
+    slices_.count(*before, -1);
   slices_.count(s, 1);
   waiting_.remove(s);
   const bool is_new = open_.insert_or_assign(s->id, s).second;

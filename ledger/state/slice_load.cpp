@@ -27,7 +27,7 @@ Micros due_from(const Settlement& s) {
 }  // namespace
 
 void SliceLoad::count(const Settlement& s, int sign) {
-  if (!is_slice(s.order)) return;
+  if (!from_treasury(s.order)) return;
   open_[s.order.amount.currency] += sign;
   if (!holds_nothing(s.status)) {
     add_to(at_connector_, s.connector, sign);

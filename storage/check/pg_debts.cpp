@@ -39,7 +39,8 @@ PayersDebt debt_for(pqxx::transaction_base& tx, const SettlementPtr& s, const Wr
   auto words = fmt::format(
       "the payee has the money of {}, which was written off. No other try charges its payer for {} of that. ",
       s->id.text(), money(owed));
-  if (const auto since = is_slice(s->order) ? read_payout_since(tx, s, s->order.payee.id) : std::nullopt;
+  if (const auto since =
+          pays_beneficiary(s->order) ? read_payout_since(tx, s, s->order.payee.id) : std::nullopt;
       since && first_try_of(*since) != first_try_of(s))
     words += fmt::format("It has since ordered the equal payout {}: go on only if it owes both. ",
                          (*since)->order.payout.id.text());
