@@ -4,7 +4,6 @@
 #include "text/catalogue/payouts.hpp"
 
 #include <algorithm>
-#include <set>
 
 namespace settled {
 namespace {
@@ -21,23 +20,6 @@ void cancel_slices(const FrontContext& context, const RequesterPtr& requester, C
 }
 
 }  // namespace
-
-const SliceView* open_slice_of(const PayoutView& payout) {
-  const auto at = std::ranges::find_if(
-      payout, [](const SliceView& one) { return !final_status(one.settlement().status); });
-  return at == payout.end() ? nullptr : &*at;
-}
-
-std::string_view payout_state(const PayoutView& payout) {
-  std::set<std::string_view> states;
-  for (const SliceView& slice : payout)
-    if (!slice.followed) states.insert(slice.status);
-  const auto all_are = [&](std::string_view state) { return states.size() == 1 && states.contains(state); };
-  if (open_slice_of(payout)) return all_are("pending") ? "PENDING" : "PROCESSING";
-  if (states.contains("partly_returned")) return "PARTIAL";
-  if (states.contains("settled")) return all_are("settled") ? "COMPLETED" : "PARTIAL";
-  return all_are("cancelled") ? "CANCELLED" : all_are("returned") ? "RETURNED" : "FAILED";
-}
 
 NewSettlement new_payout(const Viewer& viewer, SettlementOrder order, std::string key,
                          const std::string& trace_id) {
@@ -78,7 +60,7 @@ void await_payout(const FrontContext& context, const RequesterPtr& requester, Se
 void cancel_payout(const FrontContext& context, const RequesterPtr& requester,
                    const CancelSettlement& request, const WithPayout& then) {
   const auto answer = [=](const PayoutView& now) {
-    if (std::ranges::count(now, "cancelled", &SliceView::status) > 0) return then(now);
+    if (std::ranges::count(now, SliceState::cancelled, &SliceView::status) > 0) return then(now);
     requester->decline({open_slice_of(now) ? Errc::illegal_transition : Errc::already_resolved, "path:id",
                         say_payout("payout_has_left", now.front().settlement().order.payout.id.text()),
                         say_payout("recall_instead")});

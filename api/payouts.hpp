@@ -5,11 +5,6 @@
 
 namespace settled {
 
-/// PENDING, PROCESSING, COMPLETED, PARTIAL, FAILED, CANCELLED or RETURNED.
-std::string_view payout_state(const PayoutView& payout);
-/// Null: nothing more happens to the payout by itself, but for a return.
-const SliceView* open_slice_of(const PayoutView& payout);
-
 /// The payout as the intake takes it.
 NewSettlement new_payout(const Viewer& viewer, SettlementOrder order, std::string key,
                          const std::string& trace_id);

@@ -35,7 +35,7 @@ void note_webhook(const FrontContext& context, const Caller& caller, const char*
                            .text("webhook", changed.id.text())
                            .text("participant", changed.participant)
                            .text("origin", origin_of(changed))
-                           .text("state", changed.state)
+                           .text("state", to_string(changed.state))
                            .done();
   caf::anon_send(context.self->state.actors.ledger,
                  NoteEvent{.kind = kind, .payload = payload, .caller = caller});

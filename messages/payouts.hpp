@@ -1,25 +1,12 @@
 // Questions about payouts and the files of banks, to storage/payouts/pg_payout_reader.
 #pragma once
 #include "domain/bank_files/bank_file.hpp"
+#include "domain/payouts/payout_state.hpp"
 #include "messages/reading.hpp"
 
 #include <caf/typed_actor.hpp>
 
 namespace settled {
-
-struct SliceView {
-  FiledPayment filed;
-  std::string status;     // as the view payout_slices has it
-  bool followed = false;  // another bank or a replay has taken its place
-  const Settlement& settlement() const { return filed.settlement; }
-};
-/// The first slice comes first.
-using PayoutView = std::vector<SliceView>;
-inline PaymentOutcome outcome_of(const PayoutView& payout) {
-  OutcomeOfParts slices;
-  for (const SliceView& slice : payout) slices.add(outcome_of(slice.settlement()), !slice.followed);
-  return slices.get();
-}
 
 /// The newest first. What is empty is no filter.
 struct ListPayouts {

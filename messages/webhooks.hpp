@@ -28,7 +28,8 @@ struct OwnWebhook {
 struct ChangeWebhook {
   OwnWebhook which = {};
   std::string participant = {}, client = {};  // of a new one
-  std::optional<std::string> url = {}, description = {}, state = {};
+  std::optional<std::string> url = {}, description = {};
+  std::optional<WebhookState> state = {};
   std::optional<std::vector<std::string>> types = {};
   std::optional<int> overlap_hours = {};  // makes a new secret
   std::string key = {};                   // of the request

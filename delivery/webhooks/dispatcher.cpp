@@ -98,14 +98,15 @@ void WebhookDispatcher::judge(Lane& lane, const WebhookReceiver::Progress& progr
 
   const Micros since = answers ? 0 : webhook.failing_since == 0 ? now : webhook.failing_since;
   if (std::ranges::count(progress.tried, gone, &WebhookDelivery::status) > 0)
-    webhook.state = "gone";
+    webhook.state = WebhookState::gone;
   else if (since != 0 && now - since > webhook_patience && progress.failures >= WebhookReceiver::failures_max)
-    webhook.state = "failed";
-  const bool switched_off = webhook.state != "enabled";
+    webhook.state = WebhookState::failed;
+  const bool switched_off = webhook.state != WebhookState::enabled;
   if (std::exchange(webhook.failing_since, since) != since || switched_off) store_->record_health(webhook);
   if (!switched_off) return;
-  log_warning("webhook_switched_off",
-              {{"webhook", webhook.id.text()}, {"participant", webhook.participant}, {"why", webhook.state}});
+  log_warning("webhook_switched_off", {{"webhook", webhook.id.text()},
+                                       {"participant", webhook.participant},
+                                       {"why", to_string(webhook.state)}});
   lane.rests_until = std::numeric_limits<Micros>::max();
   load_again();
 }

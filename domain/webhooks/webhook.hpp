@@ -1,7 +1,10 @@
 // A participant's address for events, and each event on its way there.
 #pragma once
+#include "domain/refusal.hpp"
 #include "domain/webhooks/client_event.hpp"
+#include "text/words.hpp"
 
+#include <array>
 #include <optional>
 
 namespace settled {
@@ -11,12 +14,26 @@ struct WebhookTag {
 };
 using WebhookId = Id<WebhookTag>;
 
+/// A client disables or removes it. It is gone by its own answer 410, and has failed after
+/// `webhook_patience`.
+enum class WebhookState : std::uint8_t { enabled, disabled, removed, gone, failed };
+inline constexpr auto webhook_states =
+    std::to_array<std::string_view>({"enabled", "disabled", "removed", "gone", "failed"});
+constexpr std::string_view to_string(WebhookState state) {
+  return webhook_states.at(static_cast<std::size_t>(state));
+}
+
+enum class DeliveryState : std::uint8_t { pending, delivered, failed };
+inline constexpr auto delivery_states = std::to_array<std::string_view>({"pending", "delivered", "failed"});
+constexpr std::string_view to_string(DeliveryState state) {
+  return delivery_states.at(static_cast<std::size_t>(state));
+}
+
 struct Webhook {
   WebhookId id = {};
   std::string participant = {}, url = {}, description = {};
   std::vector<std::string> types = {};
-  /// enabled; or disabled by a client, gone by its own answer 410, failed for too long.
-  std::string state = {};
+  WebhookState state = WebhookState::enabled;
   /// Its secrets are made of these. The former one signs, too, until its end.
   std::string salt = {}, former_salt = {};
   Micros former_ends_at = 0;
@@ -26,10 +43,17 @@ struct Webhook {
   Micros created_at = 0;
 };
 
+/// For a participant that has so many already.
+std::optional<Refusal> no_further_webhook(const std::string& participant, int has);
+/// For a request that makes deliveries due.
+std::optional<Refusal> cannot_deliver_to(const Webhook& webhook);
+/// At another address, or when it is switched on again, its retries are due at once.
+bool begins_anew(const Webhook& before, const std::string& url, WebhookState state);
+
 struct WebhookDelivery {
   std::int64_t number = 0;
   ClientEvent event = {};
-  std::string state = "pending";  // or delivered, or failed
+  DeliveryState state = DeliveryState::pending;
   Micros due_at = 0;
   int attempts = 0;
   Micros first_at = 0, last_at = 0;

@@ -31,7 +31,8 @@ void start_webhooks(PartContext& context) {
       .former_key = context.config.security.former_secret_key.reveal(),
       .records = [&context] { return context.records.get(); },
       .audience_of = audience_of,
-      .on_tried = [&context](const WebhookDelivery& one) { context.metrics.webhook_call(one.state); },
+      .on_tried =
+          [&context](const WebhookDelivery& one) { context.metrics.webhook_call(to_string(one.state)); },
       .on_slowest =
           [&context](const LogReaders::Place& place) {
             context.log_readers.set(LogReaders::webhooks, place);

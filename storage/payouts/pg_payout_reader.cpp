@@ -36,7 +36,9 @@ std::vector<SliceView> slices_with(pqxx::work& tx, const std::string& ids, const
                      order;
   std::vector<SliceView> slices;
   for (const pqxx::row& row : tx.exec_params(query, values...))
-    slices.push_back({filed_payment_from(row), row["slice_status"].c_str(), row["followed"].as<bool>()});
+    slices.push_back({filed_payment_from(row),
+                      named<SliceState>(slice_states, row["slice_status"].c_str()).value(),
+                      row["followed"].as<bool>()});
   return slices;
 }
 

@@ -69,7 +69,7 @@ class PgDeliveryStore final : public DeliveryStore {
         errors(Of::text), took(Of::int8);
     for (const WebhookDelivery& one : tried) {
       numbers.int8(one.number);
-      states.text(one.state);
+      states.text(to_string(one.state));
       due.int8(one.due_at);
       times.timestamptz(one.last_at);
       statuses.int8(one.status);
@@ -92,7 +92,8 @@ class PgDeliveryStore final : public DeliveryStore {
   void record_health(const Webhook& webhook) override {
     db_.run("update webhooks set state = $3, failing_since = " + time_param(4) +
                 " where id = $1 and version = $2",
-            to_string(webhook.id.uuid), webhook.version, webhook.state, webhook.failing_since);
+            to_string(webhook.id.uuid), webhook.version, std::string(to_string(webhook.state)),
+            webhook.failing_since);
   }
 
   void hurry(WebhookId webhook, Micros since, Micros now) override {

@@ -1,6 +1,5 @@
 #include "storage/webhooks/pg_webhook_store.hpp"
 
-#include "domain/access/access.hpp"
 #include "security/hmac.hpp"
 #include "security/webhook_signature.hpp"
 #include "storage/pg/database_actor.hpp"
@@ -44,20 +43,17 @@ class WebhookStore {
   static std::optional<Refusal> cannot_wake(pqxx::work& tx, const OwnWebhook& which) {
     auto found = find(tx, which);
     if (!found) return std::move(found.refusal());
-    if (found->state != "enabled")
-      return Refusal{Errc::illegal_transition, "path:id", say_webhook("webhook_is_off", found->state),
-                     say_webhook("enable_it_first")};
+    if (auto refusal = cannot_deliver_to(*found)) return refusal;
     tx.exec_params0("update webhooks set version = version + 1 where id = $1", to_string(which.id.uuid));
     return std::nullopt;
   }
 
   Result<Webhook> make(pqxx::work& tx, const ChangeWebhook& q) const {
-    const int most = q.participant == house ? 128 : 16;
-    if (tx.exec_params1("select count(*) from webhooks where participant = $1 and state <> 'removed'",
+    const auto has =
+        tx.exec_params1("select count(*) from webhooks where participant = $1 and state <> 'removed'",
                         q.participant)[0]
-            .as<int>() >= most)
-      return Refusal{Errc::invalid_value, "", say_webhook("too_many_webhooks", q.participant, most),
-                     say_webhook("remove_a_webhook")};
+            .as<int>();
+    if (auto refusal = no_further_webhook(q.participant, has)) return std::move(*refusal);
     constexpr const char* insert = R"(
       insert into webhooks(id, participant, url, types, description, state, salt, after_seq, created_by, created_with)
       values ($1, $2, '', '*', '', 'enabled', $3, $4, $5, $6) returning *)";
@@ -77,9 +73,8 @@ class WebhookStore {
           "update webhooks set former_salt = salt, former_ends_at = now() + $2::int * interval '1 hour', "
           "salt = $3 where id = $1",
           id, *q.overlap_hours, random_hex(16));
-    // At another address, or when it is switched on again, its retries are due at once.
-    const bool begins_anew =
-        q.url.value_or(before->url) != before->url || (q.state == "enabled" && before->state != "enabled");
+    const auto url = q.url.value_or(before->url);
+    const WebhookState state = q.state.value_or(before->state);
     constexpr const char* update = R"(
       with hurried as (update webhook_deliveries set due_us = 1 where $6 and webhook = $1 and state = 'pending' and due_us > 1)
       update webhooks set url = $2, types = $3, description = $4, state = $5, version = version + 1,
@@ -87,9 +82,10 @@ class WebhookStore {
                           changed_with = changed_with || jsonb_build_object($7::text, (extract(epoch from now()) * 1e6)::bigint)
       where id = $1 returning *)";
     const auto types = q.types.value_or(before->types);
-    WebhookPage page{webhooks_from(tx.exec_params(
-        update, id, q.url.value_or(before->url), fmt::format("{}", fmt::join(types, ",")),
-        q.description.value_or(before->description), q.state.value_or(before->state), begins_anew, q.key))};
+    WebhookPage page{webhooks_from(tx.exec_params(update, id, url, fmt::format("{}", fmt::join(types, ",")),
+                                                  q.description.value_or(before->description),
+                                                  std::string(to_string(state)),
+                                                  begins_anew(*before, url, state), q.key))};
     if (!q.which.id || q.overlap_hours)
       page.secret = webhook_secret(settings_.own_key, page.webhooks.at(0).salt);
     return page;

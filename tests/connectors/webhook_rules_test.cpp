@@ -44,13 +44,13 @@ BOOST_AUTO_TEST_CASE(production_takes_only_a_public_host_however_another_is_writ
 
 BOOST_AUTO_TEST_CASE(a_delivery_fails_only_after_three_days_and_eleven_tries) {
   WebhookDelivery on_time{.due_at = 1, .status = 500}, hurried = on_time, after_an_outage = on_time;
-  while (on_time.state == "pending") on_time.tried(on_time.due_at);
+  while (to_string(on_time.state) == "pending") on_time.tried(on_time.due_at);
   BOOST_TEST(on_time.attempts == 11);
   BOOST_TEST(on_time.last_at / micros(std::chrono::hours(1)) == 75);
   for (int i = 1; i < 50; ++i) hurried.tried(i * one_second);
-  BOOST_TEST(hurried.state == "pending");
+  BOOST_TEST(to_string(hurried.state) == "pending");
   for (const Micros at : {one_second, 2 * webhook_patience}) after_an_outage.tried(at);
-  BOOST_TEST(after_an_outage.state == "pending");
+  BOOST_TEST(to_string(after_an_outage.state) == "pending");
 }
 
 BOOST_AUTO_TEST_CASE(each_end_of_each_flow_has_a_listed_type_or_none) {

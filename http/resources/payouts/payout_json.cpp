@@ -38,17 +38,15 @@ void terms_rows(Shape out, const SettlementOrder& order, std::int64_t amount, Mi
 
 /// A replay may have another beneficiary. The newest slice that has paid names it; without one, the newest.
 const SettlementOrder& terms_in_force(const PayoutView& payout) {
-  const auto paid = std::find_if(payout.rbegin(), payout.rend(), [](const SliceView& slice) {
-    return slice.status == "settled" || slice.status == "partly_returned";
-  });
+  const auto paid = std::find_if(payout.rbegin(), payout.rend(), std::mem_fn(&SliceView::has_paid));
   return (paid == payout.rend() ? payout.back() : *paid).settlement().order;
 }
 
-void payout_head_rows(Shape out, const Settlement& first, const SettlementOrder& terms,
-                      std::string_view state) {
+void payout_head_rows(Shape out, const Settlement& first, const SettlementOrder& terms, PayoutState state) {
   const SettlementOrder& order = first.order;
   out.text("id", order.payout.id.text(), {.like = "out_01m7z0ved7fa29z9vrpd70s9f6"});
-  out.text("status", state, {.one_of = "PENDING|PROCESSING|COMPLETED|PARTIAL|FAILED|CANCELLED|RETURNED"});
+  out.text("status", to_string(state),
+           {.one_of = "PENDING|PROCESSING|COMPLETED|PARTIAL|FAILED|CANCELLED|RETURNED"});
   out.text("account", first.debit_account.text());
   terms_rows(out, terms, order.payout.amount, first.created_at);
   out.id_or_null("repeats", order.repeats,
@@ -91,7 +89,7 @@ void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
   out.text_or_null("payout", is_slice(s.order) ? s.order.payout.id.text() : "",
                    {"Null, as status is, for an order between banks in a file."});
   out.text_or_null(
-      "status", slice.status,
+      "status", to_string(slice.status),
       {.one_of = "pending|queued|sent|unknown|settled|failed|cancelled|returned|partly_returned"});
   outcome_row(out, outcome_of(s));
   terms_rows(out, s.order, s.order.amount.minor, s.created_at);
@@ -113,6 +111,7 @@ void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
                    {.like = "AC04"});
   out.amount("returned", s.returned, s.order.amount.currency);
   out.time("finalized_at", s.finalized_at);
+  out.only_if(viewer.of_the_house()).flag("recallable", slice.can_be_recalled());
   if (const Shape ours = out.only_if(viewer.of_the_house())) slice_route_rows(ours, slice.filed, viewer.lang);
 }
 
@@ -120,7 +119,8 @@ void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
 
 void payout_receipt_shape(Shape out, const Settlement& first) {
   out.named("Payout", "The receipt of a new one lacks outcome, final, slices and the sums.");
-  payout_head_rows(out, first, first.order, holds_nothing(first.opened_as) ? "PENDING" : "PROCESSING");
+  payout_head_rows(out, first, first.order,
+                   holds_nothing(first.opened_as) ? PayoutState::PENDING : PayoutState::PROCESSING);
 }
 
 void payout_shape(Shape out, const PayoutView& payout, const Viewer& viewer) {

@@ -62,7 +62,7 @@ void offspring_shape(Shape out, const Revocation& asked, const Offspring& found)
            [&](const Webhook& one) {
              out.text("id", one.id.text());
              out.text("origin", origin_of(one));
-             out.text("state", one.state);
+             out.text("state", to_string(one.state));
            },
            {"One that they have made is removed. One that they have changed is disabled."});
   out.texts("identities", if_stolen(made.identities));
@@ -207,7 +207,8 @@ void follow_offspring(const FrontContext& context, const PendingPtr& asker, cons
               if (asked.ends_all())
                 for (const Webhook& one : page->webhooks)
                   note_webhook(context, asked.caller,
-                               one.state == "removed" ? "webhook.removed" : "webhook.changed", one);
+                               one.state == WebhookState::removed ? "webhook.removed" : "webhook.changed",
+                               one);
               const auto found = std::make_shared<Offspring>(Offspring{revoked, page->webhooks});
               if (!asked.stolen_since) return show(t, asked, *found);
               follow_files(context, asker, asked, found);

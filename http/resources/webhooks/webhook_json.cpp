@@ -54,7 +54,7 @@ void webhook_shape(Shape out, const Webhook& webhook, const std::string& secret)
   out.text("url", webhook.url);
   out.json("types", json_strings(webhook.types), {.as = "EventTypes"});
   out.text_or_null("description", webhook.description);
-  out.text("state", webhook.state,
+  out.text("state", to_string(webhook.state),
            {.says = "gone: it has answered 410. failed: it has taken nothing for three days.",
             .one_of = "enabled|disabled|gone|failed"});
   out.time("failing_since", webhook.failing_since);
@@ -69,14 +69,15 @@ void delivery_shape(Shape out, const WebhookDelivery& delivery) {
   out.text("event", delivery.event.id.text());
   out.text("type", delivery.event.type);
   out.text("subject", delivery.event.subject);
-  out.text("state", delivery.state, {.one_of = "pending|delivered|failed"});
+  out.text("state", to_string(delivery.state), {.one_of = "pending|delivered|failed"});
   out.number("attempts", delivery.attempts);
   out.time("last_at", delivery.last_at);
   out.number_or_null("status", delivery.status != 0, delivery.status, {"The receiver's last answer."});
   out.text_or_null("error", delivery.error, {.like = "timeout|redirect|tls|address_refused"});
   out.number("took_ms", delivery.took_ms);
-  out.time("next_at",
-           delivery.state == "pending" && delivery.due_at > delivery.last_at ? delivery.due_at : 0);
+  out.time("next_at", delivery.state == DeliveryState::pending && delivery.due_at > delivery.last_at
+                          ? delivery.due_at
+                          : 0);
 }
 
 const char* const webhook_schemas = R"json({

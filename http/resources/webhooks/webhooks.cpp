@@ -58,7 +58,8 @@ ChangeWebhook read_webhook(Call& call, const OwnWebhook& which, bool is_new) {
                          .url = fields.line("url", is_new, 1, 2'000),
                          .description = fields.line("description", false, 0, 140),
                          .types = read_event_types(fields, tree)};
-    if (const auto enabled = fields.boolean("enabled")) change.state = *enabled ? "enabled" : "disabled";
+    if (const auto enabled = fields.boolean("enabled"))
+      change.state = *enabled ? WebhookState::enabled : WebhookState::disabled;
     return change;
   };
   return body_of(call, parse_object<ChangeWebhook>(call.request.body,
@@ -87,7 +88,8 @@ Task edit_webhook(Call& call) {
   return task_to_change(call, "webhook.changed", read_webhook(call, webhook_in_path(call), false));
 }
 Task remove_webhook(Call& call) {
-  return task_to_change(call, "webhook.removed", {.which = webhook_in_path(call), .state = "removed"});
+  return task_to_change(call, "webhook.removed",
+                        {.which = webhook_in_path(call), .state = WebhookState::removed});
 }
 
 Task rotate_secret(Call& call) {
@@ -133,7 +135,7 @@ Task list_deliveries(Call& call) {
   const auto query = query_of(call, {"state", "limit", "cursor"});
   if (!query) return {};
   const auto state = (*query)["state"] == "all" ? "" : (*query)["state"];
-  if (!state.empty() && state != "pending" && state != "delivered" && state != "failed")
+  if (!state.empty() && !named<DeliveryState>(delivery_states, state))
     call.errors.push_back(not_allowed("state", state, verbatim("all, pending, delivered, failed")));
   const ListDeliveries question{webhook_in_path(call), state, number_cursor_of(call, *query),
                                 limit_of(call, *query)};

@@ -90,7 +90,6 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
   const [open, setOpen] = useState<"replay" | "dismiss" | "recall" | null>(null);
   const { name, iban, account_number, bank } = slice.beneficiary;
   const isPart = slice.status === "partly_returned";
-  const hasLeft = slice.file && (slice.status === "sent" || slice.status === "unknown" || slice.status === "settled" || isPart);
   const advice = slice.status === "sent" || slice.status === "unknown" ? known(`advice_filed_${slice.at_bank}`, "") : "";
   return (
     <Section
@@ -124,7 +123,7 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
             {t("dismiss_slice")}…
           </button>
         )}
-        {hasLeft && may("compliance:write") && (
+        {slice.recallable && may("compliance:write") && (
           <button type="button" onClick={() => setOpen("recall")}>
             {t(isPart ? "recall_rest" : "recall")}…
           </button>
