@@ -1,5 +1,6 @@
 // A refusal: which rule said no, about which field, and a sentence for the client.
 #pragma once
+#include "domain/input.hpp"
 #include "text/text.hpp"
 
 #include <cstdint>

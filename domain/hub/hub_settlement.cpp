@@ -164,7 +164,7 @@ Refusal check_notice(const HubSettlement& settlement, const std::vector<HubNotic
                      const HubNotice& notice) {
   const auto& who = notice.participant;
   if (settlement.state == HubState::ABORTED)
-    return mismatch("path:id", say_hub("hub_settlement_aborted", settlement.id),
+    return mismatch(input::subject, say_hub("hub_settlement_aborted", settlement.id),
                     say_hub("open_hub_settlement"));
   std::string currencies;
   const HubDue* due = nullptr;

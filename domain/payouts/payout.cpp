@@ -28,7 +28,7 @@ std::vector<SliceCut> cut_in_order(std::int64_t& rest, const std::vector<PayoutS
 }
 
 Refusal row_of_a_file(const Settlement& s) {
-  return {Errc::illegal_transition, "path:id", say_payout("slice_of_a_file", s.id.text()),
+  return {Errc::illegal_transition, input::subject, say_payout("slice_of_a_file", s.id.text()),
           say_payout("rerun_the_file", s.order.job.text())};
 }
 
@@ -68,16 +68,16 @@ bool is_dead_letter(const Settlement& s) { return !cannot_dismiss(s); }
 
 std::optional<Refusal> cannot_dismiss(const Settlement& s) {
   if (s.stopped == Stop::dismissed)
-    return Refusal{Errc::already_resolved, "path:id", say_try("was_dismissed", s.id.text()),
+    return Refusal{Errc::already_resolved, input::subject, say_try("was_dismissed", s.id.text()),
                    say_try("a_new_order")};
   if (s.stopped == Stop::recalled)
-    return Refusal{Errc::illegal_transition, "path:id", say_try("was_recalled", s.id.text()),
+    return Refusal{Errc::illegal_transition, input::subject, say_try("was_recalled", s.id.text()),
                    say_try("a_new_order")};
   const bool unpaid = s.status == Status::FAILED || s.status == Status::ROLLED_BACK || s.returned != 0;
   // Its client knows that it was never accepted, and may have ordered it again.
   const bool refused_at_once = s.opened_as == Status::FAILED && !s.order.parent;
   if (!is_slice(s.order) || !unpaid || refused_at_once || s.failure_code == to_string(Errc::cancelled))
-    return Refusal{Errc::illegal_transition, "path:id", say_payout("no_dead_letter", s.id.text()),
+    return Refusal{Errc::illegal_transition, input::subject, say_payout("no_dead_letter", s.id.text()),
                    say_payout("a_dead_letter")};
   if (s.order.job && s.returned == 0) return row_of_a_file(s);
   return std::nullopt;
@@ -88,7 +88,7 @@ std::optional<Refusal> cannot_replay(const Settlement& s) {
   if (s.order.job) return row_of_a_file(s);
   if (s.returned == 0 || came_back_whole(s)) return std::nullopt;
   return Refusal{
-      Errc::illegal_transition, "path:id",
+      Errc::illegal_transition, input::subject,
       say_try("part_stays_paid", format_for_people(s.returned, s.order.amount.currency), s.id.text()),
       say_try("pay_what_is_owed")};
 }

@@ -45,7 +45,7 @@ Clearance by_doubts(std::span<const Try> tries) {
 }
 
 Clearance refused_for(const Try& one, Errc code, Text why, Text remedy = {}) {
-  return {Next::refuse, {code, "path:id", std::move(why), std::move(remedy)}, one.settlement};
+  return {Next::refuse, {code, input::subject, std::move(why), std::move(remedy)}, one.settlement};
 }
 
 Clearance refused_as_paid(const Try& one) {

@@ -16,8 +16,8 @@ std::optional<Refusal> no_further_webhook(const std::string& participant, int ha
 
 std::optional<Refusal> cannot_deliver_to(const Webhook& webhook) {
   if (webhook.state == WebhookState::enabled) return std::nullopt;
-  return Refusal{Errc::illegal_transition, "path:id", say_webhook("webhook_is_off", to_string(webhook.state)),
-                 say_webhook("enable_it_first")};
+  return Refusal{Errc::illegal_transition, input::subject,
+                 say_webhook("webhook_is_off", to_string(webhook.state)), say_webhook("enable_it_first")};
 }
 
 bool begins_anew(const Webhook& before, const std::string& url, WebhookState state) {

@@ -12,17 +12,17 @@ Result<AccountId> payer_vostro(const LedgerCore& core, const SettlementOrder& or
     if (const auto currency = Currency::from_index(i); core.accounts().vostro(order.payer.bank, currency))
       elsewhere += (elsewhere.empty() ? "" : ", ") + std::string(currency.code());
   if (!elsewhere.empty())
-    return Refusal{Errc::currency_mismatch, "/currency",
+    return Refusal{Errc::currency_mismatch, input::currency,
                    say_account("no_vostro_in", order.payer.bank, order.amount.currency.code()),
                    verbatim(std::move(elsewhere))};
-  return Refusal{Errc::unknown_bank, "/from_bank", say_account("no_vostro", order.payer.bank),
+  return Refusal{Errc::unknown_bank, input::payer_bank, say_account("no_vostro", order.payer.bank),
                  say_account("bank_with_vostro")};
 }
 
 Result<AccountId> payee_vostro(const LedgerCore& core, const SettlementOrder& order) {
   const auto* payee = core.accounts().vostro(order.payee.bank, order.amount.currency);
   if (!payee)
-    return Refusal{Errc::unknown_bank, "/to_bank",
+    return Refusal{Errc::unknown_bank, input::payee_bank,
                    say_account("no_vostro_in", order.payee.bank, order.amount.currency.code()),
                    say_account("bank_with_vostro")};
   return payee->id;
@@ -49,20 +49,22 @@ bool on_us(const LedgerCore& core, const Settlement& s) {
 std::optional<Refusal> too_much_for(const AccountRow& account, const Money& amount) {
   const auto balance = checked_add(account.balance, amount.minor);
   if (balance && *balance <= largest_balance) return std::nullopt;
-  return Refusal{Errc::amount_overflow, "/amount", say_account("balance_too_large", account.holder_name()),
+  return Refusal{Errc::amount_overflow, input::amount,
+                 say_account("balance_too_large", account.holder_name()),
                  say_account("balances_up_to", format_amount(largest_balance, amount.currency))};
 }
 
 std::optional<Refusal> closed_while_waiting(const LedgerCore& core, const Settlement& s) {
   for (const AccountId id : {s.debit_account, s.credit_account})
     if (const AccountRow& a = core.accounts().at(id); a.status != AccountStatus::open)
-      return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
+      return Refusal{Errc::account_closed, id == s.debit_account ? input::payer_bank : input::payee_bank,
                      say_account("closed_while_waiting", id.text(), a.holder_name())};
   return std::nullopt;
 }
 
 Refusal no_connector(const SettlementOrder& order) {
-  return {Errc::no_rail, "/to_bank", say_order("no_connector", order.payee.bank, to_string(order.method)),
+  return {Errc::no_rail, input::payee_bank,
+          say_order("no_connector", order.payee.bank, to_string(order.method)),
           say_order("another_connector")};
 }
 }  // namespace settled

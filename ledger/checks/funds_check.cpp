@@ -109,7 +109,7 @@ std::optional<Refusal> FundsCheck::cannot_receive(const Settlement& s) {
   const SettlementOrder& order = s.order;
   const AccountRow& receiver = core_.accounts().at(s.credit_account);
   if (order.flow == Flow::transfer) {
-    constexpr auto field = "/receiver_msisdn";
+    constexpr auto field = input::receiver_number;
     const bool foreign = !order.owner.empty() && order.owner != order.payee_owner && !order.job;
     if (foreign && full_wallets_.closed_to(order.owner, receiver.id, settings_.clock()))
       return about_field(field, wallet_is_full(receiver.tier()));

@@ -101,7 +101,7 @@ RecordsFound OnBehalf::record_notice(const RecordNotice& request, LedgerBatch& b
     if (!request.caller.person)
       return {.records = {},
               .refusals = {
-                  {Errc::forbidden, "/participantId", std::move(why), say_control("person_or_mandate")}}};
+                  {Errc::forbidden, input::participantId, std::move(why), say_control("person_or_mandate")}}};
     return records_.change(change, now, core_, batch);
   }
 

@@ -120,9 +120,9 @@ Result<std::string> RouteChooser::choose_route(Settlement& s, std::span<const st
           std::find_if(known.begin(), known.end(), [&](const auto& o) { return o.code == code; });
       if (one != known.end()) choice.ways.push_back(route_over(rail, *one, s));
     }
-  const std::string field = collects(s.order) ? "/payer_msisdn" : "/payee_msisdn";
+  const std::string field = collects(s.order) ? input::payer_number : input::payee_number;
   if (choice.ways.empty() && !rails.empty() && !wished.empty())
-    return Refusal{Errc::no_operator, collects(s.order) ? "/payer_operator" : "/payee_operator",
+    return Refusal{Errc::no_operator, collects(s.order) ? input::payer_operator : input::payee_operator,
                    say_payment("operator_not_connected", wished), verbatim(operators_of(rails))};
   if (choice.ways.empty())
     return Refusal{Errc::no_operator, field, say_payment("no_wallet_connector"),

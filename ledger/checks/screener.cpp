@@ -16,19 +16,23 @@ std::vector<Screener::PaymentSide> Screener::parties_of(const Settlement& s) con
     parties.push_back({a.phone, std::move(a.bank), std::move(a.name), std::move(a.owner), field});
   };
   const auto field_of = [&](AccountId id, const char* of_transfer, const char* of_settlement) {
-    return id == named_account(order) ? "/account" : stays_inside(order) ? of_transfer : of_settlement;
+    return id == named_account(order) ? input::account : stays_inside(order) ? of_transfer : of_settlement;
   };
-  add(core_.accounts().find(s.debit_account), field_of(s.debit_account, "/sender_msisdn", "/from_bank"));
-  add(core_.accounts().find(s.credit_account), field_of(s.credit_account, "/receiver_msisdn", "/to_bank"));
+  add(core_.accounts().find(s.debit_account),
+      field_of(s.debit_account, input::sender_number, input::payer_bank));
+  add(core_.accounts().find(s.credit_account),
+      field_of(s.credit_account, input::receiver_number, input::payee_bank));
   if (stays_inside(order)) return parties;
   if (const AccountRow* treasury = from_treasury(order) ? core_.accounts().find(s.credit_account) : nullptr)
-    parties.push_back({.bank = treasury->bank(), .field = "/method"});
+    parties.push_back({.bank = treasury->bank(), .field = input::method});
   parties.push_back({.phone = order.payer.phone,
                      .bank = order.payer.bank,
                      .name = order.payer.name,
-                     .field = "/from_bank"});
-  parties.push_back(
-      {.phone = order.payee.phone, .bank = order.payee.bank, .name = order.payee.name, .field = "/to_bank"});
+                     .field = input::payer_bank});
+  parties.push_back({.phone = order.payee.phone,
+                     .bank = order.payee.bank,
+                     .name = order.payee.name,
+                     .field = input::payee_bank});
   return parties;
 }
 

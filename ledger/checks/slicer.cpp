@@ -23,7 +23,8 @@ std::optional<Refusal> objection_of(const RailRule& rail, const SettlementOrder&
                                     const BankDirectory* directory) {
   if (!rail.terms.objection) return std::nullopt;
   auto objection = rail.terms.objection(order);
-  if (!objection || objection->field != "/beneficiary/clearing_number" || !only_names_bank(order, directory))
+  if (!objection || objection->field != input::beneficiary_clearing_number ||
+      !only_names_bank(order, directory))
     return objection;
   SettlementOrder by_bic = order;
   by_bic.payout.clearing_number.clear();
@@ -47,7 +48,7 @@ const BankDirectory* Slicer::directory_of(const std::string& country) const {
 }
 
 std::optional<Refusal> Slicer::find_bank(SettlementOrder& order) const {
-  constexpr auto field = "/beneficiary/bank";
+  constexpr auto field = input::beneficiary_bank;
   constexpr std::size_t institution = 6;  // of a BIC: the bank and its country
   std::string& bic = order.payee.bank;
   const auto country = country_of_account(order);
@@ -90,7 +91,7 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) con
         (' ' + order.tried).find(' ' + rail.connector + ' ') == std::string::npos)
       rails.push_back(&rail);
   if (rails.empty())
-    return Refusal{Errc::no_rail, "/method",
+    return Refusal{Errc::no_rail, input::method,
                    say_payout("no_paying_bank", order.payee.bank, to_string(order.method)),
                    say_payout("a_paying_bank")};
   std::stable_sort(rails.begin(), rails.end(), [](const auto* a, const auto* b) {
@@ -122,7 +123,7 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) con
   }
   if (!sources.empty()) return sources;
   const auto& bank = rails.front()->terms.payouts.bank;
-  return first_objection.value_or(Refusal{Errc::no_rail, "/currency",
+  return first_objection.value_or(Refusal{Errc::no_rail, input::currency,
                                           say_payout("no_treasury", whole.currency.code(), bank),
                                           say_payout("open_treasury", bank, whole.currency.code())});
 }

@@ -92,7 +92,7 @@ Submission same_transfer_or_not(const SettlementPtr& first, const SettlementOrde
     return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
   return {.kind = Submission::Kind::refused,
           .settlement = first,
-          .refusal = {Errc::idempotency_mismatch, "/transfer_id",
+          .refusal = {Errc::idempotency_mismatch, input::transfer_id,
                       say_control("transfer_id_taken", was.obligation_id, first->id.text(),
                                   format_for_people(was.amount.minor, was.amount.currency)),
                       say_control("same_transfer")}};
@@ -235,7 +235,7 @@ Submission Decider::open(const Caller& caller, const OpenSettlements::Item& item
   if (item.order.order.parent && !original->id)
     return {.refusal = store_.is_archived(item.order.order.parent)
                            ? in_the_archive()
-                           : Refusal{Errc::not_found, "path:id", say_account("no_transfer")}};
+                           : Refusal{Errc::not_found, input::subject, say_account("no_transfer")}};
   const auto place = batch_.rows.opened.size();
   auto result =
       mutant("no_unique_idempotency") ? record(caller, item, original) : open_try(caller, item, original);
@@ -389,22 +389,23 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
     for (const SettlementId id :
          request.settlements.empty() ? std::vector{request.settlement} : request.settlements)
       if (book_.open_orders().find(id) && set_aside(store_.history_of(id).facts, false) != 0)
-        return ActionAnswered{.refusal = {Errc::already_resolved, "path:id",
+        return ActionAnswered{.refusal = {Errc::already_resolved, input::subject,
                                           say_try("debit_is_booked", id.text()), say_try("end_it_unpaid")}};
   if (!request.settlements.empty()) {
     const auto rows = recorded(request.settlements);
     if (!rows) return std::nullopt;
     for (std::size_t i = 0; i < rows->size(); ++i)
       if (!(*rows)[i]->id)
-        return ActionAnswered{.refusal = {Errc::not_found, "/settlements/" + std::to_string(i),
+        return ActionAnswered{.refusal = {Errc::not_found,
+                                          std::string(input::settlements) + '/' + std::to_string(i),
                                           say_decision("no_settlement", request.settlements[i].text())}};
     return book_.people.propose_list({new_id_()}, request, *rows, batch_.rows);
   }
   if (!may_step(request.settlement)) return std::nullopt;
   const auto s = recorded(request.settlement);
   if (!s)
-    return ActionAnswered{
-        .refusal = {Errc::not_found, "path:id", say_decision("no_settlement", request.settlement.text())}};
+    return ActionAnswered{.refusal = {Errc::not_found, input::subject,
+                                      say_decision("no_settlement", request.settlement.text())}};
   return book_.people.propose({new_id_()}, request, past_for(request.kind, *s), batch_.rows);
 }
 
@@ -418,7 +419,7 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   const auto* action = book_.people.pending_action(request);
   if (!action) {
     const auto name = request.action ? request.action.text() : request.settlement.text();
-    return ActionAnswered{.refusal = {Errc::already_resolved, "path:id",
+    return ActionAnswered{.refusal = {Errc::already_resolved, input::subject,
                                       say_decision("nothing_to_approve", name),
                                       say_decision("a_pending_action")}};
   }
@@ -571,7 +572,7 @@ std::optional<Refusal> Decider::funded_before(AccountId account, const std::stri
   if (!journal)
     if (const auto known = store_.find_funding(account, reference)) journal = known->journal;
   if (!journal) return std::nullopt;
-  return Refusal{Errc::reference_exists, "/reference",
+  return Refusal{Errc::reference_exists, input::reference,
                  say_order("reference_exists", account.text(), reference, journal.text()),
                  say_order("another_reference")};
 }

@@ -27,7 +27,8 @@ Refusal Decider::netted_before(const BookNetting& request) {
   if (request.by_window) return {};
   const auto refuse = [&](std::size_t i, JournalId journal) {
     const auto& o = request.obligations[i];
-    return Refusal{Errc::already_resolved, "/obligations/" + std::to_string(i) + "/obligation_id",
+    return Refusal{Errc::already_resolved,
+                   std::string(input::obligations) + '/' + std::to_string(i) + input::obligation_id,
                    say_window("netted_before", o.id, o.from, o.to, journal.text()),
                    say_window("not_netted_before")};
   };
@@ -53,7 +54,7 @@ Refusal Decider::ordered_before(const BookNetting& request) {
   });
   for (std::size_t i = 0; i < keys.size(); ++i) {
     const Obligation& owed = request.obligations[i];
-    const auto field = "/obligations/" + std::to_string(i) + "/obligation_id";
+    const auto field = std::string(input::obligations) + '/' + std::to_string(i) + input::obligation_id;
     const auto at = paying.find(keys[i]);
     if (at != paying.end() && (at->second->archived || pays_the_same(at->second->order, owed)))
       return {Errc::already_resolved, field,
@@ -92,7 +93,7 @@ std::optional<Refusal> Decider::netted_before(const SettlementOrder& order) cons
   });
   if (!netting) return std::nullopt;
   return Refusal{
-      Errc::obligation_exists, "/obligation_id",
+      Errc::obligation_exists, input::obligation_id,
       say_window("netted_before", order.obligation_id, order.payer.bank, order.payee.bank, netting.text()),
       say_order("or_allow_repeat")};
 }

@@ -18,13 +18,13 @@ Submission paid_before(const SettlementPtr& first) {
   const auto& order = s.order;
   if (s.archived)
     return {
-        .refusal = {Errc::obligation_exists, "/obligation_id",
+        .refusal = {Errc::obligation_exists, input::obligation_id,
                     say_history("obligation_of_archived", order.obligation_id, order.payer.bank, s.id.text()),
                     say_order("or_allow_repeat")}};
   return {.kind = Submission::Kind::refused,
           .settlement = first,
           .refusal = {
-              Errc::obligation_exists, "/obligation_id",
+              Errc::obligation_exists, input::obligation_id,
               say_order("obligation_exists", order.obligation_id, order.payer.bank, s.id.text(),
                         rfc3339(s.created_at).substr(0, 10),
                         format_for_people(order.amount.minor, order.amount.currency), to_string(s.status)),
@@ -136,11 +136,12 @@ std::optional<Submission> Decider::refuse_repeat(const SettlementOrder& order,
   if (pays_obligation(order) && (paying->archived || pays_obligation(paying->order)))
     return paid_before(paying);
   if (!is_slice(order) || !is_slice(paying->order))
-    return Submission{.refusal = {Errc::obligation_exists, order.job ? "/reference" : "/obligation_id",
+    return Submission{.refusal = {Errc::obligation_exists,
+                                  order.job ? input::reference : input::obligation_id,
                                   say_try("paid_by_other_door", paying->id.text(), order.obligation_id),
                                   say_try("other_end_to_end_id")}};
   if (order.allow_repeat || book_.settings().controls < 2) return std::nullopt;
-  return Submission{.refusal = {Errc::obligation_exists, "/reference",
+  return Submission{.refusal = {Errc::obligation_exists, input::reference,
                                 say_try("equal_payout", paying->order.payout.id.text()),
                                 say_try("say_again")}};
 }
@@ -205,7 +206,7 @@ Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& it
     const KnownSettlement& next = known.front();
     if (next.request_digest == item.order.request_digest)
       return {.kind = Submission::Kind::replayed, .settlement = next.settlement};
-    return {.refusal = {Errc::already_resolved, "path:id",
+    return {.refusal = {Errc::already_resolved, input::subject,
                         say_payout("slice_followed", dead->id.text(), next.settlement->id.text())}};
   }
   if (auto refusal = cannot_replay(dead)) return {.refusal = std::move(*refusal)};
@@ -233,11 +234,11 @@ Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& it
 ActionAnswered Decider::dismiss(const CancelSettlement& request) {
   const auto dead = recorded(request.id);
   if (!dead)
-    return {.refusal = {Errc::not_found, "path:id", say_decision("no_settlement", request.id.text())}};
+    return {.refusal = {Errc::not_found, input::subject, say_decision("no_settlement", request.id.text())}};
   const auto key = successor_key(*dead);
   const std::string_view keys[] = {key};
   if (const auto next = store_.find_keys((*dead)->caller, keys); !next.empty())
-    return {.refusal = {Errc::already_resolved, "path:id",
+    return {.refusal = {Errc::already_resolved, input::subject,
                         say_payout("slice_followed", request.id.text(), next.front().settlement->id.text())}};
   return book_.queue.dismiss(request, *dead, batch_.rows);
 }

@@ -11,11 +11,11 @@ Objection plan_bank_collection(const PlanFacts& facts, Draft& draft) {
   auto on = order;
   on.flow = Flow::bank_payout;
   if (facts.settings.connector_for(on).empty()) return no_connector(order);
-  if (auto pays_on = nostro_at(facts.core, order.payee.bank, "/to_bank", order.amount); !pays_on)
+  if (auto pays_on = nostro_at(facts.core, order.payee.bank, input::payee_bank, order.amount); !pays_on)
     return std::move(pays_on.refusal());
   s.credit_account = transit_account(facts, s);
-  if (auto refusal = take(s.debit_account,
-                          nostro_at(facts.core, order.payer.bank, "/from_bank", {0, order.amount.currency})))
+  if (auto refusal = take(s.debit_account, nostro_at(facts.core, order.payer.bank, input::payer_bank,
+                                                     {0, order.amount.currency})))
     return refusal;
   return too_much_for(facts.core.accounts().at(s.debit_account), order.amount);
 }

@@ -11,7 +11,7 @@ Objection plan_operator_collection(const PlanFacts& facts, Draft& draft) {
   const SettlementOrder& order = s.order;
   const bool first_try = !order.parent;
   if (first_try && !order.owner.empty() && !facts.core.accounts().has_wallets(order.owner))
-    return Refusal{Errc::forbidden, "/type", say_payment("owns_no_wallet", order.owner)};
+    return Refusal{Errc::forbidden, input::type, say_payment("owns_no_wallet", order.owner)};
   if (auto refusal = over_an_operator(facts, draft)) return refusal;
   if (auto refusal = first_try ? no_way_on(facts, s) : std::nullopt) return refusal;
   s.credit_account = transit_account(facts, s);

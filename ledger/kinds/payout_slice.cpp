@@ -13,9 +13,9 @@ Objection payer_is_short(const PlanFacts& facts, const Settlement& s) {
   const auto needed = must_add(s.order.amount.minor, s.fee),
              promised = facts.open.slices().promised(payer.id);
   if (available(payer) < needed)
-    return about_field("/amount", insufficient_funds(facts.core.accounts().whole(payer), needed));
+    return about_field(input::amount, insufficient_funds(facts.core.accounts().whole(payer), needed));
   if (available(payer) - promised >= needed) return std::nullopt;
-  return Refusal{Errc::insufficient_funds, "/amount",
+  return Refusal{Errc::insufficient_funds, input::amount,
                  say_payout("promised_to_payouts", format_for_people(needed, payer.currency),
                             format_for_people(promised, payer.currency))};
 }

@@ -37,31 +37,31 @@ Objection claim_account(const PlanFacts& facts, SettlementOrder& order, const Ac
 
 Objection claim_named_account(const PlanFacts& facts, SettlementOrder& order) {
   const AccountId id = named_account(order);
-  return claim_account(facts, order, facts.core.accounts().find(id), "/account", id.text());
+  return claim_account(facts, order, facts.core.accounts().find(id), input::account, id.text());
 }
 
 Objection claim_refund(SettlementOrder& order, const Settlement& paid, const std::string& holder) {
   if (claim(order, holder)) return std::nullopt;
   if (order.owner == paid.order.owner)
-    return Refusal{Errc::forbidden, "path:id", say_payment("receiver_refunds")};
-  return Refusal{Errc::not_found, "path:id", say_account("no_transfer")};
+    return Refusal{Errc::forbidden, input::subject, say_payment("receiver_refunds")};
+  return Refusal{Errc::not_found, input::subject, say_account("no_transfer")};
 }
 
 Result<AccountId> usable_named_account(const PlanFacts& facts, const SettlementOrder& order) {
   const AccountId id = named_account(order);
   const AccountRow* own = facts.core.accounts().find(id);
   if (!own)
-    return Refusal{Errc::unknown_account, "/account", say_payment("no_such_payment_account", id.text())};
+    return Refusal{Errc::unknown_account, input::account, say_payment("no_such_payment_account", id.text())};
   if (own->kind != AccountKind::wallet && own->kind != AccountKind::vostro)
-    return Refusal{Errc::invalid_value, "/account",
+    return Refusal{Errc::invalid_value, input::account,
                    say_payment("not_for_payments", id.text(), to_string(own->kind)),
                    say_payment("wallet_or_vostro")};
   if (own->currency != order.amount.currency)
-    return Refusal{Errc::currency_mismatch, "/currency",
+    return Refusal{Errc::currency_mismatch, input::currency,
                    say_payment("payment_account_currency", own->currency.code()),
                    verbatim(std::string(own->currency.code()))};
   if (own->status != AccountStatus::open)
-    return Refusal{Errc::account_closed, "/account", say_account("this_account_closed", id.text())};
+    return Refusal{Errc::account_closed, input::account, say_account("this_account_closed", id.text())};
   return id;
 }
 
@@ -79,14 +79,14 @@ Objection take_refund_amount(SettlementOrder& order, const Settlement& paid) {
   const auto left = paid.order.amount.minor - paid.refunded;
   const Currency currency = paid.order.amount.currency;
   if (left == 0)
-    return Refusal{Errc::already_resolved, "path:id", say_account("refunded_in_full", paid.id.text())};
+    return Refusal{Errc::already_resolved, input::subject, say_account("refunded_in_full", paid.id.text())};
   Money& amount = order.amount;
   if (amount.minor == 0) amount = {left, currency};
   if (amount.currency != currency)
-    return Refusal{Errc::currency_mismatch, "/currency", say_account("transfer_currency", currency.code()),
-                   verbatim(std::string(currency.code()))};
+    return Refusal{Errc::currency_mismatch, input::currency,
+                   say_account("transfer_currency", currency.code()), verbatim(std::string(currency.code()))};
   if (amount.minor > left)
-    return Refusal{Errc::amount_above_max, "/amount",
+    return Refusal{Errc::amount_above_max, input::amount,
                    say_account("refund_too_large", format_for_people(amount.minor, currency),
                                format_for_people(left, currency)),
                    say("at_most", format_amount(left, currency))};
@@ -96,8 +96,8 @@ Objection take_refund_amount(SettlementOrder& order, const Settlement& paid) {
 // One after the other, so that the parts of the fee add up to the fee.
 Objection take_next_refund(const PlanFacts& facts, SettlementOrder& order, const Settlement& paid) {
   if (const auto other = facts.open.opened_after(paid.id); other->id)
-    return Refusal{Errc::illegal_transition, "path:id", say_payment("refund_under_way", other->id.text()),
-                   say_payment("after_that_refund")};
+    return Refusal{Errc::illegal_transition, input::subject,
+                   say_payment("refund_under_way", other->id.text()), say_payment("after_that_refund")};
   return take_refund_amount(order, paid);
 }
 
@@ -108,7 +108,7 @@ Objection leaves_too_little(const PlanFacts& facts, const SettlementOrder& order
     if ((one.code == paid.order.payer.bank || one.code == paid.order.payee.bank) && rest != 0 &&
         rest < one.min)
       return Refusal{
-          Errc::amount_below_min, "/amount",
+          Errc::amount_below_min, input::amount,
           say_control("rest_too_small", format_for_people(rest, currency), one.code,
                       format_for_people(one.min, currency)),
           say_control("all_or_less", format_amount(std::max<std::int64_t>(0, left - one.min), currency))};
@@ -126,7 +126,7 @@ Objection no_way_on(const PlanFacts& facts, const Settlement& collection) {
   on.order.flow = Flow::operator_payout;
   if (facts.funds.spendable(facts.core.accounts().at(on.credit_account), on) >= on.order.amount.minor)
     return std::nullopt;
-  return Refusal{Errc::operator_funds, "/amount", say_control("cannot_pay_on", on.order.payee.bank),
+  return Refusal{Errc::operator_funds, input::amount, say_control("cannot_pay_on", on.order.payee.bank),
                  say_control("later_or_less")};
 }
 
@@ -164,6 +164,6 @@ Objection from_transit_to_a_bank(const PlanFacts& facts, Draft& draft) {
   Settlement& s = draft.s;
   s.connector = facts.settings.connector_for(s.order);
   s.debit_account = transit_account(facts, s);
-  return take(s.credit_account, nostro_at(facts.core, s.order.payee.bank, "/to_bank", s.order.amount));
+  return take(s.credit_account, nostro_at(facts.core, s.order.payee.bank, input::payee_bank, s.order.amount));
 }
 }  // namespace settled

@@ -9,12 +9,12 @@ Objection plan_refund(const PlanFacts&, Draft& draft) {
   Settlement& s = draft.s;
   const Settlement& paid = draft.original;
   if (at_operators(paid.order) && !claim_refund(s.order, paid, paid.order.owner))
-    return Refusal{Errc::illegal_transition, "path:id", say_account("no_transfer"),
+    return Refusal{Errc::illegal_transition, input::subject, say_account("no_transfer"),
                    verbatim("POST /api/v1/refunds, settlectl pay refund")};
   if (auto refusal = claim_refund(s.order, paid, paid.order.payee_owner)) return refusal;
   if (paid.order.flow != Flow::transfer || paid.status != Status::COMPLETED)
     return Refusal{
-        Errc::illegal_transition, "path:id",
+        Errc::illegal_transition, input::subject,
         say_account("no_refund", paid.id.text(), to_string(paid.order.kind()), to_string(paid.status)),
         say_account("completed_transfer")};
   if (auto refusal = take_refund_amount(s.order, paid)) return refusal;

@@ -11,8 +11,8 @@ Objection plan_refund_collection(const PlanFacts& facts, Draft& draft) {
   const Settlement& paid = draft.original;
   if (auto refusal = claim_refund(s.order, paid, paid.order.owner)) return refusal;
   if (paid.order.flow != Flow::operator_payout || paid.status != Status::COMPLETED || paid.compensated_by)
-    return Refusal{Errc::illegal_transition, "path:id", say_payment("transfer_not_arrived", paid.id.text()),
-                   say_payment("collected_payment")};
+    return Refusal{Errc::illegal_transition, input::subject,
+                   say_payment("transfer_not_arrived", paid.id.text()), say_payment("collected_payment")};
   if (auto refusal = take_next_refund(facts, s.order, paid)) return refusal;
   if (auto refusal = leaves_too_little(facts, s.order, paid)) return refusal;
   s.order.parent = paid.id;

@@ -11,11 +11,11 @@ namespace {
 /// Also gives the order its amount.
 Objection cannot_repay(const PlanFacts& facts, SettlementOrder& order, const Settlement& paid) {
   if (paid.order.payee.phone || paid.order.payee.id)
-    return Refusal{Errc::illegal_transition, "path:id",
+    return Refusal{Errc::illegal_transition, input::subject,
                    say_payment("only_collect_is_refunded", paid.id.text()), say_payment("collected_payment")};
   if (paid.order.flow != Flow::collection || paid.status != Status::COMPLETED || paid.compensated_by)
     return Refusal{
-        Errc::illegal_transition, "path:id",
+        Errc::illegal_transition, input::subject,
         say_payment("no_repayment", paid.id.text(), to_string(paid.order.kind()), to_string(paid.status)),
         say_payment("collected_payment")};
   return take_next_refund(facts, order, paid);

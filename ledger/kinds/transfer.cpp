@@ -36,8 +36,9 @@ Objection plan_transfer(const PlanFacts& facts, Draft& draft) {
   const bool named = static_cast<bool>(order.payer.account);
   const AccountRow* sender =
       named ? nullptr : facts.core.accounts().wallet(order.payer.phone, order.amount.currency);
-  if (auto refusal = named ? claim_named_account(facts, order)
-                           : claim_account(facts, order, sender, "/sender_msisdn", order.payer.phone.text()))
+  if (auto refusal =
+          named ? claim_named_account(facts, order)
+                : claim_account(facts, order, sender, input::sender_number, order.payer.phone.text()))
     return refusal;
   if (const Operator* scheme =
           sender && sender->status == AccountStatus::open ? scheme_for(facts, order) : nullptr) {
@@ -48,10 +49,10 @@ Objection plan_transfer(const PlanFacts& facts, Draft& draft) {
   }
   if (auto refusal = take(s.debit_account, named ? usable_named_account(facts, order)
                                                  : open_wallet(facts, order.payer.phone,
-                                                               order.amount.currency, "/sender_msisdn")))
+                                                               order.amount.currency, input::sender_number)))
     return refusal;
-  if (auto refusal = take(s.credit_account,
-                          open_wallet(facts, order.payee.phone, order.amount.currency, "/receiver_msisdn")))
+  if (auto refusal = take(s.credit_account, open_wallet(facts, order.payee.phone, order.amount.currency,
+                                                        input::receiver_number)))
     return refusal;
   if (auto refusal = facts.funds.beyond_senders_tier(s)) return refusal;
   return charge(facts, s, Charged::transfer);

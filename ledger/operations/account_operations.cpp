@@ -37,14 +37,14 @@ AccountChanged AccountOperations::open_account(AccountId id, const OpenAccount& 
     if (const auto other = core_.house_account(AccountKind::clearing, a.currency))
       return exists(*other, say_account("clearing_exists", a.currency.code(), other->text()));
   if (a.kind == AccountKind::transit)
-    return {
-        .account = {},
-        .refusal = {Errc::invalid_value, "/kind", say_order("transit_by_ledger"), say_order("another_kind")}};
+    return {.account = {},
+            .refusal = {Errc::invalid_value, input::kind, say_order("transit_by_ledger"),
+                        say_order("another_kind")}};
   if (a.kind == AccountKind::wallet)
     if (const auto* own = core_.accounts().wallet(a.phone, a.currency))
       return exists(own->id, say_account("wallet_exists", a.phone.text(), a.currency.code(), own->id.text()));
   if (!a.owner.empty() && !records_.records().in_force(participant_type.name, a.owner, settings_.clock()))
-    return {.refusal = {Errc::invalid_value, "/owner", say_decision("no_participant", a.owner),
+    return {.refusal = {Errc::invalid_value, input::owner, say_decision("no_participant", a.owner),
                         say_decision("participant_form")}};
   if (auto refusal = wrong_external_id(a)) return {.refusal = std::move(*refusal)};
   a.id = id;
@@ -54,7 +54,7 @@ AccountChanged AccountOperations::open_account(AccountId id, const OpenAccount& 
   if (a.kind == AccountKind::clearing && a.bank.empty()) a.floor = no_floor;
   if (a.floor < -largest_balance && a.floor != no_floor)
     return {.account = {},
-            .refusal = {Errc::invalid_value, "/floor",
+            .refusal = {Errc::invalid_value, input::floor,
                         say_account("floor_too_low", format_for_people(a.floor, a.currency)),
                         say("at_least", format_amount(-largest_balance, a.currency))}};
   if (auto refusal = floor_above_zero(a.floor, a.currency)) return {.refusal = std::move(*refusal)};
@@ -72,20 +72,20 @@ std::optional<Refusal> AccountOperations::cannot_fund(const FundAccount& request
     return Refusal{code, std::move(field), std::move(detail), std::move(allowed)};
   };
   if (!target)
-    return refuse(Errc::unknown_account, "path:id", say_account("no_account", request.account.text()));
+    return refuse(Errc::unknown_account, input::subject, say_account("no_account", request.account.text()));
   if (target->status != AccountStatus::open)
-    return refuse(Errc::account_closed, "path:id",
+    return refuse(Errc::account_closed, input::subject,
                   say_account("this_account_closed", request.account.text()));
   if (target->currency != request.amount.currency)
-    return refuse(Errc::currency_mismatch, "/currency",
+    return refuse(Errc::currency_mismatch, input::currency,
                   say_account("another_currency", target->currency.code(), request.amount.currency.code()),
                   verbatim(std::string(target->currency.code())));
   if (target->kind == AccountKind::transit)
-    return refuse(Errc::invalid_value, "path:id", say_order("funding_of_transit"),
+    return refuse(Errc::invalid_value, input::subject, say_order("funding_of_transit"),
                   say_account("another_account"));
   const auto clearing = core_.house_account(AccountKind::clearing, request.amount.currency);
   if (clearing == request.account)
-    return refuse(Errc::invalid_value, "path:id", say_account("funding_of_clearing"),
+    return refuse(Errc::invalid_value, input::subject, say_account("funding_of_clearing"),
                   say_account("another_account"));
   const std::int64_t clearing_balance = clearing ? core_.accounts().at(*clearing).balance : 0;
   const auto fits = [](const Result<std::int64_t>& sum) {
@@ -93,13 +93,13 @@ std::optional<Refusal> AccountOperations::cannot_fund(const FundAccount& request
   };
   if (!fits(checked_add(target->balance, request.amount.minor)) ||
       !fits(checked_add(clearing_balance, -debit_of(request, *target))))
-    return refuse(Errc::amount_overflow, "/amount", say_account("this_balance_too_large"),
+    return refuse(Errc::amount_overflow, input::amount, say_account("this_balance_too_large"),
                   say_account("balances_up_to", format_amount(largest_balance, target->currency)));
   if (auto refusal = funds_.beyond_receivers_tier(
-          {.order = {.amount = request.amount}, .credit_account = target->id}, "/amount"))
+          {.order = {.amount = request.amount}, .credit_account = target->id}, input::amount))
     return refusal;
   if (request.reference.empty() && (settings_.funding_needs_reference || needs_second_person(request)))
-    return refuse(Errc::missing_field, "/reference", say_order("funding_reference_missing"),
+    return refuse(Errc::missing_field, input::reference, say_order("funding_reference_missing"),
                   say_order("a_reference"));
   return std::nullopt;
 }
@@ -171,7 +171,7 @@ AccountChanged AccountOperations::propose_funding(const FundAccount& request, Le
     if (other == funding) return waits(*open, true);
     if (other.account == funding.account && same_reference(other.reference, funding.reference))
       return {
-          .refusal = {Errc::reference_exists, "/reference",
+          .refusal = {Errc::reference_exists, input::reference,
                       say_order("reference_exists", request.account.text(), request.reference, open->name),
                       say_order("another_reference")}};
   }

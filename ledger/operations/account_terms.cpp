@@ -31,12 +31,12 @@ JsonObject& add_terms(JsonObject& json, const Account& a) {
 std::optional<Refusal> AccountOperations::wrong_external_id(const Account& a) const {
   if (a.external_id.empty()) return std::nullopt;
   if (!has_statements(a.kind))
-    return Refusal{Errc::invalid_value, "/external_id", say_reconciliation("external_id_of_ours"),
+    return Refusal{Errc::invalid_value, input::external_id, say_reconciliation("external_id_of_ours"),
                    say_reconciliation("nostro_or_treasury")};
   for (const auto& [other, number] : core_.accounts().external_ids())
     if (other != a.id && core_.accounts().at(other).currency == a.currency &&
         same_account_number(number, a.external_id))
-      return Refusal{Errc::account_exists, "/external_id",
+      return Refusal{Errc::account_exists, input::external_id,
                      say_reconciliation("external_id_taken", other.text()),
                      say_reconciliation("number_at_the_bank")};
   return std::nullopt;
@@ -47,7 +47,8 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
   const auto refuse = [](Errc code, std::string field, Text detail, Text allowed = {}) {
     return Refusal{code, std::move(field), std::move(detail), std::move(allowed)};
   };
-  if (!row) return refuse(Errc::unknown_account, "path:id", say_account("no_account", request.id.text()));
+  if (!row)
+    return refuse(Errc::unknown_account, input::subject, say_account("no_account", request.id.text()));
   Account a = core_.accounts().whole(*row);
   const auto show = [&](std::int64_t minor) { return format_for_people(minor, a.currency); };
   a.status = account_status_from(request.status).value_or(a.status);
@@ -55,12 +56,12 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
   const bool closes = !request.status.empty() && a.status == AccountStatus::closed;
   if (a.kind != AccountKind::treasury && core_.house_account(a.kind, a.currency) == a.id &&
       (closes || request.set_floor))
-    return refuse(Errc::invalid_value, closes ? "/status" : "/floor",
+    return refuse(Errc::invalid_value, closes ? input::status : input::floor,
                   say_control("account_of_the_ledger", a.id.text(), to_string(a.kind)),
                   say_control("thresholds_only"));
   if (closes) {
     if (a.balance != 0 || a.held != 0)
-      return refuse(Errc::invalid_value, "/status",
+      return refuse(Errc::invalid_value, input::status,
                     say_account("account_in_use", show(a.balance), show(a.held)),
                     say_account("empty_account"));
     // Money that comes in holds nothing before it is there.
@@ -70,18 +71,18 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
       return s.debit_account == a.id || s.credit_account == a.id || s.fee_account == a.id;
     });
     if (open != open_.all().end())
-      return refuse(Errc::invalid_value, "/status", say_order("account_awaits", open->first.text()),
+      return refuse(Errc::invalid_value, input::status, say_order("account_awaits", open->first.text()),
                     say_order("account_at_rest"));
   }
   if (request.tier) {
     if (a.kind != AccountKind::wallet)
-      return refuse(Errc::invalid_value, "/tier", say_account("only_wallets"), say_account("a_wallet"));
+      return refuse(Errc::invalid_value, input::tier, say_account("only_wallets"), say_account("a_wallet"));
     a.tier = static_cast<std::int16_t>(*request.tier);
   }
   if (request.set_floor) {
     if (auto refusal = floor_above_zero(request.floor, a.currency)) return std::move(*refusal);
     if (request.floor < -largest_balance || request.floor > a.balance - a.held)
-      return refuse(Errc::invalid_value, "/floor",
+      return refuse(Errc::invalid_value, input::floor,
                     say_account("floor_above_funds", show(request.floor), show(a.balance), show(a.held)),
                     say("at_most", show(a.balance - a.held)));
     a.floor = request.floor;
@@ -94,7 +95,7 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
   if (request.set_high) a.high_threshold = request.high;
   if (a.low_threshold != no_threshold && a.high_threshold != no_threshold &&
       a.low_threshold > a.high_threshold)
-    return refuse(Errc::invalid_value, "/low_threshold", say_account("thresholds_crossed"),
+    return refuse(Errc::invalid_value, input::low_threshold, say_account("thresholds_crossed"),
                   say("at_most", show(a.high_threshold)));
   return a;
 }

@@ -20,7 +20,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_transit(Settl
   const Settlement& s = open_.at(leg);
   if (auto refusal = steps_.ends_blindly()) return std::move(*refusal);
   if (!holds_nothing(s.status))
-    return Refusal{Errc::illegal_transition, "path:id",
+    return Refusal{Errc::illegal_transition, input::subject,
                    say_control("transit_under_way", leg.text(), to_string(s.status)),
                    say_control("after_its_outcome")};
   Difference found{.posting = {s.debit_account, gross_amount(s)}, .leg = leg};
@@ -28,13 +28,13 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_transit(Settl
   const AccountRow* to = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
   if (!to || to->currency != s.order.amount.currency || to->status != AccountStatus::open ||
       (to->kind != AccountKind::wallet && to->kind != AccountKind::vostro && to->kind != AccountKind::nostro))
-    return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
+    return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
                    say_control("places_for_transit", s.order.amount.currency.code())};
   const Settlement elsewhere{
       .order = {.amount = s.order.amount}, .debit_account = s.debit_account, .credit_account = to->id};
   if (auto refusal = screener_.suspended_party(elsewhere)) return std::move(*refusal);
   if (auto why = screener_.held_because(elsewhere); !why.empty())
-    return Refusal{Errc::blocked_party, "/book_to", std::move(why)};
+    return Refusal{Errc::blocked_party, input::book_to, std::move(why)};
   found.other = to->id;
   return found;
 }
@@ -47,8 +47,8 @@ std::optional<Refusal> BreakOperations::barred(const Posting& posting, AccountId
       .credit_account = other};
   if (auto refusal = screener_.suspended_party(s)) return refusal;
   if (auto why = screener_.held_because(s); !why.empty())
-    return Refusal{Errc::blocked_party, "/book_to", std::move(why)};
-  return posting.amount > 0 ? funds_.beyond_receivers_tier(s, "/book_to") : std::nullopt;
+    return Refusal{Errc::blocked_party, input::book_to, std::move(why)};
+  return posting.amount > 0 ? funds_.beyond_receivers_tier(s, input::book_to) : std::nullopt;
 }
 
 Result<BreakOperations::Difference> BreakOperations::difference_of_statement(const OpenBreak& open,
@@ -58,10 +58,10 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_statement(con
   const auto& proposed = open.subject.difference;
   const AccountRow& ours = core_.accounts().at(proposed.account);
   if (ours.status != AccountStatus::open)
-    return Refusal{Errc::account_closed, "path:id", say_account("this_account_closed", ours.id.text())};
+    return Refusal{Errc::account_closed, input::subject, say_account("this_account_closed", ours.id.text())};
   if (known.undecided) return *known.undecided;
   if (known.may_be_booked)
-    return Refusal{Errc::illegal_transition, "path:id",
+    return Refusal{Errc::illegal_transition, input::subject,
                    say_try("may_be_a_booked_return", format_for_people(proposed.posting, ours.currency)),
                    say_try("compare_again")};
   Difference found{.posting = {ours.id, proposed.posting}};
@@ -69,7 +69,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_statement(con
   const AccountRow* to = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
   if (!to || to == &ours || to->currency != ours.currency || to->status != AccountStatus::open ||
       to->kind == AccountKind::transit)
-    return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
+    return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
                    say_reconciliation("places_for_difference", ours.currency.code())};
   // Money that comes back is booked, whatever has become of its payer.
   if (const Settlement& s = known.payment.settlement; !keeps_facts(open, s) || to->id != s.debit_account)
@@ -79,7 +79,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_statement(con
                      (to->kind == AccountKind::wallet || to->kind == AccountKind::vostro);
   if (found.is_funding)
     if (auto refusal = known.funded_before(to->id, open.subject.reference)) {
-      refusal->field = "/book_to";
+      refusal->field = input::book_to;
       refusal->allowed = say_reconciliation("book_to_clearing");
       return std::move(*refusal);
     }
@@ -90,7 +90,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_answer(const 
                                                                           const std::string& book_to,
                                                                           const PastPayment& past) const {
   if (book_to != to_suspense && book_to != to_nothing)
-    return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
+    return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
                    verbatim("suspense, nothing")};
   const Settlement& s = past.settlement;
   const auto outside =
@@ -128,7 +128,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_of(const OpenBre
   for (const auto& [account, amount] : {found->posting, Posting{found->other, -found->posting.amount}})
     if (account) both.add({account, amount + (amount > 0 ? found->fee : 0)});
   if (auto refusal = funds_.cannot_post(both)) {
-    refusal->field = "/book_to";
+    refusal->field = input::book_to;
     return std::move(*refusal);
   }
   return found;
@@ -248,7 +248,8 @@ RecordsFound BreakOperations::approve_closing(const DecideRecord& request, const
   auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.records = {}, .refusals = {std::move(difference.refusal())}};
   if (!is_same_closing(proposal.value, closing_value(*open, book_to, *difference, known.payment.settlement)))
-    return {.records = {}, .refusals = {{Errc::digest_mismatch, "/digest", say_decision("changed_since")}}};
+    return {.records = {},
+            .refusals = {{Errc::digest_mismatch, input::digest, say_decision("changed_since")}}};
   auto decided = records_.decide(request, settings_.clock(), core_, batch);
   if (decided.refusals.empty())
     close_with(*open, *difference, request.caller.client, proposal.reason, known, batch);

@@ -54,14 +54,14 @@ bool is_no_charge(const OpenBreak& open, std::int64_t too_much, const PastPaymen
 
 Refusal not_owed(const Settlement& s, std::int64_t owed, std::int64_t amount) {
   const Currency currency = s.order.amount.currency;
-  return {Errc::illegal_transition, "/book_to",
+  return {Errc::illegal_transition, input::book_to,
           say_try("payer_is_owed", s.id.text(), format_for_people(owed, currency),
                   format_for_people(amount, currency)),
           verbatim("suspense, nothing")};
 }
 
 Refusal charged_once(const Settlement& s) {
-  return {Errc::illegal_transition, "/book_to", say_try("payer_is_charged_once", s.id.text()),
+  return {Errc::illegal_transition, input::book_to, say_try("payer_is_charged_once", s.id.text()),
           say_try("resolve_as_executed")};
 }
 
@@ -74,7 +74,7 @@ std::int64_t may_be_taken_from_payer(const PastPayment& past) {
 /// How much of a written-off loss its payer owes: the payee has that money, and no try charges it.
 Result<std::int64_t> owed_by_payer(const PastPayment& past) {
   const Settlement& s = past.settlement;
-  auto other = charged_for_another(past.rivals, "/book_to");
+  auto other = charged_for_another(past.rivals, input::book_to);
   const auto kept = is_charged_by_resolving(past, past.rivals) ? 0 : kept_for_free(past);
   if (!can_come_back(s) || kept <= 0) return charged_once(s);
   const auto owed = std::min(kept, uncharged(past, past.rivals));
@@ -87,7 +87,7 @@ Result<std::int64_t> owed_for_leg(const PastPayment& past, AccountId vostro, std
   Settlement leg = past.settlement;
   leg.debit_account = vostro;
   if (const auto owed = uncharged({leg, past.history}, past.rivals) - came_back; owed > 0) return owed;
-  return charged_for_another(past.rivals, "/book_to").value_or(charged_once(leg));
+  return charged_for_another(past.rivals, input::book_to).value_or(charged_once(leg));
 }
 
 /// Reports that are not decided may end a loss, such as a payment that ended here unpaid.
@@ -167,7 +167,7 @@ Result<BreakOperations::Difference> BreakOperations::by_the_facts(const OpenBrea
   // As evidence it opens a break late_success, whose booking is a fact.
   if (account == s.credit_account && amount < 0 && is_stray_line(open, s) &&
       s.status == Status::ROLLED_BACK && !past.history.may_be_paid)
-    return Refusal{Errc::illegal_transition, "path:id", say_try("debit_is_no_evidence", s.id.text()),
+    return Refusal{Errc::illegal_transition, input::subject, say_try("debit_is_no_evidence", s.id.text()),
                    say_try("accept_its_file")};
   const bool is_fact = keeps_facts(open, s);
   if (!is_fact && open.kind != difference::amount_differs) return difference;
@@ -217,7 +217,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_report(const 
       moved.add({s.credit_account, -std::min(credit->amount, past.position(Reliance::with_lines).lost)});
       moved.add({s.debit_account, moved_from_payer(*credit, past)});
       if (auto refusal = facts_.cannot_give_back(s, 0)) return std::move(*refusal);
-      if (auto refusal = funds_.cannot_post(moved)) return about_field("/book_to", std::move(*refusal));
+      if (auto refusal = funds_.cannot_post(moved)) return about_field(input::book_to, std::move(*refusal));
     } else if (auto refusal =
                    credit && credit->closed ? facts_.cannot_give_back(s, credit->amount) : std::nullopt) {
       return std::move(*refusal);
@@ -225,11 +225,11 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_report(const 
     return Difference{.words = proposal_for_report(past)};
   }
   if (book_to != to_suspense && book_to != s.debit_account.text())
-    return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
+    return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
                    say_try("payer_or_suspense", s.debit_account.text())};
   const auto unbooked = unbooked_report(past);
   if (unbooked == 0)
-    return Refusal{Errc::already_resolved, "path:id", say_try("difference_has_changed", s.id.text()),
+    return Refusal{Errc::already_resolved, input::subject, say_try("difference_has_changed", s.id.text()),
                    say_try("compare_again")};
   return Difference{.posting = {s.credit_account, unbooked},
                     .other = book_to == to_suspense ? AccountId{} : s.debit_account};
@@ -240,7 +240,8 @@ std::optional<Refusal> BreakOperations::beyond_what_is_owed(const Difference& di
   const Settlement& s = past.settlement;
   const auto amount = difference.posting.amount;
   if (!difference.other || difference.other != s.debit_account || !can_come_back(s)) return std::nullopt;
-  if (auto refusal = amount < 0 ? charged_for_another(past.rivals, "/book_to") : std::nullopt) return refusal;
+  if (auto refusal = amount < 0 ? charged_for_another(past.rivals, input::book_to) : std::nullopt)
+    return refusal;
   const auto owed = amount > 0 ? owed_to_payer(past) : -may_be_taken_from_payer(past);
   if (amount > 0 ? amount <= owed : amount >= owed) return facts_.cannot_give_back(s, amount);
   return not_owed(s, owed, amount);
@@ -321,13 +322,13 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_suspense(cons
   const bool is_fact = keeps_facts(closed, known.payment.settlement);
   if (is_fact) amount = FactBook::in_suspense(known.payment, {{}, amount});
   if (amount == 0)
-    return Refusal{Errc::already_resolved, "path:id", say_try("nothing_in_suspense", closed.id.text())};
+    return Refusal{Errc::already_resolved, input::subject, say_try("nothing_in_suspense", closed.id.text())};
   const AccountRow* owner = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
   if (!owner || owner->currency != currency || owner->status != AccountStatus::open ||
       owner->kind == AccountKind::transit || owner->kind == AccountKind::nostro ||
       owner->kind == AccountKind::treasury ||
       owner->id == core_.house_account(AccountKind::suspense, currency))
-    return Refusal{Errc::invalid_value, "/book_to", say("not_allowed", excerpt(book_to)),
+    return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
                    say_try("owner_of_item", currency.code())};
   const auto whole = amount;
   const Settlement& s = known.payment.settlement;
@@ -343,7 +344,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_suspense(cons
   if (auto refusal = barred(from, owner->id)) return std::move(*refusal);
   const bool funds = closed.kind == difference::unknown_to_us && amount > 0;
   if (auto refusal = funds ? known.funded_before(owner->id, closed.subject.reference) : std::nullopt)
-    return about_field("/book_to", std::move(*refusal));
+    return about_field(input::book_to, std::move(*refusal));
   return Difference{.posting = {owner->id, -amount}, .is_funding = funds, .is_part = amount != whole};
 }
 

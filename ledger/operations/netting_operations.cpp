@@ -41,7 +41,7 @@ std::vector<Obligation> obligations_of(const std::vector<Settlement>& orders) {
 }
 
 Refusal nothing_to_net(const NettingWindow& window) {
-  return {Errc::nothing_to_net, "/window", say_window("nothing_waits", window.currency.code()),
+  return {Errc::nothing_to_net, input::window, say_window("nothing_waits", window.currency.code()),
           say_window("nettable_orders")};
 }
 }  // namespace
@@ -110,7 +110,8 @@ std::optional<Refusal> NettingOperations::barred(const BookNetting& request) con
     const auto& o = request.obligations[i];
     for (const auto& [bank, side] : {std::pair(&o.from, "from"), {&o.to, "to"}})
       if (suspended(rules_, *bank))
-        return Refusal{Errc::bank_suspended, "/obligations/" + std::to_string(i) + '/' + side + "_bank",
+        return Refusal{Errc::bank_suspended,
+                       std::string(input::obligations) + '/' + std::to_string(i) + '/' + side + "_bank",
                        say_order("bank_suspended", *bank), say_order("active_bank")};
   }
   if (request.barred.code != Errc::ok) return request.barred;
@@ -120,7 +121,8 @@ std::optional<Refusal> NettingOperations::barred(const BookNetting& request) con
       if (settings_.listed && screened.insert(*bank).second)
         if (auto why = screener_.held_because({.order = {.payer = {.bank = *bank}, .amount = o.amount}});
             !why.empty())
-          return Refusal{Errc::blocked_party, "/obligations", std::move(why), say_decision("unblocked_bank")};
+          return Refusal{Errc::blocked_party, input::obligations, std::move(why),
+                         say_decision("unblocked_bank")};
   return std::nullopt;
 }
 
@@ -146,7 +148,7 @@ std::map<Currency, std::int64_t> NettingOperations::netted_on_behalf(const Calle
 }
 
 std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan, bool by_window) const {
-  const std::string field = by_window ? "/window" : "/obligations";
+  const std::string field = by_window ? input::window : input::obligations;
   for (const DryRunLine& line : plan.lines) {
     const auto* own = core_.accounts().vostro(line.participant, line.currency);
     if (!own)
@@ -185,7 +187,7 @@ NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetti
   const auto plan = dry_run(obligations, means().means);
   if (!plan) {
     auto refusal = plan.refusal();
-    if (request.by_window) refusal.field = "/window";
+    if (request.by_window) refusal.field = input::window;
     return {.refusal = std::move(refusal)};
   }
   if (auto refusal = why_infeasible(*plan, request.by_window)) return {.refusal = std::move(*refusal)};
@@ -193,8 +195,8 @@ NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetti
   const auto on_behalf = netted_on_behalf(request.caller, *plan, orders, whose);
   for (const auto& [currency, sum] : on_behalf)
     if (auto why = on_behalf_.beyond_daily_sum(request.caller, whose, {sum, currency}); !why.empty())
-      return {.refusal = {Errc::forbidden, request.by_window ? "/window" : "/obligations", std::move(why),
-                          say_control("own_key_or_mandate")}};
+      return {.refusal = {Errc::forbidden, request.by_window ? input::window : input::obligations,
+                          std::move(why), say_control("own_key_or_mandate")}};
 
   // From here on it cannot fail.
   for (const auto& [currency, sum] : on_behalf)

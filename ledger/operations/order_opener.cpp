@@ -63,7 +63,7 @@ std::optional<Refusal> OrderOpener::check_accounts(const OpenSettlements::Item& 
   if (stays_inside(s.order)) s.order.payee_owner = accounts.owner(accounts.find(s.credit_account));
   for (const AccountId id : {s.debit_account, s.credit_account})
     if (const auto* a = accounts.find(id); a && a->status != AccountStatus::open)
-      return Refusal{Errc::account_closed, id == s.debit_account ? "/from_bank" : "/to_bank",
+      return Refusal{Errc::account_closed, id == s.debit_account ? input::payer_bank : input::payee_bank,
                      say_account("account_closed", id.text(), a->holder_name())};
   return std::nullopt;
 }
@@ -104,7 +104,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   if (settings_.listed || gives_back(s.order)) {
     auto why = screener_.held_because(s, admission.waiting_detail.in(Lang::en));
     if (gives_back(s.order) && !why.empty())
-      return Refusal{Errc::blocked_party, "path:id", say_payment("refund_blocked")};
+      return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};
     found.hold(std::move(why));
   }
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
@@ -115,7 +115,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   if (auto why = found.whose.empty() ? Text() : on_behalf_.beyond_daily_sum(caller, found.whose, found.taken);
       !why.empty()) {
     if (s.order.flow == Flow::refund)
-      return Refusal{Errc::forbidden, "path:id", std::move(why), say_control("own_key_or_mandate")};
+      return Refusal{Errc::forbidden, input::subject, std::move(why), say_control("own_key_or_mandate")};
     found.hold(std::move(why));
   }
   if (review_outlasts_window(s.order) && admission.waiting == Waiting::compliance) s.next_cut_off = 0;
@@ -130,7 +130,7 @@ std::optional<Refusal> OrderOpener::check_own_rule(const Caller& caller, Settlem
   if (!found.own_limit || !on_behalf_.is_beyond(*found.own_limit, s.order.amount)) return std::nullopt;
   found.own_limit.reset();
   if (s.order.flow == Flow::refund)
-    return Refusal{Errc::forbidden, "path:id", say_control("refund_above_own_sum", caller.participant),
+    return Refusal{Errc::forbidden, input::subject, say_control("refund_above_own_sum", caller.participant),
                    say_control("send_as_transfer")};
   Admission& admission = found.admission;
   const bool by_house = std::exchange(admission.waiting, Waiting::compliance) == Waiting::compliance;

@@ -289,8 +289,8 @@ void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {
 ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& batch) {
   const SettlementPtr* found = open_.find(request.id);
   if (!found)
-    return {
-        .refusal = {Errc::already_resolved, "path:id", say_decision("settlement_ended", request.id.text())}};
+    return {.refusal = {Errc::already_resolved, input::subject,
+                        say_decision("settlement_ended", request.id.text())}};
   const SettlementPtr s = *found;
   if (auto refusal = steps_.ends_blindly()) return {.settlement = s, .refusal = std::move(*refusal)};
   if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};

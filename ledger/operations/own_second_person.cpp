@@ -59,7 +59,7 @@ OwnApprovals TwoPeople::own_approvals(const ReadOwnApprovals& question) const {
 ActionAnswered TwoPeople::decide_own(ActionId id, const ApproveAction& request, LedgerBatch& batch) {
   const SettlementPtr* found = open_.find(request.settlement);
   if (!found || !waits_for(*found, request.caller.participant))
-    return {.refusal = {Errc::already_resolved, "path:id",
+    return {.refusal = {Errc::already_resolved, input::subject,
                         say_control("no_own_approval", request.settlement.text())}};
   auto all = open_.reviewed_with(*found);
   OperatorAction a = own_action(all.front());

@@ -22,7 +22,7 @@ struct RuleChange {
 Result<RuleChange> change_holiday(const Rules& rules, const Records& records, const ChangeRules& request) {
   const Calendar* current = find_calendar(rules.calendars, request.calendar);
   if (!current)
-    return Refusal{Errc::not_found, "path:id", say_window("no_calendar", request.calendar),
+    return Refusal{Errc::not_found, input::subject, say_window("no_calendar", request.calendar),
                    say_window("a_calendar")};
   // A person may change several days before the second person looks at them.
   const Record* proposal = records.proposed(calendar_type.name, request.calendar);
@@ -32,7 +32,7 @@ Result<RuleChange> change_holiday(const Rules& rules, const Records& records, co
   const auto day = request.put_holiday ? request.put_holiday->date : request.drop_holiday;
   const auto removed = std::erase_if(calendar.rules, [&](const auto& rule) { return rule.date == day; });
   if (!request.put_holiday && removed == 0)
-    return Refusal{Errc::not_found, "/date", say_window("no_such_holiday")};
+    return Refusal{Errc::not_found, input::date, say_window("no_such_holiday")};
   if (request.put_holiday) calendar.rules.push_back(*request.put_holiday);
   reason += (request.put_holiday ? "add " : "remove ") + to_string(*day);
   return RuleChange{calendar_type.name, calendar.name, value_of(calendar),
@@ -54,7 +54,7 @@ Result<RuleChange> change_of(const Rules& rules, const Records& records, const C
   if (const auto& name = request.drop_window; !name.empty()) {
     if (std::none_of(rules.windows.begin(), rules.windows.end(),
                      [&](const auto& w) { return w.name == name; }))
-      return Refusal{Errc::not_found, "path:id", say_window("no_window", name), say_window("a_window")};
+      return Refusal{Errc::not_found, input::subject, say_window("no_window", name), say_window("a_window")};
     return RuleChange{window_type.name, name, "", "rules.window_dropped"};
   }
   if (const auto& calendar = request.put_calendar)
@@ -71,7 +71,7 @@ std::vector<Refusal> check_open_payments(const auto& change, const OpenOrders& o
   const auto count = std::count_if(open.all().begin(), open.all().end(),
                                    [&](const auto& one) { return one.second->connector == name; });
   if (count == 0) return {};
-  return {{Errc::connector_in_use, "path:name", say_connector("connector_has_payments", name, count),
+  return {{Errc::connector_in_use, input::record_name, say_connector("connector_has_payments", name, count),
            say_connector("drain_first")}};
 }
 

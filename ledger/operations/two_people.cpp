@@ -35,21 +35,21 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
   if (!books_late && a.kind != ActionKind::compensate) return std::nullopt;
   const auto elsewhere = set_aside(past.history.facts, false);
   if (books_late ? elsewhere != 0 : elsewhere > 0)
-    return Refusal{Errc::already_resolved, "path:id", say_try("given_to_another", s.id.text())};
-  if (books_late) return charged_for_another(past.rivals, "path:id");
+    return Refusal{Errc::already_resolved, input::subject, say_try("given_to_another", s.id.text())};
+  if (books_late) return charged_for_another(past.rivals, input::subject);
   for (const PaymentFact& fact : past.history.facts) {
     if (fact.kind == FactKind::differed && fact.account && fact.amount > 0)
-      return Refusal{Errc::already_resolved, "path:id", say_try("given_to_another", s.id.text())};
+      return Refusal{Errc::already_resolved, input::subject, say_try("given_to_another", s.id.text())};
     // No line of its own account has this debit: another bank has paid it, and a return comes there.
     if (fact.kind == FactKind::debited && fact.channel == FactChannel::statement && fact.bank_id.empty())
-      return Refusal{Errc::illegal_transition, "path:id", say_try("bank_paid_after_all", s.id.text()),
+      return Refusal{Errc::illegal_transition, input::subject, say_try("bank_paid_after_all", s.id.text()),
                      say_try("close_its_break")};
   }
   const Position now = past.position(Reliance::with_lines);
   for (const UnnamedCredit& credit : past.unnamed_credits)
     if (!credit.closed && credit.amount == s.order.amount.minor && now.came_back == 0 &&
         !past.history.may_be_unpaid)
-      return Refusal{Errc::illegal_transition, "path:id",
+      return Refusal{Errc::illegal_transition, input::subject,
                      say_try("payer_has_such_a_credit", s.id.text(), credit.line),
                      say_try("wait_for_its_return")};
   // The money of a report that waits for people may have reached the payer another way.
@@ -58,7 +58,7 @@ std::optional<Refusal> against_the_facts(const OperatorAction& a, const PastPaym
   if (!can_come_back(s) || back <= 0 || (waiting <= 0 && back == s.order.amount.minor && s.fee == 0))
     return std::nullopt;
   return Refusal{
-      Errc::illegal_transition, "path:id",
+      Errc::illegal_transition, input::subject,
       say_try("return_is_no_compensation", format_for_people(back, s.order.amount.currency), s.id.text()),
       say_try("close_its_break")};
 }
@@ -117,7 +117,7 @@ bool TwoPeople::can_be_recalled(const Settlement& s) const {
 std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const PastPayment& past) const {
   const Settlement& s = past.settlement;
   if (a.kind == ActionKind::recall && !can_be_recalled(s))
-    return Refusal{Errc::illegal_transition, "path:id", say_payout("cannot_recall", s.connector),
+    return Refusal{Errc::illegal_transition, input::subject, say_payout("cannot_recall", s.connector),
                    say_payout("ask_the_bank_yourself")};
   const Position now = final_status(s.status) ? past.position(Reliance::with_lines) : Position{};
   const Aftermath after{
@@ -135,7 +135,7 @@ ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, con
   const SettlementPtr& settlement = past.settlement;
   const Settlement& s = settlement;
   if (!verdict_allowed(request.kind, request.verdict))
-    return {.refusal = {Errc::invalid_value, "/verdict", say("not_allowed", request.verdict),
+    return {.refusal = {Errc::invalid_value, input::verdict, say("not_allowed", request.verdict),
                         verbatim(std::string(allowed_verdicts(request.kind)))}};
   OperatorAction a{.id = id,
                    .kind = request.kind,
@@ -159,7 +159,7 @@ ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, con
 std::optional<Refusal> TwoPeople::cannot_approve(const ApproveAction& request, const OperatorAction& a) {
   if (auto refusal = cannot_be_second(request.caller, a.requested_by, a.requested_at)) return refusal;
   if (request.digest != a.digest)
-    return Refusal{Errc::digest_mismatch, "/digest", say_decision("another_digest"),
+    return Refusal{Errc::digest_mismatch, input::digest, say_decision("another_digest"),
                    say_decision("digest_of_action")};
   return std::nullopt;
 }
@@ -174,7 +174,7 @@ ActionAnswered TwoPeople::approve(JournalId journal, const ApproveAction& reques
   if (auto refusal = does_not_fit(a, past)) return refused(a, settlement, std::move(*refusal));
   if (cannot) return refused(a, settlement, std::move(*cannot));
   if (shown_text(a, s) != a.shown)
-    return refused(a, settlement, {Errc::digest_mismatch, "/digest", say_decision("changed_since")});
+    return refused(a, settlement, {Errc::digest_mismatch, input::digest, say_decision("changed_since")});
   switch (a.kind) {
     case ActionKind::compensate:
       return compensate(journal, a, request.caller.client, past, batch);
@@ -375,7 +375,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
     next_try = open_.opened_after(s.id);
     if (!next_try->id || !holds_nothing(next_try->status))
       return refused(a, settlement,
-                     {Errc::illegal_transition, "path:id", say_decision("money_went_back", s.id.text()),
+                     {Errc::illegal_transition, input::subject, say_decision("money_went_back", s.id.text()),
                       say_control("close_with_difference")});
   }
   if (auto refusal = cannot_post(postings(s), past)) return refused(a, settlement, std::move(*refusal));
@@ -417,7 +417,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
 ActionAnswered TwoPeople::reject_action(const RejectAction& request, LedgerBatch& batch) {
   const OperatorAction* pending = actions_.find({.action = request.action});
   if (!pending)
-    return {.refusal = {Errc::already_resolved, "path:id",
+    return {.refusal = {Errc::already_resolved, input::subject,
                         say_decision("nothing_to_approve", request.action.text()),
                         say_decision("a_pending_action")}};
 

@@ -51,7 +51,7 @@ ActionAnswered TwoPeople::propose_list(ActionId id, const ProposeAction& request
   for (std::size_t i = 0; i < rows.size(); ++i) {
     auto refusal = no_doubt(rows[i]);
     if (!refusal) continue;
-    refusal->field = "/settlements/" + std::to_string(i);
+    refusal->field = std::string(input::settlements) + '/' + std::to_string(i);
     if (answer.parts.empty()) answer.refusal = *refusal;
     answer.parts.push_back({rows[i], std::move(*refusal)});
   }

@@ -8,7 +8,7 @@
 namespace settled {
 
 Refusal Breaks::not_open(BreakId id) {
-  return {Errc::already_resolved, "path:id", say_decision("no_open_break", id.text()),
+  return {Errc::already_resolved, input::subject, say_decision("no_open_break", id.text()),
           say_decision("a_break")};
 }
 

@@ -65,8 +65,8 @@ IncidentFound Incidents::change(const ChangeIncident& request, Micros now, Ledge
   if (found == open_.end())
     return {
         .incident = {},
-        .refusal = {Errc::already_resolved, "path:id", say_decision("no_open_incident", request.id.text()),
-                    say_decision("an_open_incident")}};
+        .refusal = {Errc::already_resolved, input::subject,
+                    say_decision("no_open_incident", request.id.text()), say_decision("an_open_incident")}};
 
   // From here on it cannot fail.
   Incident& incident = found->second.incident;

@@ -46,30 +46,30 @@ std::vector<Refusal> problems_of(const RecordType& type, const Record& change, c
   std::vector<Refusal> problems;
   if (change.removed()) {
     if (!records.in_force(change.kind, change.name, now))
-      problems.push_back({Errc::not_found, "path:name",
+      problems.push_back({Errc::not_found, input::record_name,
                           say_decision("no_such_record", change.kind, change.name),
                           say_decision("name_of_record", change.kind)});
     return problems;
   }
   if (type.at_once && change.valid_from > now)
-    problems.push_back({Errc::invalid_value, "/valid_from", say_decision("record_at_once", change.kind),
+    problems.push_back({Errc::invalid_value, input::valid_from, say_decision("record_at_once", change.kind),
                         say_decision("leave_it_out")});
   const auto value = json_value_from(change.value);
   if (!value || value->kind != JsonValue::Kind::object) {
     problems.push_back(
-        {Errc::wrong_type, "/value", say_decision("record_is_object"), say_request("json_object_form")});
+        {Errc::wrong_type, input::value, say_decision("record_is_object"), say_request("json_object_form")});
     return problems;
   }
   const auto before = problems.size();
   type.check({change.name, *value, records, now, problems});
   for (auto one = problems.begin() + static_cast<std::ptrdiff_t>(before); one != problems.end(); ++one)
-    if (!one->field.starts_with("path:")) one->field.insert(0, "/value");
+    if (!one->field.starts_with("path:")) one->field.insert(0, input::value);
   return problems;
 }
 }  // namespace
 
 Refusal not_a_person(const Caller& caller) {
-  return {Errc::forbidden, "header:X-API-Key", say_decision("not_a_person", caller.client),
+  return {Errc::forbidden, input::key, say_decision("not_a_person", caller.client),
           say_decision("key_of_a_person")};
 }
 
@@ -114,7 +114,8 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
                                 LedgerBatch& batch) {
   const RecordType* type = this->type(request.kind);
   if (!type)
-    return refused({Errc::not_found, "path:kind", say_decision("no_kind_of_record", excerpt(request.kind))});
+    return refused(
+        {Errc::not_found, input::record_kind, say_decision("no_kind_of_record", excerpt(request.kind))});
   if (auto refusal = revoked_meanwhile(records_, request.caller)) return refused(std::move(*refusal));
   const Record asked{.kind = request.kind,
                      .name = request.name,
@@ -130,7 +131,7 @@ RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerC
                             newest.state != RecordState::rejected &&
                             std::max(newest.valid_from, now) == std::max(request.valid_from, now);
     if (sent_twice) return found(records_, request.kind, request.name);
-    return refused({Errc::changed_meanwhile, "/based_on",
+    return refused({Errc::changed_meanwhile, input::based_on,
                     say_office("record_changed_meanwhile", newest.changed_by, newest.version),
                     say_office("record_read_again")});
   }
@@ -198,8 +199,8 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
   const Record* proposal = records_.proposed(request.kind, request.name);
   const std::string& team = request.caller.participant;
   if (!proposal || (!team.empty() && team_of(*proposal, records_) != team))
-    return refused(
-        {Errc::already_resolved, "path:name", say_decision("no_proposal", request.kind, request.name)});
+    return refused({Errc::already_resolved, input::record_name,
+                    say_decision("no_proposal", request.kind, request.name)});
   if (auto refusal = revoked_meanwhile(records_, request.caller)) return refused(std::move(*refusal));
   if (!request.caller.person) return refused(not_a_person(request.caller));
   if (auto refusal = cannot_be_second(request.caller, proposal->changed_by, proposal->at);
@@ -207,7 +208,7 @@ RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerC
     return refused(std::move(*refusal));
   if ((request.approve || request.digest != Digest{}) &&
       request.digest != sha256(shown_text(*proposal, records_)))
-    return refused({Errc::digest_mismatch, "/digest", say_decision("another_record_digest"),
+    return refused({Errc::digest_mismatch, input::digest, say_decision("another_record_digest"),
                     verbatim("GET /api/v1/records/" + request.kind + '/' + request.name)});
   Record decided = *proposal;
   ++decided.version;

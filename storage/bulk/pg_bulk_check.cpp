@@ -159,7 +159,7 @@ BulkFound end_bulk_check(pqxx::transaction_base& tx, const EndBulkCheck& q) {
     return refuse_stored(tx, job.id, std::move(*refusal));
   if (job.rerun_of && job.state == BulkState::CHECKED && !take_failed_rows(tx, job))
     return refuse_stored(tx, job.id,
-                         {Errc::already_resolved, "path:id",
+                         {Errc::already_resolved, input::subject,
                           say_bulk("bulk_nothing_failed", job.rerun_of.text()), say_bulk("bulk_rerun_when")});
   // The draft may have been approved while this file was read.
   if (auto refusal = refuse_replacement(tx, job)) return refuse_stored(tx, job.id, std::move(*refusal));

@@ -134,7 +134,7 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   const auto to = next(job->state, q.step);
   if (!to)
     return done_before(*job, q) ? shown()
-                                : bulk_refused(wrong_state(*job, "path:id", say_bulk("bulk_verbs")));
+                                : bulk_refused(wrong_state(*job, input::subject, say_bulk("bulk_verbs")));
   if (q.step == BulkStep::approve) {
     job->twins = twins_of(tx, *job);
     if (auto refusal = refuse_approval(tx, *job, q)) return bulk_refused(std::move(*refusal));

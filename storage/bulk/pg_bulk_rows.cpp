@@ -255,7 +255,7 @@ BulkFound bulk_refused(Refusal why) { return {.found = {}, .refusals = {std::mov
 BulkFound no_bulk_job(pqxx::transaction_base& tx, BulkId id) {
   if (is_archived_id(tx, id.uuid)) return bulk_refused(in_the_archive());
   return bulk_refused(
-      {Errc::not_found, "path:id", say_bulk("bulk_no_job", id.text()), say_request("id_form")});
+      {Errc::not_found, input::subject, say_bulk("bulk_no_job", id.text()), say_request("id_form")});
 }
 
 std::optional<Account> read_paying_account(pqxx::transaction_base& tx, const BulkJob& job) {

@@ -170,13 +170,13 @@ BankFilePage looked_up(pqxx::work& tx, const ListBankFiles& q, FileCipher&) {
 BankFileBytes looked_up(pqxx::work& tx, const ReadBankFileBytes& q, FileCipher& cipher) {
   const auto files = looked_up(tx, ListBankFiles{q.id}, cipher).files;
   if (!q.id || files.empty())
-    return {.refusal = {Errc::not_found, "path:id", say_bank_file("no_such_bank_file")}};
+    return {.refusal = {Errc::not_found, input::subject, say_bank_file("no_such_bank_file")}};
   try {
     if (auto bytes = bytes_of_bank_file(tx, files.front(), cipher)) return {std::move(*bytes)};
   } catch (const SecurityError& e) {
     return {.refusal = {Errc::peer_unavailable, "", e.text}};
   }
-  return {.refusal = {Errc::not_found, "path:id", say_bank_file("bytes_not_kept")}};
+  return {.refusal = {Errc::not_found, input::subject, say_bank_file("bytes_not_kept")}};
 }
 
 PgPolicy payout_policy(const ListPayouts& q) { return q.with_slice ? pg_policy::read : pg_policy::list; }

@@ -68,7 +68,7 @@ BankEntry entry_from(const pqxx::row& row) {
 }  // namespace
 
 Refusal no_such_file(StatementFileId id) {
-  return {Errc::not_found, "path:id", say_reconciliation("no_statement_file", id.text())};
+  return {Errc::not_found, input::subject, say_reconciliation("no_statement_file", id.text())};
 }
 
 std::vector<ImportedFile> read_files(StatementWork& work, const std::string& which,

@@ -13,7 +13,7 @@ namespace {
 constexpr const char* listed_ids = "select unnest($2::bigint[]) as id";
 
 Refusal no_such_match(std::int64_t id) {
-  return {Errc::not_found, "path:id", say_reconciliation("no_match", id),
+  return {Errc::not_found, input::subject, say_reconciliation("no_match", id),
           say_reconciliation("a_listed_match")};
 }
 

@@ -149,11 +149,13 @@ std::optional<Refusal> withdraw_file(StatementWork& work, StatementFileId file) 
   const auto found = read_files(work, "f.id = $1", id);
   if (found.empty()) return no_such_file(file);
   if (found.front().standing == FileStanding::evidence)
-    return Refusal{Errc::illegal_transition, "path:id", say_reconciliation("evidence_stays", file.text()),
+    return Refusal{Errc::illegal_transition, input::subject,
+                   say_reconciliation("evidence_stays", file.text()),
                    say_reconciliation("two_take_it_back", file.text())};
   if (found.front().archived) return in_the_archive();
   if (found.front().standing != FileStanding::withdrawn && has_bookings(work, id))
-    return Refusal{Errc::illegal_transition, "path:id", say_reconciliation("file_has_bookings", file.text()),
+    return Refusal{Errc::illegal_transition, input::subject,
+                   say_reconciliation("file_has_bookings", file.text()),
                    say_reconciliation("two_take_it_back", file.text())};
   take_out_file(work, id);
   return std::nullopt;

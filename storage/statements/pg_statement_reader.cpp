@@ -80,13 +80,15 @@ MatchesFound found(StatementWork& work, const ListMatches& q, const StatementFil
 ProofFound found(StatementWork& work, const ReadProof& q, const StatementFiles&) {
   const auto account = read_our_account(work, q.account);
   if (!account)
-    return {.refusal = {Errc::not_found, "path:id", say_reconciliation("not_our_account", q.account.text()),
+    return {.refusal = {Errc::not_found, input::subject,
+                        say_reconciliation("not_our_account", q.account.text()),
                         say_reconciliation("nostro_or_treasury")}};
   if (!work.run("select from archive_end where nullif($1, '')::date < last_at::date", q.day).empty())
     return {.refusal = in_the_archive()};
   auto proof = read_proof(work, *account, q.day, true);
   if (!proof)
-    return {.refusal = {Errc::not_found, "path:id", say_reconciliation("no_statement_yet", q.account.text()),
+    return {.refusal = {Errc::not_found, input::subject,
+                        say_reconciliation("no_statement_yet", q.account.text()),
                         say_reconciliation("import_one")}};
   return {.proof = std::move(*proof)};
 }

@@ -36,7 +36,7 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
       from breaks b where b.id = $2)",
                                  own_line, uploads_after_break, suggested_items, funded_since);
   const auto refusal = [](Text why, Text remedy) {
-    return Refusal{Errc::illegal_transition, "path:id", std::move(why), std::move(remedy)};
+    return Refusal{Errc::illegal_transition, input::subject, std::move(why), std::move(remedy)};
   };
   for (const auto& row : tx.exec_params(query, to_string(ours.uuid), to_string(id.uuid))) {
     if (const StatementFileId file{uuid_in(row["own_file"])})

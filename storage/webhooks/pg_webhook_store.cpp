@@ -29,7 +29,7 @@ class WebhookStore {
         tx.exec_params(query, or_null(q.which.id.uuid), q.which.only_owner, or_null(q.before), q.limit + 1))};
     if (const auto* last = cut_to(page.webhooks, q.limit)) page.next = last->id.uuid;
     if (q.which.id && page.webhooks.empty())
-      page.refusal = {Errc::not_found, "path:id", say_webhook("no_such_webhook")};
+      page.refusal = {Errc::not_found, input::subject, say_webhook("no_such_webhook")};
     return page;
   }
 
