@@ -85,9 +85,8 @@ void cancel_payment(const FrontContext& context, const RequesterPtr& requester,
     context.ask<ActionAnswered>(&FrontActors::intake, std::move(of_leg), requester,
                                 [=](Requester& asker, const ActionAnswered& answered) {
                                   const auto now = after_cancellation(asker.viewer, payment, answered);
-                                  answered.refusal.code == Errc::ok
-                                      ? then(now)
-                                      : asker.decline(in_words_of_payments(now, request.id, answered));
+                                  if (answered.refusal.code == Errc::ok) return then(now);
+                                  asker.decline(in_words_of_payments(now, request.id, answered));
                                 });
   });
 }

@@ -31,9 +31,9 @@ void find_payout(const FrontContext& context, const RequesterPtr& requester, Uui
                  const WithPayout& then) {
   context.ask<PayoutPage>(&FrontActors::payouts, ListPayouts{id, requester->viewer.owner}, requester,
                           [=](Requester& asker, const PayoutPage& found) {
-                            !id || found.payouts.empty()
-                                ? asker.decline(not_found(say_payout("no_such_payout")))
-                                : then(found.payouts.front());
+                            if (!id || found.payouts.empty())
+                              return asker.decline(not_found(say_payout("no_such_payout")));
+                            then(found.payouts.front());
                           });
 }
 
@@ -78,11 +78,11 @@ void dismiss_dead_letter(const FrontContext& context, const RequesterPtr& reques
                          const WithPayout& then) {
   request.dismisses = true;
   find_payout(context, requester, request.id.uuid, [=](const PayoutView&) {
-    context.ask<ActionAnswered>(
-        &FrontActors::intake, request, requester, [=](Requester& asker, const ActionAnswered& answer) {
-          answer.refusal.code != Errc::ok ? asker.decline(answer.refusal)
-                                          : find_payout(context, requester, request.id.uuid, then);
-        });
+    context.ask<ActionAnswered>(&FrontActors::intake, request, requester,
+                                [=](Requester& asker, const ActionAnswered& answer) {
+                                  if (answer.refusal.code != Errc::ok) return asker.decline(answer.refusal);
+                                  find_payout(context, requester, request.id.uuid, then);
+                                });
   });
 }
 
@@ -101,12 +101,13 @@ void replay_dead_letter(const FrontContext& context, const RequesterPtr& request
     SubmitSettlements again{
         replay.caller,
         {new_payout(requester->viewer, std::move(order), "replay " + id.text(), replay.trace_id)}};
-    context.ask<Submissions>(
-        &FrontActors::intake, std::move(again), requester, [=](Requester& asker, const Submissions& answer) {
-          const Submission& result = answer.results.at(0);
-          result.kind == Submission::Kind::refused ? asker.decline(result.refusal)
-                                                   : find_payout(context, requester, id.uuid, then);
-        });
+    context.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
+                             [=](Requester& asker, const Submissions& answer) {
+                               const Submission& result = answer.results.at(0);
+                               if (result.kind == Submission::Kind::refused)
+                                 return asker.decline(result.refusal);
+                               find_payout(context, requester, id.uuid, then);
+                             });
   });
 }
 }  // namespace settled

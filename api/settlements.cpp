@@ -68,10 +68,11 @@ void await_settlement(const FrontContext& context, const RequesterPtr& requester
 
 void cancel_unchecked(const FrontContext& context, const RequesterPtr& requester,
                       const CancelSettlement& request, const WithSettlement& then) {
-  context.ask<ActionAnswered>(
-      &FrontActors::intake, request, requester, [then](Requester& asker, const ActionAnswered& answered) {
-        answered.refusal.code == Errc::ok ? then(answered.settlement, {}) : asker.decline(answered.refusal);
-      });
+  context.ask<ActionAnswered>(&FrontActors::intake, request, requester,
+                              [then](Requester& asker, const ActionAnswered& answered) {
+                                if (answered.refusal.code == Errc::ok) return then(answered.settlement, {});
+                                asker.decline(answered.refusal);
+                              });
 }
 
 void cancel_settlement(const FrontContext& context, const RequesterPtr& requester,

@@ -8,7 +8,8 @@ void Forwarder::add(Request request, Responder responder) {
   const auto bytes = request.body.size();
   bytes_ += bytes;
   calls_.emplace(++last_id_, Call{std::move(request), std::move(responder), bytes});
-  calls_.size() > calls_max || bytes_ > bytes_max ? fail(last_id_) : wait_again(last_id_);
+  if (calls_.size() > calls_max || bytes_ > bytes_max) return fail(last_id_);
+  wait_again(last_id_);
 }
 
 void Forwarder::pass_on(wire::LinkId owner) {

@@ -176,7 +176,10 @@ class Mesh::Broker {
         link.term = heartbeat->term;
         if (link.term != 0) settings_.on_owners_heartbeat(*heartbeat);
       }
-      link.dialled ? forwarder_.receive(id, message) : receiver_.receive(id, message);
+      if (link.dialled)
+        forwarder_.receive(id, message);
+      else
+        receiver_.receive(id, message);
     }
   }
 

@@ -51,7 +51,8 @@ PendingRequest::~PendingRequest() {
 }
 
 void PendingRequest::begin(const FrontContext& context) {
-  orders ? gather(context.self, shared_from_this(), orders->orders) : task(context, shared_from_this());
+  if (orders) return gather(context.self, shared_from_this(), orders->orders);
+  task(context, shared_from_this());
 }
 void PendingRequest::recorded(const FrontContext& context, const Submissions& answer) {
   answer_orders(context, shared_from_this(), answer);

@@ -70,7 +70,8 @@ class WayBack final : public settled::Exchange {
       exchange.add_metadata(response);
       if (response.rest)
         return exchange.end({grpc::RESOURCE_EXHAUSTED, "The answer is too large for one message."});
-      response.status == 200 ? exchange.answer(buffer_of(response.body)) : exchange.end(status_of(response));
+      if (response.status == 200) return exchange.answer(buffer_of(response.body));
+      exchange.end(status_of(response));
     });
     return true;
   }

@@ -162,8 +162,8 @@ void answer_one(std::chrono::seconds patience, const FrontContext& context, cons
     put_settlement(now, call->viewer, *response.mutable_settlement());
     call->answer(response);
   };
-  patience.count() == 0 ? answer(result.settlement, {})
-                        : await_settlement(context, call, result.settlement, patience, answer);
+  if (patience.count() == 0) return answer(result.settlement, {});
+  await_settlement(context, call, result.settlement, patience, answer);
 }
 
 /// `malformed` has the errors of each order. One without any has the next of the results.

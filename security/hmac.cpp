@@ -75,8 +75,4 @@ std::string canonical_answer(const std::string& request, int status, std::string
   return request + '\n' + std::to_string(status) + '\n' + sha256_hex(body);
 }
 
-std::string sign_request(std::string_view method, std::string_view path, std::int64_t timestamp,
-                         std::string_view nonce, std::string_view body, std::string_view key) {
-  return hmac_sha256_hex(key, canonical_request(method, path, timestamp, nonce, body));
-}
 }  // namespace settled

@@ -40,8 +40,4 @@ std::string canonical_request(std::string_view method, std::string_view path, st
 /// The lines of its request, the status, and the SHA-256 of the body. So an old answer fits no later request.
 std::string canonical_answer(const std::string& request, int status, std::string_view body);
 
-/// The value of X-Signature.
-std::string sign_request(std::string_view method, std::string_view path, std::int64_t timestamp,
-                         std::string_view nonce, std::string_view body, std::string_view key);
-
 }  // namespace settled

@@ -11,7 +11,10 @@ namespace settled {
 TlsChannel::TlsChannel(ssl_ctx_st* context, Side side) : ssl_(SSL_new(context), SSL_free) {
   if (!ssl_) throw std::bad_alloc();
   SSL_set_bio(ssl_.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
-  side == Side::client ? SSL_set_connect_state(ssl_.get()) : SSL_set_accept_state(ssl_.get());
+  if (side == Side::client)
+    SSL_set_connect_state(ssl_.get());
+  else
+    SSL_set_accept_state(ssl_.get());
   SSL_do_handshake(ssl_.get());
 }
 

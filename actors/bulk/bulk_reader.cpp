@@ -175,7 +175,10 @@ void begin(ReaderSelf self, BeginBulk request) {
   self->request(self->state.settings.store, caf::infinite, std::move(request))
       .then(
           [self](BulkFound& begun) {
-            begun.found ? check_rows(self, begun) : end_with(self, std::move(begun));
+            if (begun.found)
+              check_rows(self, begun);
+            else
+              end_with(self, std::move(begun));
           },
           gave_up(self));
 }

@@ -57,7 +57,8 @@ class FrontContext {
               },
               [=](const caf::error& why) {
                 front->state.searches.ended();
-                why == search_too_long ? asker->decline(too_long(narrower)) : answer_error(*asker, why);
+                if (why == search_too_long) return asker->decline(too_long(narrower));
+                answer_error(*asker, why);
               });
     });
   }

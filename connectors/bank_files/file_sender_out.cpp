@@ -173,7 +173,10 @@ void FileSender::publish(BankFile& file, const std::string& bytes, bool is_new_c
   failpoint("before_file_publish");
   polling_.hurry();
   try {
-    is_new_copy ? transport().publish(file.name, bytes) : transport().publish_staged(file.name, bytes);
+    if (is_new_copy)
+      transport().publish(file.name, bytes);
+    else
+      transport().publish_staged(file.name, bytes);
   } catch (const TransportFailure& failure) {
     if (failure.nothing_left) move(file, before);
     throw;

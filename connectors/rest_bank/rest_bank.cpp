@@ -163,7 +163,8 @@ void RestBank::inquire(const SettlementPtr& settlement, Done done) {
       line_->get("inquiry", settlement, "/payments/" + percent_encoded(settlement->bank_reference)),
       [settlement](const HttpResponse& response) { return read_status(response, settlement); },
       [by_reference, done = std::move(done)](RailAnswer said) {
-        said.outcome == Outcome::not_found ? by_reference(done) : done(std::move(said));
+        if (said.outcome == Outcome::not_found) return by_reference(done);
+        done(std::move(said));
       });
 }
 
@@ -172,7 +173,8 @@ void RestBank::check(const SettlementPtr& settlement, Done done) {
   line_->perform(
       line_->get("health", {}, "/health"), read_health,
       [by_reference = inquiry_by_reference(line_, settlement), done = std::move(done)](RailAnswer said) {
-        said.outcome == Outcome::completed ? by_reference(done) : done(std::move(said));
+        if (said.outcome == Outcome::completed) return by_reference(done);
+        done(std::move(said));
       });
 }
 

@@ -104,7 +104,10 @@ class TotalPass {
   }
 
   void suggest(MatchReason reason, std::uint32_t one, const List& parts) {
-    one_line_ ? m_.suggest(reason, only(one), parts) : m_.suggest(reason, parts, only(one));
+    if (one_line_)
+      m_.suggest(reason, only(one), parts);
+    else
+      m_.suggest(reason, parts, only(one));
   }
 
   /// Items that follow one another, or any two or three of a few. Empty unless there is exactly one way.

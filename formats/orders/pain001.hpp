@@ -58,26 +58,4 @@ class Pain001Stream {
   std::string version_, message_id_;
 };
 
-enum class Pain001Version { v03, v09 };
-
-/// One PmtInf block to write. REQUIRES: all its orders have the same from_bank and settlement_date.
-struct Pain001Block {
-  std::string id;
-  std::string debtor, debtor_account;
-  struct Transfer {
-    SettlementOrder order;
-    std::string creditor, creditor_account, remittance;
-  };
-  std::vector<Transfer> transfers;
-};
-struct Pain001File {
-  std::string message_id;
-  std::string created_at;  // such as 2026-11-20T08:00:00Z
-  std::string initiator;
-  std::vector<Pain001Block> blocks;
-};
-/// The result is valid against the schema of its version. REQUIRES: ids have 1–35 characters, names have
-/// 1–140, and dates are set.
-std::string write_pain001(const Pain001File& file, Pain001Version version);
-
 }  // namespace settled

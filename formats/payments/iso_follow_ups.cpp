@@ -38,8 +38,10 @@ WrittenFile IsoFormat::recall(const FileHead& head, const BankFile& about, const
   const IsoDocument document(name);
   const auto message = document.root().add(as_a_bank ? "FIToFIPmtCxlReq" : "CstmrPmtCxlReq");
   const auto add_us = [&](const IsoElement& party) {
-    as_a_bank ? party.text("Agt/FinInstnId/BICFI", holder_.bic)
-              : party.text("Pty/Nm", carried(payment.order, holder_.name, 140));
+    if (as_a_bank)
+      party.text("Agt/FinInstnId/BICFI", holder_.bic);
+    else
+      party.text("Pty/Nm", carried(payment.order, holder_.name, 140));
   };
   const auto assignment = message.add("Assgnmt").text("Id", head.message_id);
   add_us(assignment.add("Assgnr"));

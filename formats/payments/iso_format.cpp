@@ -194,7 +194,10 @@ Result<WrittenFile> IsoFormat::write(const FileHead& head, std::span<const Settl
   const auto message = document.root().add(!between_banks()        ? "CstmrCdtTrfInitn"
                                            : pays_beneficiary(all) ? "FIToFICstmrCdtTrf"
                                                                    : "FICdtTrf");
-  between_banks() ? write_pacs(message, head, payments) : write_pain(message, head, payments);
+  if (between_banks())
+    write_pacs(message, head, payments);
+  else
+    write_pain(message, head, payments);
   if (const auto fault = has_schema ? profile_.schema->fault_in(document.text()) : ""; !fault.empty())
     return Refusal{Errc::invalid_value, "", say_bank_file("against_schema", fault),
                    say_bank_file("as_the_bank_wants")};

@@ -76,7 +76,10 @@ class MtSplitter {
 
   void finish() {
     if (!doubtful_.text.empty()) decide_doubtful(false);
-    dash_ ? end_message() : hand_on();
+    if (dash_)
+      end_message();
+    else
+      hand_on();
   }
 
   std::optional<Refusal> refusal;
@@ -90,7 +93,10 @@ class MtSplitter {
 
   void decide_doubtful(bool is_field) {
     const auto held = std::exchange(doubtful_, {});
-    is_field ? begin({held.tag, held.kind}, held.line, held.text) : append(held.text);
+    if (is_field)
+      begin({held.tag, held.kind}, held.line, held.text);
+    else
+      append(held.text);
   }
 
   /// Returns what follows the envelope in its line.
@@ -105,7 +111,10 @@ class MtSplitter {
 
   void begin(const KnownTag& known, std::size_t line, std::string_view with_tag) {
     const bool follows_entry = is_open_ && !dash_ && (in_entry_text_ || open_.kind == MtTag::entry);
-    dash_ ? end_message() : hand_on();
+    if (dash_)
+      end_message();
+    else
+      hand_on();
     in_entry_text_ = follows_entry && (known.kind == MtTag::information || known.kind == MtTag::non_swift);
     is_open_ = true;
     open_.kind = known.kind;

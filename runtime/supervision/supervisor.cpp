@@ -42,7 +42,8 @@ void failed(Slot* self, const std::string& why) {
   }
   state.spec.on_give_up(state.spec.name, why);
   state.parked = state.spec.policy.then == GiveUp::park;
-  state.parked ? refuse_stash(self) : give_up(self, caf::make_error(caf::sec::runtime_error, why));
+  if (state.parked) return refuse_stash(self);
+  give_up(self, caf::make_error(caf::sec::runtime_error, why));
 }
 
 void start(Slot* self) {

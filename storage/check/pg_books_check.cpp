@@ -154,7 +154,10 @@ void BooksCheck::end_step(const Step& step) {
   const bool signs = !part.wrong && may_sign();
   pqxx::work tx(*db);
   if (signs) seal_period(tx, *db, part.period, step.key, step.seal_form);
-  part.wrong ? note_period_wrong(tx, part.period) : note_period_right(tx, part.period);
+  if (part.wrong)
+    note_period_wrong(tx, part.period);
+  else
+    note_period_right(tx, part.period);
   tx.commit();
   if (pqxx::nontransaction session(*db); signs && step.seals) step.seals->follow(session);
 }

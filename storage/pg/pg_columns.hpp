@@ -141,7 +141,10 @@ constexpr PgColumn<Row> phone(const char* name) {
       name, Of::int8,
       [](PgArray& values, const Row& row) {
         const PhoneNumber phone = member<path...>(row);
-        phone ? values.int8(static_cast<std::int64_t>(phone.digits())) : values.null();
+        if (phone)
+          values.int8(static_cast<std::int64_t>(phone.digits()));
+        else
+          values.null();
       },
       [](Row& row, PgText text) { member<path...>(row) = PhoneNumber(integer_from<std::uint64_t>(text)); }};
 }
@@ -152,7 +155,10 @@ constexpr PgColumn<Row> party(const char* name) {
   return {name, Of::text,
           [](PgArray& values, const Row& row) {
             const PartyId& named = member<path...>(row);
-            named ? values.text(named.text()) : values.null();
+            if (named)
+              values.text(named.text());
+            else
+              values.null();
           },
           [](Row& row, PgText text) { member<path...>(row) = recorded_party_id(text.value_or("")); }};
 }
@@ -173,7 +179,10 @@ constexpr PgColumn<Row> day(const char* name,
   return {name, Of::date,
           [](PgArray& values, const Row& row) {
             const auto day = date_from(member<path...>(row));
-            day ? values.date(*day) : values.null();
+            if (day)
+              values.date(*day);
+            else
+              values.null();
           },
           [](Row& row, PgText text) { member<path...>(row) = text.value_or(""); }, written};
 }

@@ -66,7 +66,10 @@ constexpr PgColumn<S> bank_column(const char* name) {
   return {name, PgArray::Of::text,
           [](PgArray& values, const S& s) {
             const Party& party = s.order.*side;
-            stays_inside(s.order) ? values.text(bank_field(s.order, party)) : values.text(party.bank);
+            if (stays_inside(s.order))
+              values.text(bank_field(s.order, party));
+            else
+              values.text(party.bank);
           },
           [](S& s, PgText text) {
             Party& party = s.order.*side;
@@ -82,8 +85,10 @@ constexpr PgColumn<S> phone_column(const char* name) {
   return {name, PgArray::Of::int8,
           [](PgArray& values, const S& s) {
             const PhoneNumber phone = (s.order.*side).phone;
-            phone && !stays_inside(s.order) ? values.int8(static_cast<std::int64_t>(phone.digits()))
-                                            : values.null();
+            if (phone && !stays_inside(s.order))
+              values.int8(static_cast<std::int64_t>(phone.digits()));
+            else
+              values.null();
           },
           [](S& s, PgText text) {
             if (text) (s.order.*side).phone = PhoneNumber(integer_from<std::uint64_t>(text));
@@ -188,7 +193,10 @@ template <std::int64_t Account::*member>
 constexpr PgColumn<Account> threshold(const char* name) {
   return {name, PgArray::Of::int8,
           [](PgArray& values, const Account& a) {
-            a.*member == no_threshold ? values.null() : values.int8(a.*member);
+            if (a.*member == no_threshold)
+              values.null();
+            else
+              values.int8(a.*member);
           },
           [](Account& a, PgText text) { a.*member = text ? integer_from<std::int64_t>(text) : no_threshold; },
           Once::always};

@@ -141,7 +141,10 @@ std::vector<LoggedEvent> read_client_events(pqxx::work& tx, std::int64_t after, 
     const auto field = [&](int column) { return row[column]; };
     LoggedEvent one{{.id = {uuid_in(field(fact::hash))}, .at = micros_from(field(fact::at).c_str())},
                     field(fact::seq).as<std::int64_t>()};
-    field(fact::flow).is_null() ? describe_other_event(tx, row, one) : describe_settlement_event(row, one);
+    if (field(fact::flow).is_null())
+      describe_other_event(tx, row, one);
+    else
+      describe_settlement_event(row, one);
     if (!one.event.type.empty()) events.push_back(std::move(one));
   }
   return events;

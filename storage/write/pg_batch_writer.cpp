@@ -218,7 +218,10 @@ void insert_fundings(PgStatements& sending, const LedgerBatch& batch) {
   PgArray& days = rows.column("value_date", Of::date);
   for (const FundingRow& f : batch.fundings) {
     const auto day = date_from(f.value_date);
-    day ? days.date(*day) : days.null();
+    if (day)
+      days.date(*day);
+    else
+      days.null();
   }
   sending.insert("journal_entries", rows);
 }

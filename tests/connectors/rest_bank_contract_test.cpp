@@ -3,6 +3,7 @@
 #include "security/hmac.hpp"
 #include "tests/json_schema.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tests/sign_request.hpp"
 #include "text/time.hpp"
 #include "tools/sandbox/server.hpp"
 

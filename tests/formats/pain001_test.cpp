@@ -1,6 +1,7 @@
 #include "formats/orders/pain001.hpp"
 
 #include "formats/sheets/decimal_sum.hpp"
+#include "tests/formats/pain001_write.hpp"
 #include "tests/formats/saved_files.hpp"
 #include "tests/shared_files.hpp"
 

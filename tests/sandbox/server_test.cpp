@@ -3,6 +3,7 @@
 #include "security/hmac.hpp"
 #include "tests/sandbox/sandbox_process.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "tests/sign_request.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <httplib.h>

@@ -1,5 +1,7 @@
 #include "security/hmac.hpp"
 
+#include "tests/sign_request.hpp"
+
 #include <boost/test/unit_test.hpp>
 
 #include <set>

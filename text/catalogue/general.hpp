@@ -61,8 +61,6 @@ inline constexpr auto catalogue = std::to_array<Phrase>({
      "le tableur a abrégé le nombre en « {value} », et ses derniers chiffres sont perdus"},
     {"number_format", "all digits: give the column the format \"number\" and save the file again",
      "tous les chiffres : donnez à la colonne le format « nombre » et enregistrez à nouveau le fichier"},
-    {"amount_ambiguous", "\"{value}\" can be {thousands} or {decimal}. Write it in that form",
-     "« {value} » peut être {thousands} ou {decimal}. Écrivez-le sous cette forme"},
     {"no_decimals", "{currency} has no decimals; got \"{value}\"",
      "{currency} n'a pas de décimales ; reçu « {value} »"},
     {"whole_number", "a whole number", "un nombre entier"},

@@ -7,8 +7,6 @@ namespace settled {
 inline constexpr auto order_file_catalogue = std::to_array<Phrase>({
     // Files of orders: CSV.
     {"csv_first_row", "row {row} {problem}", "la ligne {row} {problem}"},
-    {"csv_columns", "has {count} columns; the first row names {named}",
-     "a {count} colonnes ; la première ligne en nomme {named}"},
     {"csv_open_quote",
      "has a quote in line {line} that is never closed; everything from there to the end of the file was not "
      "read",

@@ -85,7 +85,6 @@ inline constexpr auto payout_catalogue = std::to_array<Phrase>({
      "Aucune tranche de {id} ne peut être annulée : chacune est terminée ou peut être à sa banque."},
     {"recall_instead", "a recall, which two people of the house ask for",
      "un rappel, demandé par deux personnes de la maison"},
-    {"also_account", "an account or a reference as a filter", "un compte ou une référence comme filtre"},
     {"name_for_bank", "the name of the account's holder, which the bank needs",
      "le nom du titulaire du compte, que la banque exige"},
     {"may_have_left_before_restore",

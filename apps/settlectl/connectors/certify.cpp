@@ -62,7 +62,10 @@ int certify_connector(const Context& context, CertifyFlags o) {
   std::erase_if(o.payment, [](const auto& field) { return field.second.empty(); });
   const auto path = connector_path(o.name) + "/certification";
   const auto report = parsed(o.last ? client.get(path) : client.post(path, dumped(o.payment)), client.url());
-  context.json ? print(verbatim(dumped(report))) : print_certification(report);
+  if (context.json)
+    print(verbatim(dumped(report)));
+  else
+    print_certification(report);
   return report.at("passed") == true ? exit_ok : exit_failed;
 }
 }  // namespace

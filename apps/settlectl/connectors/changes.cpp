@@ -101,7 +101,8 @@ void list_types(const Context& context, ApiClient& client, const ChangeFlags& o)
                key.at("required") == true ? in_own(say_connector("setting_needed"))
                                           : setting_text(key.at("default")),
                text(key, "allowed")});
-  context.json ? print(verbatim(dumped(*one))) : table.print();
+  if (context.json) return print(verbatim(dumped(*one)));
+  table.print();
 }
 
 void bank_profile(const Context& context, ApiClient& client, const ChangeFlags& o) {
@@ -123,7 +124,8 @@ void bank_profile(const Context& context, ApiClient& client, const ChangeFlags& 
     table.add({text(one, "bic"), text(one, "name"), text(one, "status"),
                setting_text(one.at("supported_rails")), setting_text(one.at("currencies")),
                setting_text(one.at("connectors"))});
-  context.json ? print_json(all) : table.print();
+  if (context.json) return print_json(all);
+  table.print();
 }
 }  // namespace
 

@@ -97,7 +97,10 @@ int show_stats(const Context& context, const ConnectorFlags& o) {
     table.add({text(one, "operation"), moment(one, "since"), text(one, "calls"), text(one, "failures"),
                text(one, "p50_ms"), text(one, "p95_ms"),
                text(stats.at("breakers"), text(one, "operation").c_str())});
-  context.json ? print(verbatim(dumped(stats))) : table.print();
+  if (context.json)
+    print(verbatim(dumped(stats)));
+  else
+    table.print();
   return exit_ok;
 }
 }  // namespace

@@ -80,7 +80,8 @@ void examine_disk(const std::string& folder, Checkup& found) {
   const auto megabytes = grouped(static_cast<long long>(disk.available / 1'000'000));
   if (percent >= 15) return found.ok("disk", say_install("disk_ok", megabytes, percent, folder));
   const auto words = say_install("disk_low", megabytes, percent, folder);
-  disk.available < 1'000'000'000 ? found.fail("disk", words) : found.warn("disk", words);
+  if (disk.available < 1'000'000'000) return found.fail("disk", words);
+  found.warn("disk", words);
 }
 
 void examine_term(const std::string& file, const Certificate& one, Checkup& found) {

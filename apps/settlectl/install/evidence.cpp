@@ -172,7 +172,10 @@ int export_evidence(const Context& context, const EvidenceFlags& o, const std::s
 
 int accept_seals(const Context& context, const EvidenceFlags& o, const std::string& url) {
   reseal(url, own_seal_key(context), SealAnchor::in(context.data_dir), o.reason);
-  context.json ? print_as_json({{"resealed", true}}) : print(say_history("resealed"));
+  if (context.json)
+    print_as_json({{"resealed", true}});
+  else
+    print(say_history("resealed"));
   return exit_ok;
 }
 
@@ -192,7 +195,10 @@ int at_database(const Context& context, const EvidenceFlags& o, decltype(export_
 
 int print_seal_key(const Context& context) {
   const auto key = own_seal_key(context).public_key();
-  context.json ? print_as_json({{"key", key}}) : print(verbatim(key));
+  if (context.json)
+    print_as_json({{"key", key}});
+  else
+    print(verbatim(key));
   return exit_ok;
 }
 }  // namespace

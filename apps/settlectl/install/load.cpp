@@ -179,7 +179,10 @@ int load(const Context& context, const LoadFlags& o) {
                    {"open", booked.open},
                    {"missing", booked.missing}}},
                  {"books_balance", books_balance(client)}});
-  context.json ? print_json({report}) : print_load(report);
+  if (context.json)
+    print_json({report});
+  else
+    print_load(report);
   if (!booked.missing.empty() || report["books_balance"] == false || booked.failed > 0 || !all.errors.empty())
     return exit_failed;
   return booked.open > 0 ? exit_pending : exit_ok;

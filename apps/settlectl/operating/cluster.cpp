@@ -47,7 +47,10 @@ void print_cluster(const json& cluster) {
 int show_cluster(const Context& context) {
   ApiClient client(context);
   const auto cluster = fetch(client, "/api/v1/cluster");
-  context.json ? print_json(std::vector<json>(1, cluster)) : print_cluster(cluster);
+  if (context.json)
+    print_json(std::vector<json>(1, cluster));
+  else
+    print_cluster(cluster);
   const json& nodes = cluster.at("nodes");
   const bool has_standby = std::any_of(nodes.begin(), nodes.end(),
                                        [](const json& node) { return node.at("can_take_over") == true; });
@@ -71,8 +74,10 @@ int hand_ledger_over(const Context& context, const std::string& to) {
     if (now.at("reaches_owner") == false ||
         std::none_of(now.at("nodes").begin(), now.at("nodes").end(), is_owner))
       continue;
-    context.json ? print_json(std::vector<json>(1, begun))
-                 : print(say_cluster("handed_over", text(begun, "from"), text(begun, "to")));
+    if (context.json)
+      print_json(std::vector<json>(1, begun));
+    else
+      print(say_cluster("handed_over", text(begun, "from"), text(begun, "to")));
     return exit_ok;
   }
   throw Stop(exit_failed, say_cluster("not_handed_over", text(begun, "to")));

@@ -34,7 +34,10 @@ int print_items(const Context& context, const std::vector<json>& items, const st
                 std::vector<std::string> (*cells)(const json&)) {
   Table table(columns);
   for (const json& item : items) table.add(cells(item));
-  context.json ? print_json(items) : table.print();
+  if (context.json)
+    print_json(items);
+  else
+    table.print();
   return exit_ok;
 }
 

@@ -48,11 +48,17 @@ int show_bank_files(const Context& context, const BankFileFlags& o) {
                              filter("connector", o.connector) + filter("state", o.state),
                          o.limit);
   if (!o.id.empty()) files.insert(files.begin(), fetch(client, path));
-  context.json ? print_json(files) : print_bank_files(files);
+  if (context.json)
+    print_json(files);
+  else
+    print_bank_files(files);
   if (o.id.empty() || files.front().at("payments") == 0) return exit_ok;
   const auto payments = all_pages(client, path + "/payments?limit=200");
   if (!context.json) std::puts("");
-  context.json ? print_json(payments) : print_slices(payments);
+  if (context.json)
+    print_json(payments);
+  else
+    print_slices(payments);
   return exit_ok;
 }
 

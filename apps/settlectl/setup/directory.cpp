@@ -54,7 +54,8 @@ void load_directory(const Context& context, const DirectoryFlags& o) {
   const auto story =
       parsed(client.send("PUT", "/api/v1/records/bank_directory/" + country, dumped(body)), client.url());
   if (context.json) return print(verbatim(dumped(story)));
-  story.at("proposal").is_null() ? print(say_beneficiary("directory_unchanged")) : print_proposal(story);
+  if (story.at("proposal").is_null()) return print(say_beneficiary("directory_unchanged"));
+  print_proposal(story);
 }
 
 void show_directory(const Context& context, const DirectoryFlags& o) {
@@ -81,7 +82,8 @@ void find_in_directory(const Context& context, const DirectoryFlags& o) {
                    {"name", bank->name}};
   Table table({"IBAN", "code", "BIC", heading("col_name")});
   table.add({text(found, "iban"), bank->code, bank->bic, bank->name});
-  context.json ? print(verbatim(dumped(found))) : table.print();
+  if (context.json) return print(verbatim(dumped(found)));
+  table.print();
 }
 }  // namespace
 

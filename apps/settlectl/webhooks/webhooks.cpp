@@ -97,8 +97,10 @@ int test_webhook(const Context& context, ApiClient& client, const WebhookFlags& 
 
 int resend_deliveries(const Context& context, ApiClient& client, const WebhookFlags& o) {
   const json done = parsed(client.post(o.path() + "/resend", dumped(o.body)), client.url());
-  context.json ? print_json({&done, &done + 1})
-               : print(say_webhook("ctl_deliveries_queued", text(done, "queued")));
+  if (context.json)
+    print_json({&done, &done + 1});
+  else
+    print(say_webhook("ctl_deliveries_queued", text(done, "queued")));
   return exit_ok;
 }
 

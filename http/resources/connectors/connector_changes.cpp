@@ -21,8 +21,10 @@ Task propose_connector(const Call& call, Kind kind, ChangeRecord change) {
     context.ask<ManagerAnswer>(
         &FrontActors::connector_manager, check, asker,
         [=](PendingRequest& t, const ManagerAnswer& checked) {
-          checked.refusals.empty() ? propose(context, asker)
-                                   : t.refuse(problem_of(checked.refusals, MoneyState::untouched));
+          if (checked.refusals.empty())
+            propose(context, asker);
+          else
+            t.refuse(problem_of(checked.refusals, MoneyState::untouched));
         },
         &FrontLimits::job_max);
   };

@@ -43,10 +43,11 @@ Task reset_circuit(Call& call) {
                              body_of(call, parse_cancellation(call.request.body)).value_or("")};
   return [request, show = all ? ask_all() : ask_one(ReadConnectors{name})](FrontContext context,
                                                                            const PendingPtr& asker) {
-    context.ask<ManagerAnswer>(
-        &FrontActors::connector_manager, request, asker, [=](PendingRequest& t, const ManagerAnswer& done) {
-          done.refusals.empty() ? show(context, asker) : t.decline(done.refusals.front());
-        });
+    context.ask<ManagerAnswer>(&FrontActors::connector_manager, request, asker,
+                               [=](PendingRequest& t, const ManagerAnswer& done) {
+                                 if (done.refusals.empty()) return show(context, asker);
+                                 t.decline(done.refusals.front());
+                               });
   };
 }
 

@@ -136,8 +136,8 @@ Task retry(Call& call) {
   return [id = *id, caller = call.acting(), trace_id = call.request.trace_id](FrontContext context,
                                                                               const PendingPtr& asker) {
     retry_settlement(context, asker, caller, id, trace_id, [asker](const Submission& one) {
-      one.kind == Submission::Kind::refused ? asker->refuse(problem_of(one))
-                                            : asker->answer(receipt(one, *asker));
+      if (one.kind == Submission::Kind::refused) return asker->refuse(problem_of(one));
+      asker->answer(receipt(one, *asker));
     });
   };
 }

@@ -44,7 +44,8 @@ void answer_new(FrontContext context, const PendingPtr& asker, const Submission&
   const auto patience = asker->orders->wait;
   if (!patience) return answer_receipt(*asker, first, replayed);
   await_payment(context, asker, first->id, *patience, [=](const PaymentView* now) {
-    now ? answer_waited(*asker, *now, replayed) : answer_receipt(*asker, first, replayed);
+    if (now) return answer_waited(*asker, *now, replayed);
+    answer_receipt(*asker, first, replayed);
   });
 }
 

@@ -87,9 +87,8 @@ Task create_refund(Call& call) {
       if (made.refusal.field == "path:id") made.refusal.field = "/payment";
       if (refused_or_failed(*asker, made)) return;
       const auto answer = [=](const PaymentView* now) { answer_new_refund(*asker, payment, made, now); };
-      stays_inside(made.settlement->order)
-          ? answer(nullptr)
-          : await_payment(context, asker, made.settlement->id, patience, answer);
+      if (stays_inside(made.settlement->order)) return answer(nullptr);
+      await_payment(context, asker, made.settlement->id, patience, answer);
     });
   };
 }

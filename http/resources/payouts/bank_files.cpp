@@ -53,11 +53,12 @@ Task with_file(Call& call,
                const std::function<void(FrontContext, const PendingPtr&, const BankFile&)>& then) {
   return [then, id = id_in_path<BankFileId>(call).value_or(BankFileId{})](FrontContext context,
                                                                           const PendingPtr& asker) {
-    context.ask<BankFilePage>(
-        &FrontActors::payouts, ListBankFiles{id}, asker, [=](PendingRequest&, const BankFilePage& found) {
-          !id || found.files.empty() ? asker->decline(not_found(say_bank_file("no_such_bank_file")))
-                                     : then(context, asker, found.files.front());
-        });
+    context.ask<BankFilePage>(&FrontActors::payouts, ListBankFiles{id}, asker,
+                              [=](PendingRequest&, const BankFilePage& found) {
+                                if (!id || found.files.empty())
+                                  return asker->decline(not_found(say_bank_file("no_such_bank_file")));
+                                then(context, asker, found.files.front());
+                              });
   };
 }
 

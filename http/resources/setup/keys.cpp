@@ -192,8 +192,8 @@ Task store_rotation(const ChangeRecord& stored, const ChangeRecord& ended, const
                                         if (!refused(last, found)) show_new(last, records, made, now);
                                       });
           };
-          stored.caller.participant.empty() ? end_old()
-                                            : unless_overtaken(context, asker, stored, ended.name, end_old);
+          if (stored.caller.participant.empty()) return end_old();
+          unless_overtaken(context, asker, stored, ended.name, end_old);
         });
   };
 }

@@ -1,3 +1,5 @@
+// Writes a client's pain.001, for the tests of its reader.
+#pragma once
 #include "formats/orders/pain001.hpp"
 #include "formats/sheets/decimal_sum.hpp"
 #include "text/encoding/markup.hpp"
@@ -7,18 +9,37 @@
 #include <sstream>
 
 namespace settled {
-namespace {
-pugi::xml_node add(pugi::xml_node parent, const char* name) { return parent.append_child(name); }
-void add(pugi::xml_node parent, const char* name, const std::string& text) {
+
+enum class Pain001Version { v03, v09 };
+
+/// One PmtInf block to write. REQUIRES: all its orders have the same from_bank and settlement_date.
+struct Pain001Block {
+  std::string id;
+  std::string debtor, debtor_account;
+  struct Transfer {
+    SettlementOrder order;
+    std::string creditor, creditor_account, remittance;
+  };
+  std::vector<Transfer> transfers;
+};
+struct Pain001File {
+  std::string message_id;
+  std::string created_at;  // such as 2026-11-20T08:00:00Z
+  std::string initiator;
+  std::vector<Pain001Block> blocks;
+};
+
+inline pugi::xml_node add(pugi::xml_node parent, const char* name) { return parent.append_child(name); }
+inline void add(pugi::xml_node parent, const char* name, const std::string& text) {
   parent.append_child(name).text().set(xml_characters(text).c_str());
 }
 
-void add_counts(pugi::xml_node parent, const DecimalSum& sum, std::size_t transfers) {
+inline void add_counts(pugi::xml_node parent, const DecimalSum& sum, std::size_t transfers) {
   add(parent, "NbOfTxs", std::to_string(transfers));
   add(parent, "CtrlSum", sum.text());
 }
 
-void add_account(pugi::xml_node parent, const char* name, const std::string& number) {
+inline void add_account(pugi::xml_node parent, const char* name, const std::string& number) {
   auto id = add(add(parent, name), "Id");
   const bool iban = number.size() >= 5 && number[0] >= 'A' && number[0] <= 'Z' && number[1] >= 'A' &&
                     number[1] <= 'Z' && number[2] >= '0' && number[2] <= '9' && number[3] >= '0' &&
@@ -29,13 +50,14 @@ void add_account(pugi::xml_node parent, const char* name, const std::string& num
     add(add(id, "Othr"), "Id", number);
 }
 
-void add_agent(pugi::xml_node parent, const char* name, const std::string& bank, Pain001Version version) {
+inline void add_agent(pugi::xml_node parent, const char* name, const std::string& bank,
+                      Pain001Version version) {
   add(add(add(parent, name), "FinInstnId"), version == Pain001Version::v09 ? "BICFI" : "BIC", bank);
 }
 
 /// HIGH is an instruction priority. URGENT and SEPA are service levels, and version .03 allows only one of
 /// these.
-void add_type(pugi::xml_node parent, const SettlementOrder& order, Pain001Version version) {
+inline void add_type(pugi::xml_node parent, const SettlementOrder& order, Pain001Version version) {
   auto info = add(parent, "PmtTpInf");
   add(info, "InstrPrty", order.priority == Priority::NORMAL ? "NORM" : "HIGH");
   const bool urgent = order.priority == Priority::URGENT;
@@ -50,7 +72,8 @@ DecimalSum sum_of(const Pain001Block& block) {
   return sum;
 }
 
-void add_transfer(pugi::xml_node block, const Pain001Block::Transfer& transfer, Pain001Version version) {
+inline void add_transfer(pugi::xml_node block, const Pain001Block::Transfer& transfer,
+                         Pain001Version version) {
   const auto& order = transfer.order;
   auto node = add(block, "CdtTrfTxInf");
   add(add(node, "PmtId"), "EndToEndId", order.obligation_id);
@@ -63,9 +86,10 @@ void add_transfer(pugi::xml_node block, const Pain001Block::Transfer& transfer, 
   if (!transfer.creditor_account.empty()) add_account(node, "CdtrAcct", transfer.creditor_account);
   if (!transfer.remittance.empty()) add(add(node, "RmtInf"), "Ustrd", transfer.remittance);
 }
-}  // namespace
 
-std::string write_pain001(const Pain001File& file, Pain001Version version) {
+/// The result is valid against the schema of its version. REQUIRES: ids have 1–35 characters, names have
+/// 1–140, and dates are set.
+inline std::string write_pain001(const Pain001File& file, Pain001Version version) {
   pugi::xml_document document;
   auto declaration = document.prepend_child(pugi::node_declaration);
   declaration.append_attribute("version") = "1.0";
