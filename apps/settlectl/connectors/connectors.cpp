@@ -1,6 +1,7 @@
 // settlectl connector: how connectors are set up, and what they have said to their banks.
 #include "text/catalogue/banks/connectors.hpp"
 
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/connectors/connector_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/titles.hpp"
@@ -23,13 +24,15 @@ int print_connectors(const Context& context, const std::vector<json>& all) {
     print_json(all);
     return work ? exit_ok : exit_failed;
   }
-  Table table({heading("col_name"), "type", say_connector("head_banks"), say_connector("head_status"),
-               right(say_connector("head_priority")), heading("col_state"), "source"});
-  for (const json& c : all)
-    table.add({text(c, "name"), text(c, "type"),
-               setting_text(c.at("banks").empty() ? json("*") : c.at("banks")), text(c, "status"),
-               text(c, "priority"), text(c, "state"), text(c, "source")});
-  table.print();
+  print_table(
+      all, {{heading("col_name"), "name"},
+            {"type", "type"},
+            {say_connector("head_banks"),
+             [&](const json& c) { return setting_text(c.at("banks").empty() ? json("*") : c.at("banks")); }},
+            {say_connector("head_status"), "status"},
+            {right(say_connector("head_priority")), "priority"},
+            {heading("col_state"), "state"},
+            {"source", "source"}});
   for (const json& c : all)
     for (const char* words : {"trouble", "text"})
       if (!text(c, words).empty()) print_line(text(c, "name") + ": " + text(c, words));

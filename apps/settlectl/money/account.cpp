@@ -1,5 +1,6 @@
 // settlectl account open | fund | list | show.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -24,16 +25,20 @@ std::vector<json> find_accounts(ApiClient& client, const std::string& kind, cons
 }
 
 void print_accounts(const std::vector<json>& accounts) {
-  Table table({"id", heading("col_kind"), heading("col_holder"), heading("col_currency"),
-               right(heading("col_balance")), right(heading("col_held")), right(heading("col_available")),
-               heading("col_name")});
-  for (const auto& a : accounts)
-    table.add({text(a, "id"), text(a, "kind"), text(a, "msisdn") + text(a, "bank"),
-               a.value("default", false) ? in_own(say_ctl("ctl_default_account", text(a, "currency")))
-                                         : text(a, "currency"),
-               grouped(text(a, "balance")), grouped(text(a, "held")), grouped(text(a, "available")),
-               text(a, "name")});
-  table.print();
+  print_table(accounts,
+              {{"id", "id"},
+               {heading("col_kind"), "kind"},
+               {heading("col_holder"), [&](const json& a) { return text(a, "msisdn") + text(a, "bank"); }},
+               {heading("col_currency"),
+                [&](const json& a) {
+                  return a.value("default", false)
+                             ? in_own(say_ctl("ctl_default_account", text(a, "currency")))
+                             : text(a, "currency");
+                }},
+               {right(heading("col_balance")), "balance", figure},
+               {right(heading("col_held")), "held", figure},
+               {right(heading("col_available")), "available", figure},
+               {heading("col_name"), "name"}});
 }
 
 /// True if a credit line or a tier waits for a second person. Then it has said so.
@@ -173,12 +178,12 @@ int account_show(const Context& context, const std::string& id) {
     return exit_ok;
   }
   std::puts("");
-  Table table({right(heading("col_entry")), heading("col_at"), heading("col_journal"), heading("col_side"),
-               right(heading("col_amount")), right(heading("col_balance_after"))});
-  for (const auto& e : entries)
-    table.add({text(e, "version"), text(e, "at"), text(e, "journal"), text(e, "direction"),
-               grouped(text(e, "amount")), grouped(text(e, "balance_after"))});
-  table.print();
+  print_table(entries, {{right(heading("col_entry")), "version"},
+                        {heading("col_at"), "at"},
+                        {heading("col_journal"), "journal"},
+                        {heading("col_side"), "direction"},
+                        {right(heading("col_amount")), "amount", figure},
+                        {right(heading("col_balance_after")), "balance_after", figure}});
   return exit_ok;
 }
 

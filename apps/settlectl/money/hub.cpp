@@ -1,6 +1,7 @@
 // settlectl hub: settlements of a payment scheme's hub. Who has settled, who is missing, and how much time is
 // left.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -58,12 +59,12 @@ void print_head(const json& one) {
 void print_whole(const json& one) {
   print_head(one);
   print_line("  " + text(one, "rule"));
-  Table participants({"participant", heading("col_pays"), right(heading("col_amount")), heading("col_state"),
-                      heading("col_reference"), heading("col_notified")});
-  for (const auto& p : one.at("participants"))
-    participants.add({text(p, "name"), text(p, "pays"), money(p), text(p, "state"), text(p, "reference"),
-                      moment(p, "notified_at")});
-  participants.print();
+  print_table(one.at("participants"), {{"participant", "name"},
+                                       {heading("col_pays"), "pays"},
+                                       {right(heading("col_amount")), money},
+                                       {heading("col_state"), "state"},
+                                       {heading("col_reference"), "reference"},
+                                       {heading("col_notified"), "notified_at", moment}});
   for (const auto& notice : one.at("open_notices"))
     print_line("  " + text(notice, "state") + "  " + text(notice, "participant") + ' ' + money(notice) + ' ' +
                text(notice, "reference") +

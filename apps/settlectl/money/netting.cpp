@@ -2,6 +2,7 @@
 #include "domain/settlements/netting.hpp"
 
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/input_file.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -93,12 +94,12 @@ void check_words(const NettingFlags& o) {
 }
 
 void print_totals(const json& netting) {
-  Table table({heading("col_currency"), right("obligations"), right(heading("col_gross")),
-               right(heading("col_settled_pair_by_pair")), right(heading("col_settled_net"))});
-  for (const auto& t : netting.value("totals", json::array()))
-    table.add({text(t, "currency"), text(t, "obligations"), grouped(text(t, "gross")),
-               grouped(text(t, "bilateral")), grouped(text(t, "multilateral"))});
-  table.print();
+  print_table(netting.value("totals", json::array()),
+              {{heading("col_currency"), "currency"},
+               {right("obligations"), "obligations"},
+               {right(heading("col_gross")), "gross", figure},
+               {right(heading("col_settled_pair_by_pair")), "bilateral", figure},
+               {right(heading("col_settled_net")), "multilateral", figure}});
 }
 
 void print_positions(const json& netting) {

@@ -2,6 +2,7 @@
 #include "text/catalogue/payments.hpp"
 
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/wallets/payment_route.hpp"
@@ -63,12 +64,13 @@ void print_payment(const json& payment) {
 void print_legs(const json& payment) {
   std::puts("");
   print_line(say_payment("ctl_legs"));
-  Table table({say_payment("head_kind"), say_payment("head_operator"), right(say_payment("head_amount")),
-               say_payment("head_state"), "id"});
-  for (const auto& leg : payment.at("legs"))
-    table.add({in_own(kind_in_words(text(leg, "kind"))), text(leg, "operator"), money(leg), shown_state(leg),
-               text(leg, "id")});
-  table.print();
+  print_table(
+      payment.at("legs"),
+      {{say_payment("head_kind"), [&](const json& leg) { return in_own(kind_in_words(text(leg, "kind"))); }},
+       {say_payment("head_operator"), "operator"},
+       {right(say_payment("head_amount")), money},
+       {say_payment("head_state"), [&](const json& leg) { return shown_state(leg); }},
+       {"id", "id"}});
 }
 
 /// Each operator with its terms, or the reason why it cannot take the payment.

@@ -1,5 +1,6 @@
 // settlectl send, refund, transfers: money between wallets.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -19,12 +20,13 @@ struct TransferFlags {
 };
 
 void print_transfers(const std::vector<json>& transfers) {
-  Table table({heading("col_transfer"), heading("col_status"), right(heading("col_amount")),
-               right(heading("col_fee")), heading("col_from"), heading("col_to"), heading("col_created")});
-  for (const auto& t : transfers)
-    table.add({text(t, "id"), text(t, "status"), money(t), grouped(text(t, "fee")), text(t, "sender_msisdn"),
-               text(t, "receiver_msisdn"), moment(t, "created_at")});
-  table.print();
+  print_table(transfers, {{heading("col_transfer"), "id"},
+                          {heading("col_status"), "status"},
+                          {right(heading("col_amount")), money},
+                          {right(heading("col_fee")), "fee", figure},
+                          {heading("col_from"), "sender_msisdn"},
+                          {heading("col_to"), "receiver_msisdn"},
+                          {heading("col_created"), "created_at", moment}});
 }
 
 /// Sends a request that moves money, and shows the transfer that it made.

@@ -1,5 +1,6 @@
 // settlectl unknowns, actions, held, decide, cancel, compensate: decisions, most of which need two people.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/operating/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -28,14 +29,17 @@ int list_unknowns(const Context& context, const std::string& settlement) {
     print(say_ctl("ctl_no_unknowns"));
     return exit_ok;
   }
-  Table table({heading("col_settlement"), right(heading("col_amount")), heading("col_from"),
-               heading("col_to"), heading("col_open_for"), heading("col_asks"), heading("col_last_word"),
-               heading("col_break"), heading("col_asked_for")});
-  for (const auto& u : unknowns)
-    table.add({text(u, "settlement"), money(u), text(u, "from_bank"), text(u, "to_bank"),
-               coloured(age(u.value("age_s", json())), Colour::violet), text(u, "owner"), text(u, "outcome"),
-               text(u, "break"), text(u, "action")});
-  table.print();
+  print_table(unknowns,
+              {{heading("col_settlement"), "settlement"},
+               {right(heading("col_amount")), money},
+               {heading("col_from"), "from_bank"},
+               {heading("col_to"), "to_bank"},
+               {heading("col_open_for"),
+                [&](const json& u) { return coloured(age(u.value("age_s", json())), Colour::violet); }},
+               {heading("col_asks"), "owner"},
+               {heading("col_last_word"), "outcome"},
+               {heading("col_break"), "break"},
+               {heading("col_asked_for"), "action"}});
   print_err(say_ctl("ctl_funds_stay_held"));
   return exit_ok;
 }
@@ -118,14 +122,15 @@ int list_actions(const Context& context, const std::string& state, const std::st
     if (others.empty() && sees_all) print(pending ? say_ctl("ctl_no_actions") : say_ctl("ctl_empty_list"));
     return exit_ok;
   }
-  Table table({heading("col_action"), heading("col_kind"), heading("col_verdict"), heading("col_settlement"),
-               heading("col_state"), heading("col_asked_for_by"), heading("col_at"),
-               heading("col_approved_by"), heading("col_reason")});
-  for (const auto& a : actions)
-    table.add({text(a, "id"), text(a, "kind"), text(a, "verdict"), text(a, "settlement"), text(a, "state"),
-               text(a, "requested_by"), moment(a, "requested_at"), text(a, "approved_by"),
-               text(a, "reason")});
-  table.print();
+  print_table(actions, {{heading("col_action"), "id"},
+                        {heading("col_kind"), "kind"},
+                        {heading("col_verdict"), "verdict"},
+                        {heading("col_settlement"), "settlement"},
+                        {heading("col_state"), "state"},
+                        {heading("col_asked_for_by"), "requested_by"},
+                        {heading("col_at"), "requested_at", moment},
+                        {heading("col_approved_by"), "approved_by"},
+                        {heading("col_reason"), "reason"}});
   return exit_ok;
 }
 

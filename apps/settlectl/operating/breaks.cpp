@@ -1,5 +1,6 @@
 // settlectl breaks, locks: lists the breaks and the holds, and closes breaks.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -27,21 +28,15 @@ int list_breaks(const Context& context, const BreakFlags& o) {
   ApiClient client(context);
   const auto breaks = all_pages(
       client, "/api/v1/breaks?limit=200" + filter("state", o.state) + filter("settlement", o.settlement));
-  if (context.json) {
-    print_json(breaks);
-    return exit_ok;
-  }
-  if (breaks.empty()) {
-    print(say_ctl("ctl_no_breaks"));
-    return exit_ok;
-  }
-  Table table({heading("col_break"), heading("col_kind"), heading("col_state"), heading("col_settlement"),
-               right(heading("col_amount")), heading("col_since"), heading("col_owner"),
-               heading("col_detail")});
-  for (const auto& b : breaks)
-    table.add({text(b, "id"), text(b, "kind"), text(b, "state"), text(b, "settlement"), money(b),
-               moment(b, "opened_at"), text(b, "owner"), detail_of_break(b)});
-  table.print();
+  print_list(context, breaks, say_ctl("ctl_no_breaks"),
+             {{heading("col_break"), "id"},
+              {heading("col_kind"), "kind"},
+              {heading("col_state"), "state"},
+              {heading("col_settlement"), "settlement"},
+              {right(heading("col_amount")), money},
+              {heading("col_since"), "opened_at", moment},
+              {heading("col_owner"), "owner"},
+              {heading("col_detail"), [&](const json& b) { return detail_of_break(b); }}});
   return exit_ok;
 }
 
@@ -78,22 +73,17 @@ int list_locks(const Context& context, const BreakFlags& o) {
   ApiClient client(context);
   const auto locks = all_pages(client, "/api/v1/fund-locks?limit=200" + filter("state", o.state) +
                                            filter("settlement", o.settlement) + filter("account", o.account));
-  if (context.json) {
-    print_json(locks);
-    return exit_ok;
-  }
-  if (locks.empty()) {
-    print(o.state.empty() ? say_ctl("ctl_no_holds") : say_ctl("ctl_empty_list"));
-    return exit_ok;
-  }
-  Table table({heading("col_settlement"), heading("col_state"), right(heading("col_amount")),
-               heading("col_from"), heading("col_to"), heading("col_priority"), heading("col_status"),
-               heading("col_since"), heading("col_expires"), heading("col_why")});
-  for (const auto& l : locks)
-    table.add({text(l, "settlement"), text(l, "state"), money(l), text(l, "from_bank"), text(l, "to_bank"),
-               text(l, "priority"), shown_status(text(l, "status")), moment(l, "placed_at"),
-               moment(l, "expires_at"), text(l, "why")});
-  table.print();
+  print_list(context, locks, o.state.empty() ? say_ctl("ctl_no_holds") : say_ctl("ctl_empty_list"),
+             {{heading("col_settlement"), "settlement"},
+              {heading("col_state"), "state"},
+              {right(heading("col_amount")), money},
+              {heading("col_from"), "from_bank"},
+              {heading("col_to"), "to_bank"},
+              {heading("col_priority"), "priority"},
+              {heading("col_status"), [&](const json& l) { return shown_status(text(l, "status")); }},
+              {heading("col_since"), "placed_at", moment},
+              {heading("col_expires"), "expires_at", moment},
+              {heading("col_why"), "why"}});
   return exit_ok;
 }
 }  // namespace

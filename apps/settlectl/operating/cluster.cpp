@@ -3,6 +3,7 @@
 
 #include "apps/settlectl/client/api_client.hpp"
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -22,13 +23,13 @@ std::string role_of(const json& node) {
 
 void print_cluster(const json& cluster) {
   if (cluster.at("answered_by").is_null()) return print(say_cluster("cluster_none"));
-  Table table({say_cluster("col_node"), say_cluster("col_node_role"), say_cluster("col_node_address"),
-               say_cluster("col_node_version"), right(say_cluster("col_node_schema")),
-               right(say_cluster("col_node_lag"))});
-  for (const auto& node : cluster.at("nodes"))
-    table.add({text(node, "name"), role_of(node), text(node, "address"), text(node, "version"),
-               text(node, "schema"), text(node, "lag_events")});
-  table.print();
+  print_table(cluster.at("nodes"),
+              {{say_cluster("col_node"), "name"},
+               {say_cluster("col_node_role"), [&](const json& node) { return role_of(node); }},
+               {say_cluster("col_node_address"), "address"},
+               {say_cluster("col_node_version"), "version"},
+               {right(say_cluster("col_node_schema")), "schema"},
+               {right(say_cluster("col_node_lag")), "lag_events"}});
   for (const auto& node : cluster.at("nodes"))
     if (!node.at("trouble").is_null())
       print(say_cluster("node_has_trouble", text(node, "name"), text(node, "trouble")));

@@ -1,4 +1,5 @@
 // settlectl bank-files: what we have written for banks, and what they have sent.
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/payouts/slices.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -22,13 +23,16 @@ struct BankFileFlags {
 
 void print_bank_files(const std::vector<json>& files) {
   if (files.empty()) return print(say_ctl("ctl_empty_list"));
-  Table table({say_proof("col_file"), say_ctl("ctl_connector"), heading("col_kind"), heading("col_state"),
-               right(say_ctl("ctl_payments")), heading("col_created")});
-  for (const json& one : files)
-    table.add({text(one, "id"), (text(one, "direction") == "in" ? "← " : "→ ") + text(one, "connector"),
-               text(one, "format"), text(one, "state"), one.at("payments") == 0 ? "" : text(one, "payments"),
-               moment(one, "created_at")});
-  table.print();
+  print_table(files, {{say_proof("col_file"), "id"},
+                      {say_ctl("ctl_connector"),
+                       [&](const json& one) {
+                         return (text(one, "direction") == "in" ? "← " : "→ ") + text(one, "connector");
+                       }},
+                      {heading("col_kind"), "format"},
+                      {heading("col_state"), "state"},
+                      {right(say_ctl("ctl_payments")),
+                       [&](const json& one) { return one.at("payments") == 0 ? "" : text(one, "payments"); }},
+                      {heading("col_created"), "created_at", moment}});
   for (const json& one : files)
     if (const auto why = text(one, "problem"); !why.empty())
       print_line(text(one, "name").append(": ").append(why));

@@ -1,4 +1,5 @@
 // settlectl payout: money to accounts at banks, and dead letters.
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/payouts/slices.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -118,12 +119,13 @@ int list_payouts(const Context& context, ApiClient& client, const PayoutFlags& o
   std::string path = "/api/v1/payouts?limit=200";
   for (const auto& [name, value] : o.fields) path += filter(name, value);
   return print_list(context, all_pages(client, path, o.limit), [](const std::vector<json>& payouts) {
-    Table table({"id", right(heading("col_amount")), heading("col_to"), heading("col_status"),
-                 heading("col_reference"), heading("col_created")});
-    for (const json& one : payouts)
-      table.add({text(one, "id"), money(one), beneficiary_of(one), shown_status(text(one, "status")),
-                 text(one, "reference"), moment(one, "created_at")});
-    table.print();
+    print_table(payouts,
+                {{"id", "id"},
+                 {right(heading("col_amount")), money},
+                 {heading("col_to"), [&](const json& one) { return beneficiary_of(one); }},
+                 {heading("col_status"), [&](const json& one) { return shown_status(text(one, "status")); }},
+                 {heading("col_reference"), "reference"},
+                 {heading("col_created"), "created_at", moment}});
   });
 }
 
@@ -156,12 +158,15 @@ void add_beneficiary(CLI::App* c, PayoutFlags& o) {
 }  // namespace
 
 void print_slices(const std::vector<json>& slices) {
-  Table table({heading("col_settlement"), right(heading("col_amount")), heading("col_to"),
-               say_ctl("ctl_connector"), heading("col_status"), say_proof("col_file")});
-  for (const json& one : slices)
-    table.add({text(one, "id"), money(one), beneficiary_of(one), text(one, "connector"),
-               text(one, one.at("status").is_null() ? "at_bank" : "status"), text(one, "file")});
-  table.print();
+  print_table(
+      slices,
+      {{heading("col_settlement"), "id"},
+       {right(heading("col_amount")), money},
+       {heading("col_to"), [&](const json& one) { return beneficiary_of(one); }},
+       {say_ctl("ctl_connector"), "connector"},
+       {heading("col_status"),
+        [&](const json& one) { return text(one, one.at("status").is_null() ? "at_bank" : "status"); }},
+       {say_proof("col_file"), "file"}});
   for (const json& one : slices)
     for (const char* remark : {"detail", "bank_words", "recall", "recall_reason"})
       if (const auto words = text(one, remark); !words.empty())

@@ -1,5 +1,6 @@
 // settlectl key: what proves a client to the API.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/controls.hpp"
@@ -115,13 +116,14 @@ int list_keys(const Context& context, const KeyFlags& o) {
     print_json(found);
     return exit_ok;
   }
-  Table table({heading("col_key"), "client", heading("col_begins_with"), heading("col_state"),
-               heading("col_made"), heading("col_by"), heading("col_ends"), heading("col_last_used")});
-  for (const json& key : found)
-    table.add({text(key, "id"), text(key, "client"), text(key, "begins_with"), text(key, "state"),
-               moment(key, "created_at"), text(key, "created_by"), moment(key, "expires_at"),
-               moment(key, "last_used_at")});
-  table.print();
+  print_table(found, {{heading("col_key"), "id"},
+                      {"client", "client"},
+                      {heading("col_begins_with"), "begins_with"},
+                      {heading("col_state"), "state"},
+                      {heading("col_made"), "created_at", moment},
+                      {heading("col_by"), "created_by"},
+                      {heading("col_ends"), "expires_at", moment},
+                      {heading("col_last_used"), "last_used_at", moment}});
   return exit_ok;
 }
 }  // namespace

@@ -1,5 +1,6 @@
 // settlectl participant, client, record: who may use the API, and other settings that are records.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/controls.hpp"
@@ -73,12 +74,11 @@ int list(const Context& context, const std::string& kind) {
     print_json(found);
     return exit_ok;
   }
-  Table table(
-      {verbatim(kind), heading("col_value"), "version", heading("col_since"), heading("col_changed_by")});
-  for (const json& one : found)
-    table.add({text(one, "name"), dumped(one.at("value")), text(one, "version"), moment(one, "valid_from"),
-               text(one, "changed_by")});
-  table.print();
+  print_table(found, {{verbatim(kind), "name"},
+                      {heading("col_value"), [&](const json& one) { return dumped(one.at("value")); }},
+                      {"version", "version"},
+                      {heading("col_since"), "valid_from", moment},
+                      {heading("col_changed_by"), "changed_by"}});
   return exit_ok;
 }
 

@@ -1,4 +1,5 @@
 // settlectl reconcile, proof, match: the comparison of our accounts with their statements.
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/statements/statement_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/banks/proof.hpp"
@@ -174,18 +175,17 @@ void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>&
 
 void print_reports(const json& reports) {
   if (reports.empty()) return;
-  Table table({say_proof("col_our_account"), heading("col_bank"), say_proof("item_date"),
-               right(say_proof("col_in_books")), right(say_proof("col_at_bank")),
-               right(say_proof("col_unexplained")), heading("col_currency"),
-               right(say_proof("col_open_lines")), right(say_proof("col_open_entries")), right("suggestions"),
-               right(say_proof("col_breaks"))});
-  for (const json& report : reports)
-    table.add({text(report, "account"), text(report, "bank"), text(report, "date"),
-               grouped(text(report, "book_balance")), grouped(text(report, "bank_balance")),
-               grouped(text(report, "unexplained")), text(report, "currency"),
-               grouped(text(report, "unmatched_lines")), grouped(text(report, "unmatched_entries")),
-               text(report, "suggestions"), text(report, "breaks")});
-  table.print();
+  print_table(reports, {{say_proof("col_our_account"), "account"},
+                        {heading("col_bank"), "bank"},
+                        {say_proof("item_date"), "date"},
+                        {right(say_proof("col_in_books")), "book_balance", figure},
+                        {right(say_proof("col_at_bank")), "bank_balance", figure},
+                        {right(say_proof("col_unexplained")), "unexplained", figure},
+                        {heading("col_currency"), "currency"},
+                        {right(say_proof("col_open_lines")), "unmatched_lines", figure},
+                        {right(say_proof("col_open_entries")), "unmatched_entries", figure},
+                        {right("suggestions"), "suggestions"},
+                        {right(say_proof("col_breaks")), "breaks"}});
   if (std::any_of(reports.begin(), reports.end(), needs_a_person)) print(say_proof("work_is_left"));
 }
 

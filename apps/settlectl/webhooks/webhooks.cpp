@@ -2,6 +2,7 @@
 #include "text/catalogue/webhooks.hpp"
 
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -39,15 +40,15 @@ void print_webhooks(const Context& context, const std::vector<json>& all) {
 }
 
 void print_deliveries(const Context& context, const std::vector<json>& all) {
-  if (context.json) return print_json(all);
-  if (all.empty()) return print(say_ctl("ctl_empty_list"));
-  Table table({"#", "type", "id", heading("col_state"), right(say_webhook("col_tries")),
-               say_webhook("col_last_answer"), say_webhook("col_next_try")});
-  for (const json& one : all)
-    table.add({text(one, "number"), text(one, "type"), text(one, "subject"), text(one, "state"),
-               text(one, "attempts"), text(one, one.at("error").is_null() ? "status" : "error"),
-               moment(one, "next_at")});
-  table.print();
+  print_list(context, all, say_ctl("ctl_empty_list"),
+             {{"#", "number"},
+              {"type", "type"},
+              {"id", "subject"},
+              {heading("col_state"), "state"},
+              {right(say_webhook("col_tries")), "attempts"},
+              {say_webhook("col_last_answer"),
+               [&](const json& one) { return text(one, one.at("error").is_null() ? "status" : "error"); }},
+              {say_webhook("col_next_try"), "next_at", moment}});
 }
 
 int print_changed(const Context& context, const ApiClient& client, const Answer& answer) {
