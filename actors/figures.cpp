@@ -23,9 +23,9 @@ void read_accounts(FiguresSelf self, const char* kind) {
       .then(
           [=](AccountPage& page) {
             AccountPage& read = self->state.read[kind];
-            std::move(page.accounts.begin(), page.accounts.end(), std::back_inserter(read.accounts));
+            std::move(page.items.begin(), page.items.end(), std::back_inserter(read.items));
             read.next = page.next;
-            if (!read.next) self->state.settings.on_accounts(std::exchange(read.accounts, {}));
+            if (!read.next) self->state.settings.on_accounts(std::exchange(read.items, {}));
             answered(self);
           },
           [=](const caf::error&) { answered(self); });

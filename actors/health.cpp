@@ -92,7 +92,7 @@ void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
   self->request(sources.reader, sources.patience, ListSettlements{.status = "CONFIRMING", .limit = 200})
       .then(
           [=](const SettlementPage& page) {
-            for (const auto& s : page.settlements) all->report.unknown += s.unknown_since > 0;
+            for (const auto& s : page.items) all->report.unknown += s.unknown_since > 0;
             all->part_done();
           },
           [=](const caf::error&) { all->part_done(); });

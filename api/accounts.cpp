@@ -8,9 +8,9 @@ void find_account(const FrontContext& context, const RequesterPtr& requester, Ac
                   const std::function<void(const Account&)>& then, const char* field) {
   context.ask<AccountPage>(&FrontActors::reader, ReadAccount{id}, requester,
                            [then, field](Requester& asker, const AccountPage& found) {
-                             if (found.accounts.empty() || !sees(asker.viewer, found.accounts.front()))
+                             if (found.items.empty() || !sees(asker.viewer, found.items.front()))
                                return asker.decline({Errc::not_found, field, say_account("no_such_account")});
-                             then(found.accounts.front());
+                             then(found.items.front());
                            });
 }
 

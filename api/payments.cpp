@@ -15,7 +15,7 @@ void follow_leg(const FrontContext& context, const RequesterPtr& requester, Sett
                 const std::function<void(const PaymentView*)>& then) {
   using namespace std::chrono;
   const auto go_on = [=](const PaymentPage& found) {
-    const PaymentView payment = as_seen(requester->viewer, found.payments.at(0));
+    const PaymentView payment = as_seen(requester->viewer, found.items.at(0));
     const auto refund = refund_in(payment.legs, leg);
     const SettlementId last = refund ? refund->last.id : last_leg(payment.legs).id;
     const bool ended = refund ? has_ended(refund->outcome()) : payment_ended(payment);
@@ -66,9 +66,9 @@ void find_payment(const FrontContext& context, const RequesterPtr& requester, Se
                   const WithPayment& then) {
   context.ask<PaymentPage>(
       &FrontActors::reader, ReadPayment{id}, requester, [then](Requester& asker, const PaymentPage& found) {
-        if (found.payments.empty() || !owns(asker.viewer, found.payments.front().legs.at(0)))
+        if (found.items.empty() || !owns(asker.viewer, found.items.front().legs.at(0)))
           return asker.decline(not_found(say_payment("no_such_payment"), say_payment("id_of_a_payment")));
-        then(as_seen(asker.viewer, found.payments.front()));
+        then(as_seen(asker.viewer, found.items.front()));
       });
 }
 

@@ -31,9 +31,9 @@ void find_payout(const FrontContext& context, const RequesterPtr& requester, Uui
                  const WithPayout& then) {
   context.ask<PayoutPage>(&FrontActors::payouts, ListPayouts{id, requester->viewer.owner}, requester,
                           [=](Requester& asker, const PayoutPage& found) {
-                            if (!id || found.payouts.empty())
+                            if (!id || found.items.empty())
                               return asker.decline(not_found(say_payout("no_such_payout")));
-                            then(found.payouts.front());
+                            then(found.items.front());
                           });
 }
 
@@ -52,7 +52,7 @@ void await_payout(const FrontContext& context, const RequesterPtr& requester, Se
       [=](const SettlementPtr*) {
         const auto& state = context.self->state;
         context.self->request(state.actors.payouts, state.limits.answer_max, ListPayouts{slice.uuid})
-            .then([=](const PayoutPage& found) { guarded(requester, [&] { go_on(found.payouts.at(0)); }); },
+            .then([=](const PayoutPage& found) { guarded(requester, [&] { go_on(found.items.at(0)); }); },
                   [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
       });
 }

@@ -16,10 +16,10 @@ void find_by_own_id(const FrontContext& context, const RequesterPtr& requester,
                     const ListSettlements& question, const std::string& caller, const WithTransfer& then) {
   const auto choose = [=](Requester& asker, const SettlementPage& page) {
     const bool among_several = !question.caller.empty();
-    if (page.settlements.empty())
+    if (page.items.empty())
       return asker.decline(
           not_found(among_several ? say_payment("several_transfers") : say_account("no_transfer")));
-    if (!page.next || among_several) return then(page.settlements.front());
+    if (!page.next || among_several) return then(page.items.front());
     auto own = question;
     own.caller = caller;
     find_by_own_id(context, requester, own, caller, then);

@@ -8,6 +8,7 @@
 #include "domain/rails/incident.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
+#include "messages/page.hpp"
 
 #include <optional>
 
@@ -79,10 +80,7 @@ struct IncidentView {
   Incident incident;
   Sums in_doubt, waiting;  // now; nothing if it is closed
 };
-struct IncidentPage {
-  std::vector<IncidentView> incidents;
-  Uuid next;
-};
+using IncidentPage = Page<IncidentView>;
 
 /// A connection has another state, or an outage begins or ends. Each is an event. An outage that begins opens
 /// an incident, unless one is open. Sent by actors/rails/bank_watch to ledger/commit/ledger_writer. Answered

@@ -7,6 +7,7 @@
 #include "domain/bulk/file_bytes.hpp"
 #include "messages/notes.hpp"
 #include "messages/operating.hpp"
+#include "messages/page.hpp"
 #include "messages/reading.hpp"
 
 #include <caf/typed_actor.hpp>
@@ -84,10 +85,7 @@ struct ListBulks {
   ListFilter filter = {};
   bool after_changes = false;  // it waits for the changes that are under way
 };
-struct BulkPage {
-  std::vector<BulkView> jobs;
-  Uuid next;  // zero on the last page
-};
+using BulkPage = Page<BulkView>;
 
 /// Rows with their payments: in the order of the file, or first those with a problem.
 struct ReadBulkItems {

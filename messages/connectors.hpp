@@ -4,6 +4,7 @@
 #include "domain/rails/exchange.hpp"
 #include "domain/refusal.hpp"
 #include "messages/local.hpp"
+#include "messages/page.hpp"
 
 #include <caf/typed_actor.hpp>
 
@@ -58,9 +59,7 @@ struct ListExchanges {
   std::int64_t before = 0;  // 0: from the newest on
   int limit = 50;
 };
-struct ExchangePage {
-  std::vector<BankExchange> exchanges;
-  std::int64_t next = 0;
+struct ExchangePage : Page<BankExchange, std::int64_t> {
   Refusal refusal = {};
 };
 

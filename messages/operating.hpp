@@ -6,6 +6,7 @@
 #include "domain/rules/rules.hpp"
 #include "domain/settlements/netting.hpp"
 #include "messages/accounts.hpp"
+#include "messages/page.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/sec.hpp>
@@ -393,9 +394,6 @@ struct SumRecords {  // answer: GroupSums, by storage/read/pg_reader
 /// The fundings that were booked while the ledger ran outside production. Answered with GroupSums.
 struct SumPlayMoney {};
 /// Each item is a JSON object.
-struct WorkItemPage {
-  std::vector<std::string> items;
-  Uuid next;
-};
+using WorkItemPage = Page<std::string>;
 
 }  // namespace settled

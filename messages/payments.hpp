@@ -1,5 +1,6 @@
 // Questions about payments from and to wallets at operators. storage/read/pg_reader answers them.
 #pragma once
+#include "messages/page.hpp"
 #include "messages/reading.hpp"
 
 namespace settled {
@@ -37,14 +38,8 @@ struct RefundView {
   SettlementId id;
   std::shared_ptr<const PaymentView> payment;
 };
-struct RefundPage {
-  std::vector<RefundView> refunds;
-  Uuid next;
-};
-struct PaymentPage {
-  std::vector<PaymentView> payments;
-  Uuid next;  // zero on the last page
-};
+using RefundPage = Page<RefundView>;
+using PaymentPage = Page<PaymentView>;
 
 /// The events of all settlements of a payment, the oldest first.
 struct ReadPaymentTimeline {  // answer: EventPage

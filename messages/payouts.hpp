@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/bank_files/bank_file.hpp"
 #include "domain/payouts/payout_state.hpp"
+#include "messages/page.hpp"
 #include "messages/reading.hpp"
 
 #include <caf/typed_actor.hpp>
@@ -18,10 +19,7 @@ struct ListPayouts {
   int limit = 1;
   ListFilter filter = {};
 };
-struct PayoutPage {
-  std::vector<PayoutView> payouts;
-  Uuid next = {};
-};
+using PayoutPage = Page<PayoutView>;
 
 struct ReadPayoutTimeline {
   PayoutId id;
@@ -39,10 +37,7 @@ struct ListFiledPayments {
   Uuid before;
   int limit = 50;
 };
-struct SlicePage {
-  std::vector<SliceView> slices;
-  Uuid next = {};
-};
+using SlicePage = Page<SliceView>;
 
 struct ListBankFiles {
   BankFileId id = {};
@@ -51,10 +46,7 @@ struct ListBankFiles {
   Uuid before = {};
   int limit = 1;
 };
-struct BankFilePage {
-  std::vector<BankFile> files;
-  Uuid next = {};
-};
+using BankFilePage = Page<BankFile>;
 
 struct ReadBankFileBytes {
   BankFileId id;

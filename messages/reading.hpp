@@ -4,6 +4,7 @@
 #include "domain/settlements/allowed.hpp"
 #include "domain/settlements/payment_outcome.hpp"
 #include "domain/written/amount_range.hpp"
+#include "messages/page.hpp"
 #include "messages/settling.hpp"
 #include "messages/views.hpp"
 
@@ -106,9 +107,7 @@ struct StatementFound {
   std::vector<StatementLine> lines;
   EntrySpan rest = {};
 };
-struct SettlementPage {
-  std::vector<Settlement> settlements;
-  Uuid next;                                          // zero on the last page
+struct SettlementPage : Page<Settlement> {
   std::map<SettlementId, Aftermath> aftermaths = {};  // of those that have one
 };
 /// The error of a search that would have to read too many rows. Searches are all questions about many rows.
@@ -138,20 +137,14 @@ struct ListAccounts {  // answer: AccountPage
   std::string name = {};        // a part of it. Capitals and accents make no difference
   std::string owner = {};
 };
-struct AccountPage {
-  std::vector<Account> accounts;
-  Uuid next;
-};
+using AccountPage = Page<Account>;
 /// Newest first. `before` is the cursor; 0 starts at the newest.
 struct ReadEntries {  // answer: EntryPage
   AccountId account;
   std::int64_t before = 0;
   int limit = 50;
 };
-struct EntryPage {
-  std::vector<EntryView> entries;
-  std::int64_t next = 0;
-};
+using EntryPage = Page<EntryView, std::int64_t>;
 /// Events of one stream, oldest first. `after` is the cursor: only events with a higher number.
 struct ReadEvents {  // answer: EventPage
   int stream = 0;
@@ -159,9 +152,7 @@ struct ReadEvents {  // answer: EventPage
   int limit = 500;
   bool with_banks = false;  // also find the banks of each event
 };
-struct EventPage {
-  std::vector<EventView> events;
-  std::int64_t next = 0;  // only for a timeline: cursor of the next page; 0 on the last page
+struct EventPage : Page<EventView, std::int64_t> {
   std::vector<BankExchange> exchanges = {};  // only for a timeline that asks for them
 };
 /// The newest sequence number of a stream.

@@ -4,6 +4,7 @@
 #include "domain/webhooks/webhook.hpp"
 #include "messages/bulk.hpp"
 #include "messages/hub.hpp"
+#include "messages/page.hpp"
 #include "messages/payments.hpp"
 #include "messages/payouts.hpp"
 
@@ -45,9 +46,7 @@ struct ListWebhooks {
   Uuid before = {};
   int limit = 1;
 };
-struct WebhookPage {
-  std::vector<Webhook> webhooks = {};
-  Uuid next = {};
+struct WebhookPage : Page<Webhook> {
   std::string secret = {};  // if it is new
   Refusal refusal = {};
 };
@@ -65,9 +64,7 @@ struct ResendDeliveries {
   OwnWebhook which;
   std::int64_t number = 0;  // 0: all that have failed
 };
-struct DeliveryPage {
-  std::vector<WebhookDelivery> deliveries = {};
-  std::int64_t next = 0;
+struct DeliveryPage : Page<WebhookDelivery, std::int64_t> {
   std::int64_t queued = 0;
   Refusal refusal = {};
 };

@@ -9,10 +9,10 @@
 namespace settled::rpc {
 namespace {
 void answer_balances(Call& call, const AccountPage& page) {
-  if (page.accounts.empty())
+  if (page.items.empty())
     return call.decline({Errc::not_found, "", say_access("rpc_no_account"), say_access("rpc_all_accounts")});
   pb::BalanceResponse response;
-  for (const Account& account : page.accounts) {
+  for (const Account& account : page.items) {
     auto& out = *response.add_accounts();
     out.set_id(account.id.text());
     out.set_bank(account.bank);

@@ -115,7 +115,7 @@ void take_up(BulkSupervisorSelf self, const TakeUpBulks& request) {
           [=](const BulkPage& running) {
             if (request.at_start || request.hourly)
               self->delayed_send(self, std::chrono::hours(1), TakeUpBulks{.hourly = true});
-            for (const BulkView& one : running.jobs)
+            for (const BulkView& one : running.items)
               if (one.job.state == BulkState::STOPPED)
                 stop_actor_of(self, one.job.id);
               else if (one.job.state == BulkState::CHECKING)

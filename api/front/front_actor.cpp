@@ -33,7 +33,7 @@ FrontActor::behavior_type front_actor(Self self, const FrontActorSettings& setti
       [self](std::uint64_t reader, std::int64_t after, int limit, bool with_banks) {
         self->request(self->state.actors.reader, self->state.limits.answer_max,
                       ReadEvents{0, after, limit, with_banks})
-            .then([self, reader](const EventPage& page) { self->state.feed->page(reader, page.events); },
+            .then([self, reader](const EventPage& page) { self->state.feed->page(reader, page.items); },
                   [self, reader](caf::error&) { self->state.feed->page_failed(reader); });
       });
   self->state.answer_maker = self->spawn<caf::detached + caf::linked>(answer_maker);

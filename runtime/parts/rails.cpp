@@ -97,7 +97,7 @@ void let_in_flight_end(PartContext& context) {
     // Clients wait for a hand-over. So it waits only for sends, and leaves the inquiries to the next owner.
     if (context.node && left > 0)
       self->request(context.health_reader, 500ms, ListSettlements{.status = "EXECUTING", .limit = 1})
-          .receive([&](const SettlementPage& page) { left = std::ssize(page.settlements); },
+          .receive([&](const SettlementPage& page) { left = std::ssize(page.items); },
                    [](const caf::error&) {});
     if (left > 0) std::this_thread::sleep_for(20ms);
   }

@@ -53,11 +53,11 @@ BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
     if (q.restored)
       answer(tx, ChangeBulk{.job = job.id, .step = BulkStep::pause, .note = say_bulk("bulk_restored")});
     else
-      page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+      page.items.push_back({.job = std::move(job), .counts = {}, .available = {}});
   for (BulkJob& job : read_bulk_jobs(tx, "state = 'CHECKING' and file_size > 0 order by id"))
-    page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+    page.items.push_back({.job = std::move(job), .counts = {}, .available = {}});
   for (BulkJob& job : read_stopping_bulk_jobs(tx))
-    page.jobs.push_back({.job = std::move(job), .counts = {}, .available = {}});
+    page.items.push_back({.job = std::move(job), .counts = {}, .available = {}});
   return page;
 }
 
@@ -152,7 +152,7 @@ BulkPage answer(pqxx::work& tx, const ListBulks& q) {
   };
   BulkPage page;
   page.next = fill_page(
-      page.jobs, q.before, q.limit, read, [](const BulkView& one) { return one.job.id.uuid; },
+      page.items, q.before, q.limit, read, [](const BulkView& one) { return one.job.id.uuid; },
       [&](const BulkView& one) { return q.filter.takes(outcome_of(one.job, one.counts)); });
   return page;
 }

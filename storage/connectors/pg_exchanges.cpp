@@ -61,9 +61,9 @@ ExchangePage read_exchanges(pqxx::transaction_base& tx, const ListExchanges& q) 
       exchanges_in(tx.exec_params("select * from bank_connector_logs where connector = $1 and ($2::bigint = "
                                   "0 or id < $2) order by id desc limit $3",
                                   q.connector, q.before, q.limit + 1))};
-  if (page.exchanges.size() > static_cast<std::size_t>(q.limit)) {
-    page.exchanges.pop_back();
-    page.next = page.exchanges.back().id;
+  if (page.items.size() > static_cast<std::size_t>(q.limit)) {
+    page.items.pop_back();
+    page.next = page.items.back().id;
   }
   return page;
 }

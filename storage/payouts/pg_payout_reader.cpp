@@ -44,7 +44,7 @@ std::vector<SliceView> slices_with(pqxx::work& tx, const std::string& ids, const
 
 SlicePage page_of(std::vector<SliceView> slices, int limit) {
   SlicePage page{std::move(slices)};
-  if (cut_to(page.slices, limit)) page.next = page.slices.back().settlement().id.uuid;
+  if (cut_to(page.items, limit)) page.next = page.items.back().settlement().id.uuid;
   return page;
 }
 
@@ -76,10 +76,10 @@ PayoutPage looked_up(pqxx::work& tx, const ListPayouts& q, FileCipher&) {
   };
   PayoutPage page;
   page.next = fill_page(
-      page.payouts, q.before, q.limit, read,
+      page.items, q.before, q.limit, read,
       [](const PayoutView& one) { return one.front().settlement().id.uuid; },
       [&](const PayoutView& one) { return q.filter.takes(outcome_of(one)); });
-  if (page.payouts.empty() && q.with_slice && is_archived_id(tx, q.with_slice)) throw InArchive();
+  if (page.items.empty() && q.with_slice && is_archived_id(tx, q.with_slice)) throw InArchive();
   return page;
 }
 
@@ -89,8 +89,8 @@ EventPage looked_up(pqxx::work& tx, const ReadPayoutTimeline& q, FileCipher&) {
         where subject = any(array(select id from settlement_transactions where payout = $1)) offset 0) e
       where seq > $2 order by seq limit $3)",
                                         to_string(q.id.uuid), q.after, q.limit + 1))
-    page.events.push_back(event_from_row(row));
-  if (cut_to(page.events, q.limit)) page.next = page.events.back().seq;
+    page.items.push_back(event_from_row(row));
+  if (cut_to(page.items, q.limit)) page.next = page.items.back().seq;
   return page;
 }
 
@@ -163,12 +163,12 @@ BankFilePage looked_up(pqxx::work& tx, const ListBankFiles& q, FileCipher&) {
   BankFilePage page{bank_files_from(tx.exec_params(select_bank_files + which, or_null(q.id.uuid),
                                                    or_null(q.related_to.uuid), q.connector, q.state,
                                                    or_null(q.before), q.limit + 1))};
-  if (cut_to(page.files, q.limit)) page.next = page.files.back().id.uuid;
+  if (cut_to(page.items, q.limit)) page.next = page.items.back().id.uuid;
   return page;
 }
 
 BankFileBytes looked_up(pqxx::work& tx, const ReadBankFileBytes& q, FileCipher& cipher) {
-  const auto files = looked_up(tx, ListBankFiles{q.id}, cipher).files;
+  const auto files = looked_up(tx, ListBankFiles{q.id}, cipher).items;
   if (!q.id || files.empty())
     return {.refusal = {Errc::not_found, input::subject, say_bank_file("no_such_bank_file")}};
   try {

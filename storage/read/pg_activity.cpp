@@ -46,7 +46,7 @@ ActivityPage list_activity(pqxx::transaction_base& tx, const ListActivity& q) {
     auto part = q.filters;
     part.before = before;
     part.limit = most;
-    return with_outcomes(tx, search_settlements(tx, part).settlements);
+    return with_outcomes(tx, search_settlements(tx, part).items);
   };
   page.next = fill_page(
       page.items, q.filters.before, q.filters.limit, candidates,
@@ -73,10 +73,10 @@ EventPage list_audit(pqxx::transaction_base& tx, const ListAudit& q) {
              and ($3 = '' or payload::json ->> 'client' = $3)
            order by seq desc limit $4)",
                                         q.before, q.kind, q.client, q.limit + 1)) {
-    if (std::ssize(page.events) == q.limit)
-      page.next = page.events.back().seq;
+    if (std::ssize(page.items) == q.limit)
+      page.next = page.items.back().seq;
     else
-      page.events.push_back(event_from_row(row));
+      page.items.push_back(event_from_row(row));
   }
   return page;
 }

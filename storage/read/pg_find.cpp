@@ -148,7 +148,7 @@ class Finder {
     search.limit = each_max;
     briefly([&](pqxx::subtransaction& part) {
       const auto page = search_settlements(part, search);
-      for (const Settlement& s : page.settlements) add(s, matched);
+      for (const Settlement& s : page.items) add(s, matched);
       found_.more = found_.more || page.next;
     });
   }

@@ -70,8 +70,8 @@ PaymentPage read_payment(pqxx::transaction_base& tx, const ReadPayment& q) {
   const auto first = first_leg(tx, q.id);
   if (!first && is_archived_id(tx, q.id.uuid)) throw InArchive();
   if (!first) return {};
-  PaymentPage page{.payments = whole_payments(tx, {*first})};
-  if (!at_operators(page.payments[0].legs.at(0).order)) return {};
+  PaymentPage page{.items = whole_payments(tx, {*first})};
+  if (!at_operators(page.items[0].legs.at(0).order)) return {};
   return page;
 }
 
@@ -139,7 +139,7 @@ std::vector<RefundView> refunds_before(pqxx::transaction_base& tx, const ListRef
 PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
   PaymentPage page;
   page.next = fill_page(
-      page.payments, q.before, q.limit,
+      page.items, q.before, q.limit,
       [&](Uuid before, int most) { return payments_before(tx, q, before, most); },
       [](const PaymentView& one) { return one.legs.at(0).id.uuid; },
       [&](const PaymentView& one) { return q.filter.takes(payment_outcome(one.legs)); });
@@ -149,7 +149,7 @@ PaymentPage list_payments(pqxx::transaction_base& tx, const ListPayments& q) {
 RefundPage list_refunds(pqxx::transaction_base& tx, const ListRefunds& q) {
   RefundPage page;
   page.next = fill_page(
-      page.refunds, q.before, q.limit,
+      page.items, q.before, q.limit,
       [&](Uuid before, int most) { return refunds_before(tx, q, before, most); },
       [](const RefundView& one) { return one.id.uuid; },
       [&](const RefundView& one) {
@@ -172,10 +172,10 @@ EventPage read_payment_timeline(pqxx::transaction_base& tx, const ReadPaymentTim
                select id from chain)
              and seq > $2 order by seq limit $3)",
                                         to_string(*first), q.after, q.limit + 1))
-    page.events.push_back(event_from_row(row));
-  if (page.events.size() > static_cast<std::size_t>(q.limit)) {
-    page.events.resize(static_cast<std::size_t>(q.limit));
-    page.next = page.events.back().seq;
+    page.items.push_back(event_from_row(row));
+  if (page.items.size() > static_cast<std::size_t>(q.limit)) {
+    page.items.resize(static_cast<std::size_t>(q.limit));
+    page.next = page.items.back().seq;
   }
   return page;
 }

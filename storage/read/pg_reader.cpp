@@ -47,7 +47,7 @@ AccountPage read(pqxx::work& tx, const ReadAccount& q) {
   AccountPage page;
   for (const auto& row :
        tx.exec_params("select " + account_columns + " from accounts where id = $1", to_string(q.id.uuid)))
-    page.accounts.push_back(account_from_row(row));
+    page.items.push_back(account_from_row(row));
   return page;
 }
 
@@ -65,8 +65,8 @@ AccountPage read(pqxx::work& tx, const ListAccounts& q) {
                                         q.phone.digits(), q.only_bank, q.only_owner, q.name, q.owner,
                                         "àâäãáçéèêëîïíôöõóùûüúñÀÂÄÃÁÇÉÈÊËÎÏÍÔÖÕÓÙÛÜÚÑ’",
                                         "aaaaaceeeeiiioooouuuunaaaaaceeeeiiioooouuuun'"))
-    page.accounts.push_back(account_from_row(row));
-  cut_page(page.accounts, q.limit, page, [](auto& p, const auto& last) { p.next = last.id.uuid; });
+    page.items.push_back(account_from_row(row));
+  cut_page(page.items, q.limit, page, [](auto& p, const auto& last) { p.next = last.id.uuid; });
   return page;
 }
 
@@ -82,14 +82,14 @@ EntryPage read(pqxx::work& tx, const ReadEntries& q) {
              order by e.version desc limit $3)",
            to_string(q.account.uuid), q.before, q.limit + 1)) {
     const Uuid journal = uuid_from(row[1].c_str()).value();
-    page.entries.push_back(
+    page.items.push_back(
         {.version = row[0].as<std::int64_t>(),
          .journal = row[5].as<bool>() ? SettlementId{journal}.text() : JournalId{journal}.text(),
          .amount = row[2].as<std::int64_t>(),
          .balance_after = row[3].as<std::int64_t>(),
          .at = row[4].as<std::int64_t>()});
   }
-  cut_page(page.entries, q.limit, page, [](auto& p, const auto& last) { p.next = last.version; });
+  cut_page(page.items, q.limit, page, [](auto& p, const auto& last) { p.next = last.version; });
   return page;
 }
 
@@ -106,10 +106,10 @@ EventPage read(pqxx::work& tx, const ReadTimeline& q) {
                                (bank = any(spellings($4)) and accounts.kind = 'vostro' or owner = nullif($5, '')))))
              order by seq limit $3)",
                       to_string(q.subject), q.after, q.limit + 1, q.only_bank, q.only_owner))
-    page.events.push_back(event_from_row(row));
-  if (page.events.empty() && is_archived_id(tx, q.subject)) throw InArchive();
+    page.items.push_back(event_from_row(row));
+  if (page.items.empty() && is_archived_id(tx, q.subject)) throw InArchive();
   if (q.with_exchanges) page.exchanges = exchanges_of(tx, q.subject, false);
-  cut_page(page.events, q.limit, page, [](auto& p, const auto& last) { p.next = last.seq; });
+  cut_page(page.items, q.limit, page, [](auto& p, const auto& last) { p.next = last.seq; });
   return page;
 }
 
@@ -119,7 +119,7 @@ EventPage read(pqxx::work& tx, const ReadEvents& q) {
        tx.exec_params(std::string("select ") + (q.with_banks ? event_columns_with_banks : event_columns) +
                           "where stream = $1 and seq > $2 order by seq limit $3",
                       q.stream, q.after, q.limit))
-    page.events.push_back(event_from_row(row));
+    page.items.push_back(event_from_row(row));
   return page;
 }
 

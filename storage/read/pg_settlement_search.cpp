@@ -311,15 +311,15 @@ SettlementPage search_settlements(pqxx::transaction_base& tx, const ListSettleme
   const auto rows = wanted.run(tx, fmt::format("select {} from {} limit {}", settlement_columns,
                                                wanted.newest(tx, q.limit + 1), q.limit + 1));
   for (const auto& row : rows) {
-    if (page.settlements.size() == static_cast<std::size_t>(q.limit)) {
-      page.next = page.settlements.back().id.uuid;
+    if (page.items.size() == static_cast<std::size_t>(q.limit)) {
+      page.next = page.items.back().id.uuid;
       break;
     }
-    page.settlements.push_back(settlement_from_row(row));
+    page.items.push_back(settlement_from_row(row));
   }
   if (!q.with_aftermaths) return page;
 
-  page.aftermaths = read_aftermaths(tx, page.settlements);
+  page.aftermaths = read_aftermaths(tx, page.items);
   return page;
 }
 

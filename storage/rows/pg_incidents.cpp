@@ -127,16 +127,16 @@ IncidentPage read_incidents(pqxx::transaction_base& tx, const ListIncidents& q) 
                      "and ($3::uuid is null or id = $3) and ($4::uuid is null or id < $4) order by id desc "
                      "limit $5",
            q.state, q.connector, or_null(q.id.uuid), or_null(q.before), q.limit + 1)) {
-    if (page.incidents.size() == static_cast<std::size_t>(q.limit)) {
-      page.next = page.incidents.back().incident.id.uuid;
+    if (page.items.size() == static_cast<std::size_t>(q.limit)) {
+      page.next = page.items.back().incident.id.uuid;
       break;
     }
-    page.incidents.push_back({.incident = incident_from(row), .in_doubt = {}, .waiting = {}});
+    page.items.push_back({.incident = incident_from(row), .in_doubt = {}, .waiting = {}});
   }
   const auto open = [](const IncidentView& view) { return view.incident.closed_at == 0; };
-  if (std::none_of(page.incidents.begin(), page.incidents.end(), open)) return page;
+  if (std::none_of(page.items.begin(), page.items.end(), open)) return page;
   const auto money = read_money_at_banks(tx);
-  for (IncidentView& view : page.incidents)
+  for (IncidentView& view : page.items)
     if (const auto* bank = open(view) ? money.find(view.incident.connector) : nullptr) {
       view.in_doubt = bank->in_doubt;
       view.waiting = bank->waiting;

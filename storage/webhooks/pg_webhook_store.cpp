@@ -27,8 +27,8 @@ class WebhookStore {
         and ($3::uuid is null or id < $3) order by id desc limit $4)";
     WebhookPage page{webhooks_from(
         tx.exec_params(query, or_null(q.which.id.uuid), q.which.only_owner, or_null(q.before), q.limit + 1))};
-    if (const auto* last = cut_to(page.webhooks, q.limit)) page.next = last->id.uuid;
-    if (q.which.id && page.webhooks.empty())
+    if (const auto* last = cut_to(page.items, q.limit)) page.next = last->id.uuid;
+    if (q.which.id && page.items.empty())
       page.refusal = {Errc::not_found, input::subject, say_webhook("no_such_webhook")};
     return page;
   }
@@ -36,7 +36,7 @@ class WebhookStore {
   static Result<Webhook> find(pqxx::work& tx, const OwnWebhook& which) {
     auto found = done(tx, ListWebhooks{which});
     if (found.refusal.code != Errc::ok) return std::move(found.refusal);
-    return std::move(found.webhooks.at(0));
+    return std::move(found.items.at(0));
   }
 
   /// For a request that makes deliveries due. The new version makes the sender look at once.
@@ -87,7 +87,7 @@ class WebhookStore {
                                                   std::string(to_string(state)),
                                                   begins_anew(*before, url, state), q.key))};
     if (!q.which.id || q.overlap_hours)
-      page.secret = webhook_secret(settings_.own_key, page.webhooks.at(0).salt);
+      page.secret = webhook_secret(settings_.own_key, page.items.at(0).salt);
     return page;
   }
 
@@ -120,7 +120,7 @@ class WebhookStore {
       order by number desc limit $4)";
     DeliveryPage page{
         deliveries_from(tx.exec_params(query, to_string(q.which.id.uuid), q.state, q.before, q.limit + 1))};
-    if (const auto* last = cut_to(page.deliveries, q.limit)) page.next = last->number;
+    if (const auto* last = cut_to(page.items, q.limit)) page.next = last->number;
     return page;
   }
 

@@ -30,7 +30,7 @@ AccountPage page_of(const ListAccounts& q) {
   AccountPage page;
   const int all = q.kind == "vostro" ? 5 : 1, first = q.after.bytes[15];
   for (int n = first; n < all && n < first + q.limit; ++n) {
-    page.accounts.push_back({.kind = *account_kind_from(q.kind), .bank = "ABIDCIAB", .balance = 7});
+    page.items.push_back({.kind = *account_kind_from(q.kind), .bank = "ABIDCIAB", .balance = 7});
     page.next.bytes[15] = static_cast<std::uint8_t>(n + 1);
   }
   if (page.next.bytes[15] == all) page.next = {};

@@ -485,11 +485,11 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
               if (!q.only_bank.empty() && q.only_bank != view.order.payer.bank &&
                   q.only_bank != view.order.payee.bank)
                 continue;
-              if (page.settlements.size() == static_cast<std::size_t>(q.limit)) {
-                page.next = page.settlements.back().id.uuid;
+              if (page.items.size() == static_cast<std::size_t>(q.limit)) {
+                page.next = page.items.back().id.uuid;
                 break;
               }
-              page.settlements.push_back(view);
+              page.items.push_back(view);
             }
             return page;
           },
@@ -498,11 +498,11 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
             EventPage page;
             for (const auto& e : books->events) {
               if (!e.subject.ends_with(base32(q.subject)) || e.seq <= q.after) continue;
-              if (page.events.size() == static_cast<std::size_t>(q.limit)) {
-                page.next = page.events.back().seq;
+              if (page.items.size() == static_cast<std::size_t>(q.limit)) {
+                page.next = page.items.back().seq;
                 break;
               }
-              page.events.push_back(e);
+              page.items.push_back(e);
             }
             return page;
           },
@@ -516,7 +516,7 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
             const std::lock_guard lock(books->mutex);
             AccountPage page;
             for (const auto& [id, a] : books->accounts)
-              if (q.kind.empty() || q.kind == to_string(a.kind)) page.accounts.push_back(a);
+              if (q.kind.empty() || q.kind == to_string(a.kind)) page.items.push_back(a);
             return page;
           },
           [=](const ReadEntries&) -> EntryPage {
@@ -533,8 +533,8 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
             const std::lock_guard lock(books->mutex);
             EventPage page;
             for (const auto& e : books->events)
-              if (e.seq > q.after && page.events.size() < static_cast<std::size_t>(q.limit))
-                page.events.push_back(e);
+              if (e.seq > q.after && page.items.size() < static_cast<std::size_t>(q.limit))
+                page.items.push_back(e);
             return page;
           },
           [=](const ReadLastEvent&) -> EventsCommitted {
@@ -605,7 +605,7 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
             books->last_payments = q;
             PaymentPage page;
             for (const auto& [id, s] : books->settlements)
-              if (at_operators(s.order) && !s.order.parent) page.payments.push_back({{s}});
+              if (at_operators(s.order) && !s.order.parent) page.items.push_back({{s}});
             return page;
           },
           [](const ListRefunds&) { return RefundPage{}; },

@@ -73,7 +73,7 @@ BulkPage SimPayroll::answer(const ReadRunningBulks& q) {
   const auto open = answer(ReadOpenBulkPayments{});
   const bool stopping = job_.state == BulkState::STOPPED && (open.more_may_come || !open.payments.empty());
   if (job_.state != BulkState::APPROVED && job_.state != BulkState::RUNNING && !stopping) return {};
-  return {.jobs = {view()}};
+  return {.items = {view()}};
 }
 
 OpenBulkPayments SimPayroll::answer(const ReadOpenBulkPayments&) const {

@@ -47,7 +47,7 @@ struct Desk {
   }
   std::vector<std::string> obligations(const ListSettlements& search) {
     std::vector<std::string> found;
-    for (const auto& s : ask<SettlementPage>(search).settlements) found.push_back(s.order.obligation_id);
+    for (const auto& s : ask<SettlementPage>(search).items) found.push_back(s.order.obligation_id);
     return found;
   }
   std::string matched(const std::string& text) {

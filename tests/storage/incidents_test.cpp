@@ -45,8 +45,8 @@ BOOST_FIXTURE_TEST_CASE(an_incident_is_the_same_after_a_restart, Outage) {
   BOOST_TEST(ask<IncidentFound>(begins).incident.id.text() == incident.id.text());
 
   const auto open = page({.state = "open", .connector = "bank"});
-  BOOST_REQUIRE(open.incidents.size() == 1U);
-  const auto& [found, in_doubt, waiting] = open.incidents[0];
+  BOOST_REQUIRE(open.items.size() == 1U);
+  const auto& [found, in_doubt, waiting] = open.items[0];
   BOOST_TEST(found.owner == "kofi");
   BOOST_TEST(found.cause.in(Lang::fr) == "Pas de réponse de la banque : timeout.");
   BOOST_TEST(found.most_in_doubt == 2);
@@ -56,8 +56,8 @@ BOOST_FIXTURE_TEST_CASE(an_incident_is_the_same_after_a_restart, Outage) {
   BOOST_TEST(waiting.count() == 1);
 
   ask<IncidentFound>(ReportConnector{.connector = "bank", .outage = ReportConnector::Outage::ends});
-  BOOST_TEST(page({.state = "open"}).incidents.empty());
-  BOOST_TEST(page({.state = "closed"}).incidents.at(0).incident.closed_at > 0);
+  BOOST_TEST(page({.state = "open"}).items.empty());
+  BOOST_TEST(page({.state = "closed"}).items.at(0).incident.closed_at > 0);
   expect_right_books();
 }
 

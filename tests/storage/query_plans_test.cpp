@@ -66,7 +66,7 @@ struct ManySettlements : DatabaseFixture {
     }
   }
   void expect(const char* what, std::size_t found, const ListSettlements& search) const {
-    expect_of(what, found, [&](pqxx::work& tx) { return search_settlements(tx, search).settlements.size(); });
+    expect_of(what, found, [&](pqxx::work& tx) { return search_settlements(tx, search).items.size(); });
   }
 };
 }  // namespace
@@ -96,8 +96,7 @@ BOOST_FIXTURE_TEST_CASE(lists_read_few_rows_of_a_large_table, ManySettlements) {
   expect("ended", 1, {.finalized = {*time_from("2024-09-20"), *time_from("2024-09-21")}});
   expect_of("an amount", 1, [](pqxx::work& tx) { return find_text(tx, {"4 711"}).things.size(); });
   expect("of a participant", 0, {.only_owner = "shop"});
-  expect_of("payments over operators", 0,
-            [](pqxx::work& tx) { return list_payments(tx, {}).payments.size(); });
+  expect_of("payments over operators", 0, [](pqxx::work& tx) { return list_payments(tx, {}).items.size(); });
 }
 
 BOOST_FIXTURE_TEST_CASE(find_reads_few_of_many_accounts, DatabaseFixture) {

@@ -71,11 +71,11 @@ BOOST_AUTO_TEST_CASE(entries_beyond_two_to_the_31_have_pages) {
       "ledger_entries where account_id = '" +
       to_string(account.uuid) + "' and version = 1");
   const auto newest = ask<EntryPage>(ReadEntries{.account = account, .before = 0, .limit = 1});
-  BOOST_REQUIRE(newest.entries.size() == 1U);
+  BOOST_REQUIRE(newest.items.size() == 1U);
   BOOST_TEST(newest.next == 3'000'000'000);
   const auto before = ask<EntryPage>(ReadEntries{.account = account, .before = newest.next, .limit = 200});
-  BOOST_TEST(before.entries.size() > 1U);
-  BOOST_TEST(before.entries.back().version == 1);
+  BOOST_TEST(before.items.size() > 1U);
+  BOOST_TEST(before.items.back().version == 1);
   BOOST_TEST(before.next == 0);
 }
 
@@ -86,7 +86,7 @@ BOOST_AUTO_TEST_CASE(a_timeline_has_pages_in_order) {
   std::int64_t after = 0;
   do {
     const auto page = ask<EventPage>(ReadTimeline{.subject = subject, .after = after, .limit = 3});
-    for (const auto& event : page.events) seen.push_back(event.seq);
+    for (const auto& event : page.items) seen.push_back(event.seq);
     after = page.next;
   } while (after != 0);
   BOOST_TEST(seen.size() == 7U);  // executing and completed as well
@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(a_search_finds_among_many_what_is_there_whether_it_is_frequ
     auto page = search;
     do {
       const auto answer = ask<SettlementPage>(page);
-      for (const auto& s : answer.settlements) found.push_back(to_string(s.id.uuid));
+      for (const auto& s : answer.items) found.push_back(to_string(s.id.uuid));
       page.before = answer.next;
     } while (page.before && found.size() < 150);
     std::string where = "true";

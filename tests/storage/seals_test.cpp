@@ -292,7 +292,7 @@ BOOST_FIXTURE_TEST_CASE(a_search_finds_what_has_changed_or_come_with_an_old_id_b
     do {
       pqxx::work tx(*db);
       const auto page = search_settlements(tx, search);
-      for (const auto& s : page.settlements) ids.push_back(s.id);
+      for (const auto& s : page.items) ids.push_back(s.id);
       search.before = page.next;
     } while (search.before);
     BOOST_CHECK(std::adjacent_find(ids.begin(), ids.end(), std::less_equal()) == ids.end());

@@ -51,7 +51,7 @@ Task list_files(Call& call) {
                            .limit = limit_of(call, *query),
                            .filter = filter_of(call, *query, "bulk")};
   return ask<BulkPage>(&FrontActors::bulk, question, [](PendingRequest& asker, const BulkPage& page) {
-    answer_page(asker, page.jobs, page.next, bulk_summary_shape);
+    answer_page(asker, page.items, page.next, bulk_summary_shape);
   });
 }
 

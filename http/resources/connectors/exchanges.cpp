@@ -14,7 +14,7 @@ Task list_exchanges(Call& call) {
   return ask<ExchangePage>(&FrontActors::exchanges, question,
                            [](PendingRequest& asker, const ExchangePage& page) {
                              if (refused(asker, page.refusal)) return;
-                             answer_page(asker, page.exchanges, page.next, exchange_shape);
+                             answer_page(asker, page.items, page.next, exchange_shape);
                            });
 }
 

@@ -74,7 +74,7 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
   question.after = cursor_of(call, *query);
   only_own(call.viewer(), question);
   return search<AccountPage>(std::move(question), [](PendingRequest& asker, const AccountPage& page) {
-    answer_page(asker, page.accounts, page.next,
+    answer_page(asker, page.items, page.next,
                 [](Shape out, const Account& one) { stored_shape(out, account_json(one)); });
   });
 }
@@ -163,7 +163,7 @@ Task list_entries(Call& call) {
   return with_account(*id, [question](PendingRequest&, const Account& account) {
     return ask<EntryPage>(&FrontActors::reader, question,
                           [currency = account.currency](PendingRequest& asker, const EntryPage& page) {
-                            answer_page(asker, page.entries, page.next, with(entry_shape, currency));
+                            answer_page(asker, page.items, page.next, with(entry_shape, currency));
                           });
   });
 }

@@ -188,7 +188,7 @@ Task list_payments(Call& call) {
   return search<PaymentPage>(
       std::move(question),
       [](PendingRequest& asker, const PaymentPage& page) {
-        answer_page(asker, page.payments, page.next, [&](Shape out, const PaymentView& payment) {
+        answer_page(asker, page.items, page.next, [&](Shape out, const PaymentView& payment) {
           payment_shape(out, as_seen(asker.viewer, payment), asker.lang);
         });
       },

@@ -105,7 +105,7 @@ Task list_refunds(Call& call) {
   return search<RefundPage>(
       question,
       [](PendingRequest& asker, const RefundPage& page) {
-        answer_page(asker, page.refunds, page.next, with(refund_view_shape, asker.viewer));
+        answer_page(asker, page.items, page.next, with(refund_view_shape, asker.viewer));
       },
       verbatim("payment, created_from"));
 }
@@ -115,9 +115,9 @@ Task show_refund(Call& call) {
   const auto id = id_in_path<SettlementId>(call).value_or(SettlementId{});
   return ask<RefundPage>(&FrontActors::reader, ListRefunds{.id = id, .only_owner = call.viewer().owner},
                          [id](PendingRequest& asker, const RefundPage& page) {
-                           if (!id || page.refunds.empty())
+                           if (!id || page.items.empty())
                              return asker.decline(not_found(say_payment("no_such_refund")));
-                           answer_with(asker, 200, refund_view_shape, page.refunds.front(), asker.viewer);
+                           answer_with(asker, 200, refund_view_shape, page.items.front(), asker.viewer);
                          });
 }
 }  // namespace

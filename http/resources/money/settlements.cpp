@@ -81,7 +81,7 @@ Task list_settlements(Call& call) {
   return search<SettlementPage>(
       std::move(question),
       [](PendingRequest& asker, const SettlementPage& page) {
-        answer_page(asker, page.settlements, page.next, [&](Shape out, const Settlement& s) {
+        answer_page(asker, page.items, page.next, [&](Shape out, const Settlement& s) {
           const auto after = page.aftermaths.find(s.id);
           settlement_shape(out, s, asker.viewer,
                            after == page.aftermaths.end() ? Aftermath{} : after->second);

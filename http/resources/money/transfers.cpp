@@ -174,7 +174,7 @@ Task list_transfers(Call& call) {
   return search<SettlementPage>(
       std::move(question),
       [](PendingRequest& asker, const SettlementPage& page) {
-        answer_page(asker, page.settlements, page.next, with(transfer_now_shape, asker.viewer));
+        answer_page(asker, page.items, page.next, with(transfer_now_shape, asker.viewer));
       },
       say_request("also_number"));
 }

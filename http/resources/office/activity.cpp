@@ -128,7 +128,7 @@ Task show_audit(Call& call) {
   return search<EventPage>(
       ListAudit{(*query)["kind"], (*query)["client"], number_cursor_of(call, *query), limit_of(call, *query)},
       [](PendingRequest& asker, const EventPage& page) {
-        answer_page(asker, page.events, page.next, event_shape);
+        answer_page(asker, page.items, page.next, event_shape);
       },
       Text());
 }

@@ -49,7 +49,7 @@ ResendEvents read_resending(JsonFields& fields, const JsonTree&, std::vector<Ref
 
 void timeline_shape(Shape out, const EventPage& page, const Viewer& viewer) {
   out.named("Timeline");
-  out.list("data", page.events, [&](const EventView& event) {
+  out.list("data", page.items, [&](const EventView& event) {
     event_shape(out, viewer.of_the_house() ? event : for_partner(event));
   });
   out.text_or_null("next_cursor", page.next > 0 ? event_id(0, page.next) : "");
@@ -95,7 +95,7 @@ Task ask_timeline(Call& call, const Query& query, Uuid subject) {
   return ask<EventPage>(&FrontActors::reader, question,
                         [from_start](PendingRequest& asker, const EventPage& page) {
                           // Everything that exists began with an event.
-                          if (page.events.empty() && from_start)
+                          if (page.items.empty() && from_start)
                             return asker.refuse(nothing_here(say_request("nothing_with_id")));
                           answer_timeline(asker, page);
                         });

@@ -42,13 +42,13 @@ Task list_incidents(Call& call) {
   question.before = cursor_of(call, *query);
   return ask<IncidentPage>(&FrontActors::reader, std::move(question),
                            [](PendingRequest& asker, const IncidentPage& page) {
-                             answer_page(asker, page.incidents, page.next, with(incident_shape, asker.lang));
+                             answer_page(asker, page.items, page.next, with(incident_shape, asker.lang));
                            });
 }
 
 void show_one(PendingRequest& asker, const IncidentPage& page, IncidentId id) {
-  if (page.incidents.empty()) return asker.refuse(nothing_here(say_decision("no_incident", id.text())));
-  answer_with(asker, 200, incident_shape, page.incidents.front(), asker.lang);
+  if (page.items.empty()) return asker.refuse(nothing_here(say_decision("no_incident", id.text())));
+  answer_with(asker, 200, incident_shape, page.items.front(), asker.lang);
 }
 
 Task show_incident(Call& call) {

@@ -45,7 +45,7 @@ Task list_bank_files(Call& call) {
         "state", question.state, verbatim("written, in_doubt, delivered, withdrawn, read, quarantined")));
   return ask<BankFilePage>(&FrontActors::payouts, question,
                            [](PendingRequest& asker, const BankFilePage& page) {
-                             answer_page(asker, page.files, page.next, with(bank_file_shape, asker.lang));
+                             answer_page(asker, page.items, page.next, with(bank_file_shape, asker.lang));
                            });
 }
 
@@ -55,9 +55,9 @@ Task with_file(Call& call,
                                                                           const PendingPtr& asker) {
     context.ask<BankFilePage>(&FrontActors::payouts, ListBankFiles{id}, asker,
                               [=](PendingRequest&, const BankFilePage& found) {
-                                if (!id || found.files.empty())
+                                if (!id || found.items.empty())
                                   return asker->decline(not_found(say_bank_file("no_such_bank_file")));
-                                then(context, asker, found.files.front());
+                                then(context, asker, found.items.front());
                               });
   };
 }

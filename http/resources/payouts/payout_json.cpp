@@ -144,7 +144,7 @@ void payout_shape(Shape out, const PayoutView& payout, const Viewer& viewer) {
 }
 
 void answer_slices(PendingRequest& asker, const SlicePage& page) {
-  answer_page(asker, page.slices, page.next, with(slice_shape, asker.viewer));
+  answer_page(asker, page.items, page.next, with(slice_shape, asker.viewer));
 }
 
 const char* const payout_schemas = R"json({

@@ -95,7 +95,7 @@ Task list_payouts(Call& call) {
       .filter = filter_of(call, *query, "payout")};
   return ask_for_much<PayoutPage>(
       &FrontActors::payouts, question, [](PendingRequest& asker, const PayoutPage& page) {
-        answer_page(asker, page.payouts, page.next, with(payout_shape, asker.viewer));
+        answer_page(asker, page.items, page.next, with(payout_shape, asker.viewer));
       });
 }
 

@@ -181,7 +181,7 @@ void follow_files(const FrontContext& context, const PendingPtr& asker, const Re
   context.ask<BulkPage>(
       &FrontActors::bulk, page_of_all, asker,
       [=](PendingRequest&, const BulkPage& page) {
-        for (const BulkView& one : page.jobs)
+        for (const BulkView& one : page.items)
           if ((one.job.state == BulkState::CHECKING || next(one.job.state, BulkStep::stop)) &&
               has_signed(found->in_ledger.made, one.job, asked.now))
             found->files.push_back(one.job);
@@ -205,11 +205,11 @@ void follow_offspring(const FrontContext& context, const PendingPtr& asker, cons
             [=](PendingRequest& t, const WebhookPage* page) {
               if (!page) return asked.stolen_since ? t.fail(NoAnswer::away) : show(t, asked, {revoked, {}});
               if (asked.ends_all())
-                for (const Webhook& one : page->webhooks)
+                for (const Webhook& one : page->items)
                   note_webhook(context, asked.caller,
                                one.state == WebhookState::removed ? "webhook.removed" : "webhook.changed",
                                one);
-              const auto found = std::make_shared<Offspring>(Offspring{revoked, page->webhooks});
+              const auto found = std::make_shared<Offspring>(Offspring{revoked, page->items});
               if (!asked.stolen_since) return show(t, asked, *found);
               follow_files(context, asker, asked, found);
             });

@@ -72,7 +72,7 @@ Task task_to_change(const Call& call, const char* event, const ChangeWebhook& ch
     change_webhook(context, asker, caller, event, change, [asker](const WebhookPage& changed) {
       auto response = json_response(asker->route.status);
       if (!asker->route.answer.empty())
-        response.body = shaped(webhook_shape, changed.webhooks.at(0), changed.secret);
+        response.body = shaped(webhook_shape, changed.items.at(0), changed.secret);
       asker->answer(std::move(response));
     });
   };
@@ -118,7 +118,7 @@ Task list_webhooks(Call& call) {
   return ask<WebhookPage>(
       &FrontActors::webhooks, question,
       [own_shape = webhook_writer_for(call.client())](PendingRequest& asker, const WebhookPage& page) {
-        answer_page(asker, page.webhooks, page.next, own_shape);
+        answer_page(asker, page.items, page.next, own_shape);
       });
 }
 
@@ -127,7 +127,7 @@ Task show_webhook(Call& call) {
   return ask<WebhookPage>(
       &FrontActors::webhooks, ListWebhooks{webhook_in_path(call)},
       [own_shape = webhook_writer_for(call.client())](PendingRequest& asker, const WebhookPage& page) {
-        if (!refused(asker, page.refusal)) answer_with(asker, 200, own_shape, page.webhooks.at(0));
+        if (!refused(asker, page.refusal)) answer_with(asker, 200, own_shape, page.items.at(0));
       });
 }
 
@@ -142,7 +142,7 @@ Task list_deliveries(Call& call) {
   return ask<DeliveryPage>(&FrontActors::webhooks, question,
                            [](PendingRequest& asker, const DeliveryPage& page) {
                              if (!refused(asker, page.refusal))
-                               answer_page(asker, page.deliveries, page.next, delivery_shape);
+                               answer_page(asker, page.items, page.next, delivery_shape);
                            });
 }
 
@@ -150,7 +150,7 @@ Task send_test_event(Call& call) {
   return ask<DeliveryPage>(&FrontActors::webhooks, QueueTestEvent{webhook_in_path(call)},
                            [](PendingRequest& asker, const DeliveryPage& page) {
                              if (!refused(asker, page.refusal))
-                               answer_with(asker, 202, delivery_shape, page.deliveries.at(0));
+                               answer_with(asker, 202, delivery_shape, page.items.at(0));
                            });
 }
 
