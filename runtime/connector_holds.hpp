@@ -18,6 +18,7 @@ class ConnectorHolds {
 
  private:
   std::atomic<bool> any_held_{false};
+  // A hold must stop the next send once it is committed. A message could come after that send.
   mutable std::mutex mutex_;
   std::map<std::string, ConnectorHold, std::less<>> holds_;  // also those that have ended
 };

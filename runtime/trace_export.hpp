@@ -59,6 +59,7 @@ class TraceExport {
 
   const TraceExportSettings settings_;
   HttpClient client_;
+  // The threads of the port and of the HTTP client add to it, too.
   std::mutex mutex_;
   std::condition_variable wake_;
   std::vector<std::string> waiting_;

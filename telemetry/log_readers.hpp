@@ -42,6 +42,7 @@ class LogReaders {
 
  private:
   std::atomic<std::int64_t> end_{0};
+  // The threads of the port read it for the metrics, and must not wait for an actor.
   mutable std::mutex mutex_;
   std::array<Place, names.size()> places_;
 };

@@ -84,6 +84,7 @@ class FileQueue {
   RailAnswer answer_of(const FiledPayment& filed, const Settlement& payment) const;
 
   const Clock wall_, steady_;
+  // A settlement must know at once whether it is withdrawn or in a file, while the sender blocks on its bank.
   mutable std::mutex mutex_;
   std::map<Batch, std::map<SettlementId, Waiting>> gathered_;
   std::unordered_map<SettlementId, Copy> copies_;

@@ -29,6 +29,7 @@ class TransferMemory {
   BootClock::duration unknown_for(const std::string& id);
 
  private:
+  // Answers come on the thread of the HTTP client, which is no actor.
   mutable std::mutex mutex_;
   std::unordered_map<std::string, Found> found_;
   std::unordered_map<std::string, BootClock::time_point> unknown_since_;

@@ -65,6 +65,7 @@ class WebhookReceiver : public std::enable_shared_from_this<WebhookReceiver> {
   static constexpr std::size_t at_once_min = 2, at_once_max = 32;
 
   ReceiverLine& line_;
+  // Answers come on the thread of the HTTP client, which is no actor.
   std::mutex mutex_;
   Address address_;
   std::deque<Delivery> waiting_;

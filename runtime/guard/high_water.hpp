@@ -54,6 +54,7 @@ class HighWater {
 
   const std::filesystem::path file_, quarantine_file_;
   const std::string books_;
+  // It outlives the actors of each term.
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   SeenEvent newest_, written_;

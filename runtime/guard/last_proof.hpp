@@ -29,6 +29,7 @@ class LastProof {
   void notice_sleep();
 
   const Clock wall_, steady_;
+  // It is asked just before the first byte leaves, on the thread of the HTTP client.
   mutable std::mutex mutex_;
   std::int64_t lead_;  // wall clock minus steady clock
   std::int64_t proven_ = long_ago, woke_ = long_ago;

@@ -47,6 +47,7 @@ class RecordsSeen {
 
   const std::filesystem::path file_;
   const std::string books_;
+  // The ledger writer notes a change before it answers, and health reads it.
   mutable std::mutex mutex_;
   // The first records of each start are compared: a start may lift a quarantine that has never seen any.
   bool compares_ = true;

@@ -50,6 +50,7 @@ class ConnectorHealth {
   bool works(Entry& entry);
 
   std::function<bool(const std::string&)> held_;
+  // The ledger writer reads it while it decides, and cannot wait for an answer.
   std::mutex mutex_;
   std::vector<Entry> entries_;
 };

@@ -77,6 +77,7 @@ class ConnectorManager {
 
   caf::actor_system& system_;
   ConnectorManagerSettings settings_;
+  // The start and the stop use it without its actor.
   std::mutex mutex_;
   bool closed_ = false;
   std::map<std::string, RegisteredConnector> known_;  // each name that has ever run, as it ran last

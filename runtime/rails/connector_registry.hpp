@@ -54,6 +54,7 @@ class ConnectorRegistry {
   void clear();
 
  private:
+  // Held only to swap or copy the pointer to a snapshot.
   mutable std::mutex mutex_;
   std::shared_ptr<const Rails> rails_ = std::make_shared<Rails>();
 };

@@ -45,6 +45,7 @@ class ActorTree {
   Node* find(const std::string& name);
 
   const Clock clock_;
+  // It must be right while any actor is down.
   mutable std::mutex mutex_;
   std::vector<Node> nodes_;
 };

@@ -44,6 +44,7 @@ class SecretCache {
 
   const std::shared_ptr<SecretStore> store_;
   const std::chrono::seconds cache_max_;
+  // It is used before any actor runs, and by settlectl.
   std::mutex mutex_;
   std::map<std::string, std::weak_ptr<SecretCell>> cells_;  // by reference
   std::chrono::steady_clock::time_point away_until_;

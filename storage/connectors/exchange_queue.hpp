@@ -34,6 +34,7 @@ class ExchangeQueue {
 
  private:
   static constexpr std::size_t bytes_max = 32U << 20U;
+  // A mailbox has no limit, and the database may be away for long.
   std::mutex mutex_;
   std::vector<Entry> entries_;
   std::size_t bytes_ = 0;
