@@ -5,6 +5,7 @@
 #include "domain/access/access.hpp"
 #include "domain/written/number_plan.hpp"
 #include "http/json/json_in.hpp"
+#include "http/json/json_values.hpp"
 #include "http/problem.hpp"
 #include "http/query.hpp"
 #include "http/routes.hpp"
@@ -92,6 +93,12 @@ template <class T>
 std::optional<T> body_of(Call& call, Parsed<T> parsed) {
   for (auto& error : parsed.errors) call.errors.push_back(std::move(error));
   return std::move(parsed.value);
+}
+
+/// A body with the fields of its route's schema. `read` is as for parse_object.
+template <class T>
+std::optional<T> read_body(Call& call, const auto& read) {
+  return body_of(call, parse_object<T>(call.request.body, fields_of_body(route_of(call.request)), read));
 }
 
 }  // namespace settled

@@ -1,8 +1,10 @@
 #include "http/routes.hpp"
 
 #include "http/resources/resources.hpp"
+#include "text/json/json_value.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace settled {
 namespace {
@@ -37,60 +39,25 @@ std::vector<Errc> joined(std::vector<Errc> first, const std::vector<Errc>& secon
 }  // namespace
 
 const std::vector<Resource>& resources() {
-  static const std::vector<Resource> all{
-      order_resource(),
-      settlement_resource(),
-      transfer_resource(),
-      action_resource(),
-      payment_resource(),
-      refund_resource(),
-      fee_resource(),
-      checkout_resource(),
-      payout_resource(),
-      bank_file_resource(),
-      routing_resource(),
-      preview_resource(),
-      activity_resource(),
-      overview_resource(),
-      liquidity_resource(),
-      daily_report_resource(),
-      account_resource(),
-      work_list_resource(),
-      break_resource(),
-      netting_resource(),
-      window_resource(),
-      calendar_resource(),
-      bank_resource(),
-      connector_resource(),
-      connector_change_resource(),
-      exchange_resource(),
-      bank_profile_resource(),
-      bank_directory_resource(),
-      incident_resource(),
-      job_resource(),
-      actor_resource(),
-      cluster_resource(),
-      record_resource(),
-      key_resource(),
-      key_revocation_resource(),
-      control_resource(),
-      own_approval_resource(),
-      event_resource(),
-      webhook_resource(),
-      health_resource(),
-      document_resource(),
-      session_resource(),
-      provider_resource(),
-      bank_history_resource(),
-      report_resource(),
-      statement_resource(),
-      external_settlement_resource(),
-      bulk_resource(),
-      callback_resource(),
-      bank_statement_resource(),
-      reconciliation_resource(),
-  };
+  static const auto all = std::apply([](auto... make) { return std::vector{make()...}; }, resource_files);
   return all;
+}
+
+const std::vector<std::string_view>& fields_of_body(const Route& route) {
+  static const auto schemas = [] {
+    std::vector<JsonValue> all;
+    for (const Resource& resource : resources()) all.push_back(json_value_from(resource.schemas).value());
+    return all;
+  }();
+  static const auto fields = [] {
+    std::map<std::string_view, std::vector<std::string_view>> all;
+    for (const JsonValue& of_resource : schemas)
+      for (const JsonValue& schema : of_resource.below)
+        if (const JsonValue* members = schema.member("properties"))
+          for (const JsonValue& member : members->below) all[schema.name].emplace_back(member.name);
+    return all;
+  }();
+  return fields.at(route.body);
 }
 
 std::span<const Route> routes() {

@@ -138,6 +138,9 @@ inline const Route& route_of(const Request& request) {
   return routes()[static_cast<std::size_t>(request.route)];
 }
 
+/// REQUIRES: its body is an object of Resource::schemas.
+const std::vector<std::string_view>& fields_of_body(const Route& route);
+
 /// The refusals of every body with an amount, of every route with an Idempotency-Key, and `own`.
 std::vector<Errc> with_amount(const std::vector<Errc>& own);
 std::vector<Errc> with_key(const std::vector<Errc>& own);

@@ -1,4 +1,4 @@
-// The resource files. A new one needs its line here and in http/routes.cpp.
+// The resource files.
 #pragma once
 #include "http/routes.hpp"
 
@@ -55,5 +55,58 @@ Resource bulk_resource();
 Resource callback_resource();
 Resource bank_statement_resource();
 Resource reconciliation_resource();
+
+/// In the order of the OpenAPI document.
+inline constexpr std::array resource_files{order_resource,
+                                           settlement_resource,
+                                           transfer_resource,
+                                           action_resource,
+                                           payment_resource,
+                                           refund_resource,
+                                           fee_resource,
+                                           checkout_resource,
+                                           payout_resource,
+                                           bank_file_resource,
+                                           routing_resource,
+                                           preview_resource,
+                                           activity_resource,
+                                           overview_resource,
+                                           liquidity_resource,
+                                           daily_report_resource,
+                                           account_resource,
+                                           work_list_resource,
+                                           break_resource,
+                                           netting_resource,
+                                           window_resource,
+                                           calendar_resource,
+                                           bank_resource,
+                                           connector_resource,
+                                           connector_change_resource,
+                                           exchange_resource,
+                                           bank_profile_resource,
+                                           bank_directory_resource,
+                                           incident_resource,
+                                           job_resource,
+                                           actor_resource,
+                                           cluster_resource,
+                                           record_resource,
+                                           key_resource,
+                                           key_revocation_resource,
+                                           control_resource,
+                                           own_approval_resource,
+                                           event_resource,
+                                           webhook_resource,
+                                           health_resource,
+                                           document_resource,
+                                           session_resource,
+                                           provider_resource,
+                                           bank_history_resource,
+                                           report_resource,
+                                           statement_resource,
+                                           external_settlement_resource,
+                                           bulk_resource,
+                                           callback_resource,
+                                           bank_statement_resource,
+                                           reconciliation_resource};
 
 }  // namespace settled

@@ -109,9 +109,7 @@ ChangeBulk read_file_approval(JsonFields& fields, const JsonTree& tree, std::vec
 
 Task approve_file(Call& call) {
   const auto id = id_in_path<BulkId>(call);
-  auto request =
-      body_of(call, parse_object<ChangeBulk>(call.request.body, {"digest", "allow_repeat", "repeat_of"},
-                                             read_file_approval));
+  auto request = read_body<ChangeBulk>(call, read_file_approval);
   if (!id || !request) return {};
   request->job = *id;
   request->caller = call.acting();

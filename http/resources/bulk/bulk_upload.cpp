@@ -163,8 +163,7 @@ Task correct_bulk(Call& call) {
   UploadBulk request;
   request.caller = call.acting();
   request.replaces = id_in_path<BulkId>(call).value_or(BulkId());
-  request.correction =
-      body_of(call, parse_object<UploadBulk::Correction>(call.request.body, {"rows", "pay_at"}, read));
+  request.correction = read_body<UploadBulk::Correction>(call, read);
   if (!call.errors.empty()) return {};
   return ask<BulkFound>(
       &FrontActors::bulk, std::move(request),

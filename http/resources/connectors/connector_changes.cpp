@@ -45,8 +45,7 @@ Task set_connector(Call& call) {
     change.reason = fields.line("reason", false, 1, 500).value_or("");
     return change;
   };
-  auto change = body_of(
-      call, parse_object<ChangeRecord>(call.request.body, {"name", "type", "settings", "reason"}, read));
+  auto change = read_body<ChangeRecord>(call, read);
   return change ? propose_connector(call, kind, std::move(*change)) : Task{};
 }
 

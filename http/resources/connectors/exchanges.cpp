@@ -58,9 +58,7 @@ Task certify_connector(Call& call) {
         call.acting(),  name_in_path(call), given("bank"),    read_bic(fields, "from_bank", false),
         given("payee"), given("amount"),    given("currency")};
   };
-  const auto request =
-      body_of(call, parse_object<CertifyConnector>(
-                        call.request.body, {"bank", "from_bank", "payee", "amount", "currency"}, read));
+  const auto request = read_body<CertifyConnector>(call, read);
   return request ? ask<ConnectorDocument>(&FrontActors::certifier, *request, answer_document,
                                           &FrontLimits::certification_max)
                  : Task{};

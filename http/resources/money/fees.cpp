@@ -39,8 +39,7 @@ void quote_shape(Shape out, const Money& asked, const Fee& fee) {
 }
 
 Task quote(Call& call) {
-  const auto request = body_of(
-      call, parse_object<QuoteRequest>(call.request.body, {"type", "amount", "currency"}, read_quote));
+  const auto request = read_body<QuoteRequest>(call, read_quote);
   if (!request) return {};
   return ask<RecordsFound>(
       &FrontActors::ledger,

@@ -74,9 +74,7 @@ RefundRequest read_refund_request(JsonFields& fields, const JsonTree&, std::vect
 
 Task create_refund(Call& call) {
   query_of(call);
-  auto request =
-      body_of(call, parse_object<RefundRequest>(
-                        call.request.body, {"payment", "amount", "currency", "reason"}, read_refund_request));
+  auto request = read_body<RefundRequest>(call, read_refund_request);
   if (!request) return {};
   request->client = call.request.client;
   request->key = *idempotency_key_of(call.request);

@@ -76,31 +76,25 @@ void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder o
 }
 
 void send(Call& call, NewOrders& orders) {
-  auto in =
-      body_of(call, parse_object<SettlementOrder>(
-                        call.request.body,
-                        {"transfer_id", "sender_msisdn", "receiver_msisdn", "amount", "currency", "purpose"},
-                        [&](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
-                          SettlementOrder order{.flow = Flow::transfer};
-                          if (const auto id = fields.text("transfer_id", false)) {
-                            if (const auto uuid = uuid_from(*id))
-                              order.obligation_id = to_string(*uuid);
-                            else
-                              fields.refuse("transfer_id",
-                                            {Errc::invalid_value, "", say_account("not_a_uuid", excerpt(*id)),
-                                             say_account("uuid_form")});
-                          }
-                          order.payer.phone = read_wallet_number(fields, "sender_msisdn", true, call.plans);
-                          order.payee.phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans);
-                          if (const auto money = read_amount(fields, read_currency(fields)))
-                            order.amount = *money;
-                          order.purpose = fields.line("purpose", false, 1, 140).value_or("");
-                          if (order.payee.phone && order.payer.phone == order.payee.phone)
-                            errors.push_back({Errc::same_bank, "/receiver_msisdn",
-                                              say_account("same_wallet", order.payee.phone.text()),
-                                              say_account("two_numbers")});
-                          return order;
-                        }));
+  auto in = read_body<SettlementOrder>(call, [&](JsonFields& fields, const JsonTree&,
+                                                 std::vector<Refusal>& errors) {
+    SettlementOrder order{.flow = Flow::transfer};
+    if (const auto id = fields.text("transfer_id", false)) {
+      if (const auto uuid = uuid_from(*id))
+        order.obligation_id = to_string(*uuid);
+      else
+        fields.refuse("transfer_id", {Errc::invalid_value, "", say_account("not_a_uuid", excerpt(*id)),
+                                      say_account("uuid_form")});
+    }
+    order.payer.phone = read_wallet_number(fields, "sender_msisdn", true, call.plans);
+    order.payee.phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans);
+    if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
+    order.purpose = fields.line("purpose", false, 1, 140).value_or("");
+    if (order.payee.phone && order.payer.phone == order.payee.phone)
+      errors.push_back({Errc::same_bank, "/receiver_msisdn",
+                        say_account("same_wallet", order.payee.phone.text()), say_account("two_numbers")});
+    return order;
+  });
   if (!in) return;
   std::string key = in->obligation_id;
   if (key.empty() || call.request.header("idempotency-key")) {
@@ -120,16 +114,13 @@ std::optional<Uuid> transfer_in_path(Call& call) {
 
 void refund(Call& call, NewOrders& orders) {
   const auto original = transfer_in_path(call);
-  auto in = body_of(call, parse_object<SettlementOrder>(
-                              call.request.body, {"amount", "currency", "reason"},
-                              [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-                                SettlementOrder order{.flow = Flow::refund};
-                                if (fields.find("amount", false) || fields.find("currency", false))
-                                  if (const auto money = read_amount(fields, read_currency(fields)))
-                                    order.amount = *money;
-                                order.purpose = fields.line("reason", false, 1, 140).value_or("");
-                                return order;
-                              }));
+  auto in = read_body<SettlementOrder>(call, [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
+    SettlementOrder order{.flow = Flow::refund};
+    if (fields.find("amount", false) || fields.find("currency", false))
+      if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
+    order.purpose = fields.line("reason", false, 1, 140).value_or("");
+    return order;
+  });
   if (!in || !original) return;
   in->parent = {*original};
   add_order(call, orders, *idempotency_key_of(call.request), std::move(*in));

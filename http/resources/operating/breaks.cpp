@@ -28,7 +28,7 @@ Task close(Call& call) {
     return CloseBreak{call.acting(), *id, fields.line("reason", true, 1, 500).value_or(""),
                       fields.line("book_to", false, 1, 40).value_or("")};
   };
-  auto request = body_of(call, parse_object<CloseBreak>(call.request.body, {"reason", "book_to"}, read));
+  auto request = read_body<CloseBreak>(call, read);
   if (!request) return {};
   return ask<ActionAnswered>(
       &FrontActors::ledger, std::move(*request),

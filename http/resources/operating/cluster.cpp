@@ -62,10 +62,9 @@ void hand_over_shape(Shape out, const HandingOver& begun) {
 }
 
 Task hand_over(Call& call) {
-  const auto request = body_of(
-      call, parse_object<HandOver>(call.request.body, {"to"}, [](JsonFields& fields, const JsonTree&, auto&) {
-        return HandOver{fields.line("to", false, 1, 300).value_or("")};
-      }));
+  const auto request = read_body<HandOver>(call, [](JsonFields& fields, const JsonTree&, auto&) {
+    return HandOver{fields.line("to", false, 1, 300).value_or("")};
+  });
   if (!request) return {};
   return [request = *request, by = call.acting()](FrontContext context, const PendingPtr& asker) {
     if (!context.self->state.actors.cluster)

@@ -66,7 +66,7 @@ void nats_resent_shape(Shape out, const ResendEvents& request, const EventsResen
 }
 
 Task resend_to_nats(Call& call) {
-  const auto request = body_of(call, parse_object<ResendEvents>(call.request.body, {"from"}, read_resending));
+  const auto request = read_body<ResendEvents>(call, read_resending);
   if (!request) return {};
   return [request = *request, caller = call.acting()](FrontContext context, const PendingPtr& asker) {
     if (!context.self->state.actors.nats)

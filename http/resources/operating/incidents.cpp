@@ -80,7 +80,7 @@ Task set_owner(Call& call) {
     return owner && !owner->empty() ? fields.line("owner", true, 1, 64).value_or("") : std::string();
   };
   const auto id = id_in_path<IncidentId>(call);
-  const auto owner = body_of(call, parse_object<std::string>(call.request.body, {"owner"}, read));
+  const auto owner = read_body<std::string>(call, read);
   if (!id || !owner) return {};
   return change({.caller = call.acting(), .id = *id, .owner = *owner, .note = {}});
 }

@@ -87,7 +87,7 @@ Task fetch_file(Call& call) {
     const auto day = read_date(fields, "date", true);
     return FetchStatement{call.acting(), account, day ? to_string(*day) : ""};
   };
-  auto request = body_of(call, parse_object<FetchStatement>(call.request.body, {"account", "date"}, read));
+  auto request = read_body<FetchStatement>(call, read);
   return request ? change_statements(std::move(*request), 201) : Task{};
 }
 

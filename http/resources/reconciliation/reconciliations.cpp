@@ -29,7 +29,7 @@ Task run_comparison(Call& call) {
     return Reconcile{call.acting(), read_account_id(fields, "account", false),
                      fields.boolean("fetch").value_or(false)};
   };
-  auto request = body_of(call, parse_object<Reconcile>(call.request.body, {"account", "fetch"}, read));
+  auto request = read_body<Reconcile>(call, read);
   if (!request) return {};
   return ask<ReportsFound>(
       &FrontActors::reconciler, std::move(*request),
@@ -147,8 +147,7 @@ Task match_by_hand(Call& call) {
       fields.refuse("lines", {Errc::missing_field, "", say("field_missing"), say_proof("ids_of_items")});
     return MatchByHand{call.acting(), std::move(match)};
   };
-  auto request =
-      body_of(call, parse_object<MatchByHand>(call.request.body, {"account", "lines", "entries"}, read));
+  auto request = read_body<MatchByHand>(call, read);
   return request ? ask_for_match(&FrontActors::reconciler, std::move(*request), 201) : Task{};
 }
 

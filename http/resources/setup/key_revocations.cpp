@@ -219,7 +219,7 @@ void follow_offspring(const FrontContext& context, const PendingPtr& asker, cons
 Task revoke_key(const Call& call, Revocation asked, ShowOffspring show) {
   asked.caller = call.acting();
   asked.now = call.now;
-  const Task task = [=](FrontContext context, const PendingPtr& asker) {
+  Task task = [=](FrontContext context, const PendingPtr& asker) {
     if (asked.stolen_since || asked.dry_run) return follow_offspring(context, asker, asked, show);
     const ChangeRecord removal{.caller = asked.caller,
                                .kind = std::string(key_type.name),
@@ -257,8 +257,7 @@ Task revoke_as_asked(Call& call) {
                                      say_request("day_or_time")});
     return asked;
   };
-  const auto asked =
-      body_of(call, parse_object<Revocation>(call.request.body, {"stolen_since", "dry_run"}, read));
+  const auto asked = read_body<Revocation>(call, read);
   return call.errors.empty() ? revoke_key(call, *asked, show_in_body) : Task();
 }
 }  // namespace

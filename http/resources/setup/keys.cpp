@@ -118,8 +118,7 @@ Task create(Call& call) {
                     read_whole(fields, "expires_in_days", false, 1, 3650).value_or(0),
                     fields.boolean("two_people").value_or(false)};
   };
-  const auto in = body_of(
-      call, parse_object<NewKeyIn>(call.request.body, {"client", "expires_in_days", "two_people"}, read));
+  const auto in = read_body<NewKeyIn>(call, read);
   if (!in) return {};
   const auto made = make_key_for(call);
   auto key = new_key(made, in->client, call.acting());
@@ -210,8 +209,7 @@ Task rotate(Call& call) {
     return KeyRotationIn{read_whole(fields, "overlap_hours", false, 0, 24 * 90).value_or(24),
                          fields.boolean("two_people").value_or(false)};
   };
-  const auto in =
-      body_of(call, parse_object<KeyRotationIn>(call.request.body, {"overlap_hours", "two_people"}, read));
+  const auto in = read_body<KeyRotationIn>(call, read);
   if (!call.errors.empty()) return {};
   const auto made = make_key_for(call);
   auto store = change_of(call, made.id, "", "replaces " + id);

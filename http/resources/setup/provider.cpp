@@ -133,7 +133,7 @@ Task end_sign_in(Call& call) {
     return Returned{fields.line("code", true, 1, 4'096).value_or(""),
                     fields.line("state", true, 1, 200).value_or("")};
   };
-  const auto in = body_of(call, parse_object<Returned>(call.request.body, {"code", "state"}, read));
+  const auto in = read_body<Returned>(call, read);
   if (!in) return {};
   const TokenRules& rules = call.gate.tokens;
   const SignInSecret secret{

@@ -96,10 +96,8 @@ Task rotate_secret(Call& call) {
   const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
     return read_whole(fields, "overlap_hours", false, 0, 7 * 24).value_or(24);
   };
-  return task_to_change(
-      call, "webhook.rotated",
-      {.which = webhook_in_path(call),
-       .overlap_hours = body_of(call, parse_object<int>(call.request.body, {"overlap_hours"}, read))});
+  return task_to_change(call, "webhook.rotated",
+                        {.which = webhook_in_path(call), .overlap_hours = read_body<int>(call, read)});
 }
 
 /// Only who may change a webhook reads its whole address.
@@ -168,9 +166,7 @@ Task resend_deliveries(Call& call) {
                                  say_webhook("number_of_a_delivery")});
     return number;
   };
-  const ResendDeliveries question{
-      webhook_in_path(call),
-      body_of(call, parse_object<std::int64_t>(call.request.body, {"delivery"}, read)).value_or(0)};
+  const ResendDeliveries question{webhook_in_path(call), read_body<std::int64_t>(call, read).value_or(0)};
   return ask<DeliveryPage>(&FrontActors::webhooks, question,
                            [](PendingRequest& asker, const DeliveryPage& page) {
                              if (!refused(asker, page.refusal))
