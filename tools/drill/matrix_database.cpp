@@ -243,6 +243,7 @@ std::string lagging_standby(const RowSettings& settings) {
         },
         30s, "readiness and the log name the standby");
     std::this_thread::sleep_for(3s);
+    site.watch->look_at(drill.site());  // a look from before the fault may wait until its end
     servers.lead_to(Server::primary);
     back = await_service(drill);
   });

@@ -327,7 +327,12 @@ std::vector<Row> rows_of_disk() {
        "the outcome of each commit is found out, never guessed",
        fsync_fails,
        {"database"}},
-      {"F27", "fsync takes 0.3 s", "40 settled per commit, no call above 3 s", fsync_slow, {"well"}},
+      // A payment whose intent has waited too long is asked about first, and is in doubt meanwhile.
+      {"F27",
+       "fsync takes 0.3 s",
+       "40 settled per commit, no call above 3 s",
+       fsync_slow,
+       {"well", "in_doubt"}},
       {"F32", "the plug is pulled ×5 (×20)", "nothing acknowledged is lost", plug_pulled, {"away"}},
       {"F32-", "the same with synchronous_commit=off", "it is found out", plug_pulled_without_sync, {"away"}},
       {"F33",

@@ -79,6 +79,7 @@ std::string swallowed(const RowSettings& settings) {
       noticed = seconds_until([&] { return drill.site().log().find("ledger_waits") != std::string::npos; },
                               30s, "settled notices that its database is gone");
       std::this_thread::sleep_for(3s);
+      site.watch->look_at(drill.site());  // a look from before the fault may wait until its end
       cable.mend();
       back = await_service(drill);
     });

@@ -112,16 +112,21 @@ void ask_the_books(ApiClient& client, Situation& now) {
   now.breaks = fetch(client, "/api/v1/breaks/summary").value("count", 0LL);
 }
 
-Situation ask_situation(ApiClient& client) {
-  Situation now;
+void ask_concerns(ApiClient& client, Situation& now) {
   now.health = fetch(client, "/api/v1/health/detailed");
   now.concerns = ask_if_there(client, "/api/v1/concerns");
   // A server of an earlier release has no such list, so nothing says that all is well.
   if (now.concerns.is_null())
     now.concerns = {{"data", json::array()}, {"needs_a_person", true}, {"missing", true}};
+}
+
+Situation ask_situation(ApiClient& client) {
+  Situation now;
+  ask_concerns(client, now);
   try {
     ask_the_books(client, now);
   } catch (const Stop&) {
+    ask_concerns(client, now);  // the fault may have begun since
     // If the database or the owner is away, the list says why. That helps more than this refusal.
     const auto explains = [](const json& one) {
       const auto kind = text(one, "kind");
