@@ -128,12 +128,15 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
       -- What a closed break has funded has no value date, and may have been closed much later.
       select case j.caller when 'settled' then coalesce(j.value_date = {0}, j.at::date >= {0} - $4::int)
                              or exists (select from breaks where account_id = $5 and kind = 'unexplained' and closed_at >= j.at)
-                             -- No balance shows yet that the bank has both.
-                             or $6 and {0} > (select coalesce(max(s.last_day), 'infinity') from bank_statements s join bank_statements_raw f on f.id = s.file_id
-                                              where s.account_id = $5 and s.final and s.closing is not null and f.standing = 'evidence')
                            else coalesce(j.value_date, j.at::date) >= {0} - 31 end
       from ledger_entries e join journal_entries j on j.id = e.journal_id
       where e.account_id = $1 and e.version > (select version_before($1, {0} - 31)) and e.amount = -$2::bigint
+      -- No balance shows yet that the bank has both. One may be gross, and the other net.
+      union all select true from ledger_entries e join journal_entries j on j.id = e.journal_id
+      where $6 and e.account_id = $1 and e.version > (select version_before($1, {0} - 31))
+        and j.caller = 'settled' and abs(e.amount + $2::bigint) <= $2::bigint / 10
+        and {0} > (select max(s.last_day) from bank_statements s join bank_statements_raw f on f.id = s.file_id
+                   where s.account_id = $5 and s.final and s.closing is not null and f.standing = 'evidence')
       union all select true from archive_end where {0} - $4::int <= last_at::date
       order by 1 desc limit 1)",
                                           day),

@@ -225,6 +225,13 @@ class Breaks(Case):
             balances.append(self.house.balance(wallet))
         self.assertEqual(balances, [9_000, 9_000, 18_000])
 
+    def test_a_late_gross_advice_of_a_net_credit_funds_nothing(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+        self.evidence(nostro, 0, [(8_500, "For " + wallet["msisdn"])], -6)
+        self.evidence(nostro, None, [(9_000, "For " + wallet["msisdn"])], -2)
+        self.assertEqual(self.house.balance(wallet), 8_500)
+
     def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
