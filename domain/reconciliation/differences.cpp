@@ -420,7 +420,8 @@ class Explainer {
       open.reference = line.name.text();
     const bool may_be_misread = funded == taken_back || funded_in_doubt_.contains(account);
     if (may_be_misread) open.detail += " A line that counts no more has funded that account.";
-    const bool is_uncovered = left_.doubts_go_to_suspense && -(gap_ + opening_) >= (line.amount + 1) / 2;
+    const bool is_uncovered =
+        left_.doubts_go_to_suspense && (!line.beside_balance || -(gap_ + opening_) >= (line.amount + 1) / 2);
     if (line.evidence && !is_uncovered && funded == no && !line.disputed && !may_be_no_money &&
         !may_be_misread)
       out_.incoming.push_back({line.name.id, line.amount, account, open.reference, line.payer, line.day});

@@ -71,6 +71,7 @@ struct LeftItem {
 
   std::int64_t may_repeat = 0;        // an earlier line that it can be, or not
   bool has_failed_elsewhere = false;  // in another file of evidence
+  bool beside_balance = false;        // a credit of a statement whose balance would show a copy
 
   bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
 };

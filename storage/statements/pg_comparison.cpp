@@ -57,13 +57,9 @@ class Comparison {
   using Ids = std::vector<std::int64_t>;
 
   void find_last_evidence() {
-    last_day_of_evidence_ = work_
-                                .one(fmt::format(R"(
-        select {} from bank_statements s join bank_statements_raw f on f.id = s.file_id
-        where s.account_id = $1 and s.stage <> 'apart' and s.final and s.closing is not null and f.standing = 'evidence')",
-                                                 day_number("max(s.last_day)")),
-                                     id_)[0]
-                                .as<DayNumber>(0);
+    const auto query = fmt::format("select {} from {} s where account_id = $1", day_number("max(last_day)"),
+                                   balanced_statements_sql);
+    last_day_of_evidence_ = work_.one(query, id_)[0].as<DayNumber>(0);
   }
 
   void mark_items_with_breaks() {

@@ -23,6 +23,10 @@ const std::string lines_sql = R"((
     join bank_statements s on s.id = l.statement_id
     join bank_statements_raw f on f.id = s.file_id))";
 
+const std::string balanced_statements_sql = R"((
+    select s.* from bank_statements s join bank_statements_raw f on f.id = s.file_id
+    where s.stage <> 'apart' and s.final and s.closing is not null and f.standing = 'evidence'))";
+
 // A compensation has the references of its settlement.
 const std::string entries_sql = R"((
     select e.account_id, e.version, e.amount, (e.at at time zone 'UTC')::date as day, e.journal_id,
@@ -42,6 +46,14 @@ std::string best_lines_of(const std::string& ids) {
   return fmt::format(R"( from ({}) i left join bank_statement_repeats r on r.first = i.id and r.speaks
                          join {} v on v.id = coalesce(r.line, i.id) )",
                      ids, lines_sql);
+}
+
+std::string stands_beside_a_balance() {
+  return fmt::format(R"(exists (
+      select from (select statement_id from bank_statement_lines where id = i.id
+                   union all select statement_id from bank_statement_repeats where first = i.id) told
+      join {} balanced on balanced.id = told.statement_id))",
+                     balanced_statements_sql);
 }
 
 // Only the bank's id shows it: a second try has the reference of the first.

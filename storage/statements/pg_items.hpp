@@ -45,10 +45,14 @@ std::unique_ptr<PgConnection> connect_for_statements(const DatabaseUrl& database
 
 /// Subqueries. The lines of all statements, with `day`, `evidence` and the columns of their statement.
 extern const std::string lines_sql;
+/// The final statements of evidence that have a balance.
+extern const std::string balanced_statements_sql;
 /// The entries of all accounts, with `day` and what their journal says.
 extern const std::string entries_sql;
 /// "from …": each line `i.id` of the query `ids` as `v`, with the facts of the statement that speaks for it.
 std::string best_lines_of(const std::string& ids);
+/// A condition: the line `i.id`, or a repeat of it, stands in one of the balanced statements.
+std::string stands_beside_a_balance();
 
 /// "from … where …": each row `w` of another file of evidence which says that the line `v` has failed.
 std::string failures_of_line();

@@ -131,17 +131,11 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
                            else coalesce(j.value_date, j.at::date) >= {0} - 31 end
       from ledger_entries e join journal_entries j on j.id = e.journal_id
       where e.account_id = $1 and e.version > (select version_before($1, {0} - 31)) and e.amount = -$2::bigint
-      -- No balance shows yet that the bank has both. One may be gross, and the other net.
-      union all select true from ledger_entries e join journal_entries j on j.id = e.journal_id
-      where $6 and e.account_id = $1 and e.version > (select version_before($1, {0} - 31))
-        and j.caller = 'settled' and abs(e.amount + $2::bigint) <= $2::bigint / 10
-        and {0} > (select max(s.last_day) from bank_statements s join bank_statements_raw f on f.id = s.file_id
-                   where s.account_id = $5 and s.final and s.closing is not null and f.standing = 'evidence')
       union all select true from archive_end where {0} - $4::int <= last_at::date
       order by 1 desc limit 1)",
                                           day),
                               to_string(found.account.uuid), line.amount, line.day, rule.tolerance_days,
-                              to_string(ours.id.uuid), rule.distrusts_uploads);
+                              to_string(ours.id.uuid));
   found.has_equal_credit = !alike.empty();
   if (found.has_equal_credit && alike[0][0].as<bool>()) found.funded = perhaps;
   return found;
@@ -321,7 +315,7 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
              case when not v.ours then left(v.bank_reference, {0}) end as of_bank, twin.id as may_repeat,
              exists (select from hub_evidence h where h.line = i.id) as of_hub_notice,
              v.evidence and (twin.id is not null or i.id in ({2}) or {3}) as disputed,
-             exists (select {8} offset 0) as has_failed,
+             exists (select {8} offset 0) as has_failed, v.minor > 0 and {9} as beside_balance,
              {4}
       {5} left join settlement_transactions s on s.id = i.settlement_id and {6}
       left join lateral (select t.id from bank_statement_lines own
@@ -331,7 +325,7 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
                   funding_reference_max, bounded("v.charges * v.scale"),
                   decided_lines + std::string(rule.distrusts_uploads ? lines_beside_closed_gaps : ""),
                   may_be_taken_back(), payment_columns(), best_lines_of(asked_lines), has_its_reference,
-                  words_of_line, failures_of_line());
+                  words_of_line, failures_of_line(), stands_beside_a_balance());
   std::set<ItemName> early;
   for (const auto& row : work.run(query, id, ids)) {
     LeftItem& line = item_named(left, {ItemName::Of::line, number_in(row["id"])});
@@ -345,6 +339,7 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
     line.charge = row["charge"].as<bool>();
     line.of_hub_notice = row["of_hub_notice"].as<bool>();
     line.has_failed_elsewhere = row["has_failed"].as<bool>();
+    line.beside_balance = row["beside_balance"].as<bool>(false);
     line.disputed = row["disputed"].as<bool>() || line.has_failed_elsewhere;
     line.line_amount = number_in(row["minor"]);
     line.charges = number_in(row["charges"]);

@@ -7,6 +7,18 @@
 #include <fmt/format.h>
 
 namespace settled {
+namespace {
+/// The account has balances, and none of them can show yet whether the line of this break is a copy.
+bool awaits_a_balance(pqxx::transaction_base& tx, BreakId id) {
+  const auto line =
+      best_lines_of(R"(select substring(item from '^line (\d+)')::bigint as id from breaks where id = $1)");
+  const auto query = fmt::format(R"(
+      select {} where not {}
+        and v.day >= (select max(last_day) from {} s where account_id = v.account_id and stage = 'compared'))",
+                                 line, stands_beside_a_balance(), balanced_statements_sql);
+  return !tx.exec_params(query, to_string(id.uuid)).empty();
+}
+}  // namespace
 
 std::string booked_to(std::string_view alias) {
   return fmt::format(R"((
@@ -55,6 +67,9 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
 }
 
 std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
+  if (awaits_a_balance(tx, id))
+    return Refusal{Errc::illegal_transition, "/book_to", say_reconciliation("credit_has_no_balance"),
+                   say_reconciliation("await_the_statement")};
   const auto query = fmt::format(R"(
       with b as (select breaks.*, f.id as file, f.imported_at from breaks
                  join bank_statement_lines l on l.id = substring(item from '^line (\d+)')::bigint

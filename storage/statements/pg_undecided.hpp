@@ -31,8 +31,9 @@ std::string booked_to(std::string_view alias);
 /// Names the file or the suggestion that people must decide before they book this break of the account.
 std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours, BreakId id);
 
-/// Refuses to give the credit of this break to `owner` if it may be one that two files tell: the bank's
-/// balance lacks half of it or more, and no credit that is held back explains that.
+/// Refuses to give the credit of this break to `owner` if it may be one that two files tell: no balance
+/// covers it yet, or the bank's balance lacks half of it or more, and no credit that is held back explains
+/// that.
 std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner);
 
 }  // namespace settled

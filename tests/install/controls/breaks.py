@@ -106,6 +106,12 @@ class Breaks(Case):
         self.awa.post("reconciliations").ok()
         return closed
 
+    def fund_on_advice(self, account, wallet, days=-6):
+        """Two people can, while the account has no balance. Then the statement of the day before comes."""
+        self.evidence(account, None, [(9_000, "For " + wallet["msisdn"])], days)
+        self.follow_proposal(account, "unknown_to_us")
+        self.evidence(account, 0, [], days - 1)
+
     def matches(self, account, state):
         return self.awa.get(f"matches?state={state}&account={account['id']}")["data"]
 
@@ -130,9 +136,10 @@ class Breaks(Case):
             nostro, wallet = self.house.nostro(), self.house.wallet(9_000 if by_slip else 0)
             credit = [(9_000, "For " + wallet["msisdn"])]
             self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
-            self.evidence(nostro, 0, [], -1)
-            if not by_slip:
-                self.evidence(nostro, None, credit)
+            if by_slip:
+                self.evidence(nostro, 0, [], -1)
+            else:
+                self.fund_on_advice(nostro, wallet, 0)
             self.evidence(nostro, 0, credit, 6)
             self.follow_proposal(nostro, "unknown_to_us")
             self.assertEqual(self.house.balance(wallet), 9_000)
@@ -140,9 +147,8 @@ class Breaks(Case):
     def test_the_booking_of_a_gap_lets_no_credit_fund_a_wallet_again(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
-        self.evidence(nostro, 0, [], -7)
-        for opening, days in ((None, -6), (0, -2)):
-            self.evidence(nostro, opening, [(9_000, "For " + wallet["msisdn"])], days)
+        self.fund_on_advice(nostro, wallet)
+        self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -2)
         for kind in ("unexplained", "unknown_to_us"):
             self.follow_proposal(nostro, kind)
         self.assertEqual((self.house.balance(wallet), self.house.balance(nostro), self.breaks_of(nostro)), (9_000, 9_000, []))
@@ -151,9 +157,8 @@ class Breaks(Case):
         for booked, left in (("unexplained", "unknown_to_us"), ("unknown_to_us", "unexplained")):
             nostro, wallet = self.house.nostro(), self.house.wallet()
             self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
-            self.evidence(nostro, 0, [], -7)
-            for opening, days in ((None, -6), (0, -2)):
-                self.evidence(nostro, opening, [(9_000, "For " + wallet["msisdn"])], days)
+            self.fund_on_advice(nostro, wallet)
+            self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -2)
             self.book(nostro, left, book_to="nothing").ok(202)
             self.kofi.approve("break_closing/" + self.break_of(nostro, left)).ok()
             self.follow_proposal(nostro, booked)
@@ -208,8 +213,7 @@ class Breaks(Case):
     def test_no_rule_funds_the_net_copy_of_a_gross_advice_also_after_its_gap_is_booked(self):
         nostro, wallet, other = self.house.nostro(), self.house.wallet(), self.house.wallet()
         self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
-        self.evidence(nostro, 0, [], -7)
-        self.evidence(nostro, None, [(9_000, "For " + wallet["msisdn"])], -6)
+        self.fund_on_advice(nostro, wallet)
         self.evidence(nostro, 0, [(8_500, "For " + wallet["msisdn"])], -2)
         self.follow_proposal(nostro, "unexplained")
         for owner in (wallet, other):
@@ -225,12 +229,30 @@ class Breaks(Case):
             balances.append(self.house.balance(wallet))
         self.assertEqual(balances, [9_000, 9_000, 18_000])
 
-    def test_a_late_gross_advice_of_a_net_credit_funds_nothing(self):
+    def test_neither_the_rule_nor_people_give_a_wallet_the_late_copy_of_a_credit(self):
+        for copy in ([9_000], [12_000], [4_000, 4_500]):
+            nostro, wallet = self.house.nostro(), self.house.wallet()
+            self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+            self.evidence(nostro, 0, [(8_500, "For " + wallet["msisdn"])], -6)
+            self.evidence(nostro, None, [(part, "For " + wallet["msisdn"]) for part in copy], -2)
+            self.refused(self.book(nostro, "unknown_to_us", book_to=wallet["id"]), 409, "no balance of the bank covers")
+            self.evidence(nostro, 8_500, [], -1)
+            self.refused(self.book(nostro, "unknown_to_us", book_to=wallet["id"]), 409, "two files")
+            self.assertEqual(self.house.balance(wallet), 8_500)
+
+    def test_no_rule_funds_from_an_account_that_has_no_balance(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
-        self.evidence(nostro, 0, [(8_500, "For " + wallet["msisdn"])], -6)
-        self.evidence(nostro, None, [(9_000, "For " + wallet["msisdn"])], -2)
-        self.assertEqual(self.house.balance(wallet), 8_500)
+        self.evidence(nostro, None, [(9_000, "For " + wallet["msisdn"])])
+        self.assertEqual((self.house.balance(wallet), self.breaks_of(nostro)), (0, [("unknown_to_us", "9000")]))
+
+    def test_people_give_an_advised_credit_to_its_owner_when_a_later_balance_has_it(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.evidence(nostro, 0, [], -6)
+        self.evidence(nostro, None, [(9_000, "For " + wallet["msisdn"])], -4)
+        self.evidence(nostro, 9_000, [], -2)
+        self.follow_proposal(nostro, "unknown_to_us")
+        self.assertEqual((self.house.balance(wallet), self.breaks_of(nostro)), (9_000, []))
 
     def test_an_old_credit_funds_no_wallet_that_has_it_from_a_later_slip(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()

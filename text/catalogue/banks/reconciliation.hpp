@@ -100,6 +100,11 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
      "si sa ligne est fausse, deux personnes qui retirent le fichier : settlectl statement retract"},
     {"credit_may_count_twice", "the bank's balance lacks this money ({gap}): two files may tell one payment",
      "cet argent manque au solde de la banque ({gap}) : deux fichiers décrivent peut-être un seul paiement"},
+    {"credit_has_no_balance",
+     "no balance of the bank covers this credit yet: it may tell an earlier payment again",
+     "aucun solde de la banque ne couvre encore ce crédit : il répète peut-être un paiement antérieur"},
+    {"await_the_statement", "suspense, or import and accept the next statement first",
+     "suspense, ou importez et acceptez d'abord le relevé suivant"},
     {"explain_the_gap",
      "suspense, until a statement explains what is lacking, or that is booked to the account that bears it",
      "suspense, jusqu'à ce qu'un relevé explique le manque, ou que celui-ci soit imputé au compte qui le "
