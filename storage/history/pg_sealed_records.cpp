@@ -37,7 +37,8 @@ constexpr RecordKindOfSeal sealed_kinds[] = {
 std::string select_records(const RecordKindOfSeal& kind, int number, std::int64_t after, std::int64_t last,
                            int form = 1) {
   const char* more =
-      form < 2 ? "" : ", obligation_id, metadata, purpose, owner, payee_address, clearing_number";
+      form < 2 ? ""
+               : ", obligation_id, metadata, purpose, owner, payee_address, clearing_number, bank_reference";
   return "select " + fmt::format(fmt::runtime(kind.columns), fmt::arg("more", more)) + " from " +
          fmt::format(fmt::runtime(kind.from), fmt::arg("number", number), fmt::arg("after", after),
                      fmt::arg("last", last));

@@ -46,14 +46,17 @@ test_a_payee_that_is_changed_after_its_seal_stops_payments_and_fails_the_evidenc
   said 'settled_job_failing{name="history"} 1'
 }
 
-test_at_level_2_the_seal_covers_the_obligation_and_the_account_in_the_metadata() {
+test_at_level_2_the_seal_covers_the_obligation_the_reference_of_the_bank_and_the_metadata() {
   SETTLED_SECURITY_CONTROLS=2 start_development
   pay_a_little
+  in_books 'create table unforged as table settlement_transactions'
   local change
-  for change in "obligation_id = 'FORGED'" "obligation_id = 'OLD-1', metadata = '{\"creditor_iban\":\"SN00\"}'"; do
+  for change in "obligation_id = 'FORGED'" "bank_reference = 'FORGED'" "metadata = '{\"creditor_iban\":\"SN00\"}'"; do
     in_books "update settlement_transactions set $change where idem_key = 'old-key'"
     ends_with 1 settlectl verify
     said 'a changed event, entry or payment'
+    in_books "update settlement_transactions s set ${change%% *} = u.${change%% *} from unforged u where u.id = s.id"
+    ends_with 0 settlectl verify
   done
 }
 
