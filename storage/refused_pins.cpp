@@ -1,10 +1,15 @@
 #include "storage/refused_pins.hpp"
 
+#include "security/hmac.hpp"
 #include "storage/pg/pg_connect.hpp"
 
 #include <pqxx/pqxx>
 
 namespace settled {
+
+std::string digest_of_pin(const std::string& secret_key, const std::string& token, const std::string& pin) {
+  return hmac_sha256_hex(secret_key, "pin\n" + token + '\n' + pin);
+}
 
 bool try_pin_once(const DatabaseUrl& url, const std::string& digest, const std::function<bool()>& log_in) {
   const auto db = pg_connect(url);

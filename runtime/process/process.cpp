@@ -73,8 +73,7 @@ void Process::announce(const std::string& grpc_address) const {
 }
 
 bool Process::try_pin(const std::string& pin, const std::function<bool()>& log_in) const try {
-  return try_pin_once(database_url, hmac_sha256_hex(secret_key, "pin\n" + config.hsm.token + '\n' + pin),
-                      log_in);
+  return try_pin_once(database_url, digest_of_pin(secret_key, config.hsm.token, pin), log_in);
 } catch (const pqxx::failure& away) {
   throw SecretsAway(verbatim(away.what()));
 }

@@ -75,6 +75,8 @@ test_a_wrong_pin_is_tried_once() {
     ends_with 65 settlectl connector set dakar signing_key=hsm:rsa
     said 'refused the PIN'
   done
+  ends_with 65 settlectl xml sign plain.xml --key hsm:rsa
+  said 'refused the PIN'
   [[ $(grep -c ': C_Login$' spy) == 1 ]]
   echo 246813 >pin
   eventually settlectl connector set dakar signing_key=hsm:rsa

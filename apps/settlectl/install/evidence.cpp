@@ -32,8 +32,7 @@ struct EvidenceFlags {
 SealKey own_seal_key(const Context& context) {
   const auto local = local_config(context).value_or(LoadedConfig{});
   if (!local.problems.empty()) throw Stop(exit_config, local.problems.front());
-  std::string secret = local.config.security.secret_key.reveal();
-  if (secret.empty()) std::ifstream(std::filesystem::path(context.data_dir) / "secret_key") >> secret;
+  const auto secret = secret_key_of(context, local.config);
   if (secret.empty()) throw Stop(exit_config, say_history("no_seal_key", context.data_dir));
   return SealKey(secret, local.config.history.former_keys);
 }

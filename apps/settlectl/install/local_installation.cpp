@@ -10,6 +10,7 @@
 #include <cerrno>
 #include <csignal>
 #include <filesystem>
+#include <fstream>
 #include <unistd.h>
 
 namespace settled::ctl {
@@ -68,6 +69,12 @@ std::string database_url_of(const Context& context) {
   // A flag may have given the server another database.
   const bool same = !configured.empty() && without_password(configured) == endpoint->database_url;
   return same ? configured : endpoint->database_url;
+}
+
+std::string secret_key_of(const Context& context, const Config& config) {
+  std::string secret = config.security.secret_key.reveal();
+  if (secret.empty()) std::ifstream(std::filesystem::path(context.data_dir) / "secret_key") >> secret;
+  return secret;
 }
 
 }  // namespace settled::ctl

@@ -15,5 +15,7 @@ void find_data_folder(Context& context);
 /// The database of the running server, or else of the configuration; with its password, if the configuration
 /// has it. Empty: neither names one. A private database has a URL only while its server runs.
 std::string database_url_of(const Context& context);
+/// SECRET_KEY, or the one that the data folder keeps. Empty: neither is there.
+std::string secret_key_of(const Context& context, const Config& config);
 
 }  // namespace settled::ctl

@@ -3,10 +3,12 @@
 #include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "security/signing/verifier.hpp"
+#include "storage/refused_pins.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/secrets.hpp"
 
 #include <CLI/CLI.hpp>
+#include <pqxx/except>
 
 #include <fstream>
 #include <iostream>
@@ -25,12 +27,28 @@ std::string whole_document(const std::string& file) {
   return {std::istreambuf_iterator<char>(in), {}};
 }
 
+/// Shares the refused PINs with the nodes. Signing needs no database, so without one the PIN is just tried.
+PinGuard guard_of_nodes(const Context& context, const Config& config) {
+  return [&](const std::string& pin, const std::function<bool()>& log_in) {
+    const auto url = database_url_of(context), secret = secret_key_of(context, config);
+    if (url.empty() || secret.empty()) return log_in();
+    std::optional<bool> accepted;
+    try {
+      return try_pin_once(url, digest_of_pin(secret, config.hsm.token, pin),
+                          [&] { return accepted.emplace(log_in()); });
+    } catch (const pqxx::failure&) {
+      return accepted ? *accepted : log_in();
+    }
+  };
+}
+
 void sign_document(const Context& context, const XmlFlags& o) {
   const auto local = local_config(context).value_or(LoadedConfig{});
   if (!local.problems.empty()) throw Stop(exit_config, local.problems.front());
   const auto* algorithm = std::find_if(signature_algorithms.begin(), signature_algorithms.end(),
                                        [&](auto one) { return to_string(one) == o.algorithm; });
-  const auto signer = Signers(local.config.hsm, !has_production_rules(local.config.environment))
+  const auto signer = Signers(local.config.hsm, !has_production_rules(local.config.environment),
+                              guard_of_nodes(context, local.config))
                           .open(o.key.starts_with(hsm_scheme) ? o.key : whole_document(o.key), *algorithm);
   const auto certificate = o.certificate.empty() ? "" : whole_document(o.certificate);
   const auto document = signer->sign_xml(whole_document(o.file), certificate);
