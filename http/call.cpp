@@ -2,6 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/written/written_phone.hpp"
+#include "http/json/json_in_operating.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/requests.hpp"
@@ -115,5 +116,9 @@ std::string currency_filter(Call& call, const Query& query) {
   if (!value.empty() && !currency_from(value))
     call.errors.push_back(not_allowed("currency", value, say_request("a_currency")));
   return value;
+}
+
+void expect_no_body(Call& call) {
+  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
 }
 }  // namespace settled

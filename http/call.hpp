@@ -4,11 +4,12 @@
 #include "api/access/viewer.hpp"
 #include "domain/access/access.hpp"
 #include "domain/written/number_plan.hpp"
+#include "http/json/body.hpp"
 #include "http/json/json_in.hpp"
-#include "http/json/json_values.hpp"
 #include "http/problem.hpp"
 #include "http/query.hpp"
 #include "http/routes.hpp"
+#include "text/catalogue/general.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -95,10 +96,11 @@ std::optional<T> body_of(Call& call, Parsed<T> parsed) {
   return std::move(parsed.value);
 }
 
-/// A body with the fields of its route's schema. `read` is as for parse_object.
-template <class T>
-std::optional<T> read_body(Call& call, const auto& read) {
-  return body_of(call, parse_object<T>(call.request.body, fields_of_body(route_of(call.request)), read));
+template <auto shape>
+auto read_body(Call& call, const auto&... facts) {
+  return body_of(call, parse<shape>(call.request.body, facts...));
 }
+/// The body must be absent, or an object without fields.
+void expect_no_body(Call& call);
 
 }  // namespace settled

@@ -1,7 +1,6 @@
 #include "http/routes.hpp"
 
 #include "http/resources/resources.hpp"
-#include "text/json/json_value.hpp"
 
 #include <algorithm>
 #include <map>
@@ -41,23 +40,6 @@ std::vector<Errc> joined(std::vector<Errc> first, const std::vector<Errc>& secon
 const std::vector<Resource>& resources() {
   static const auto all = std::apply([](auto... make) { return std::vector{make()...}; }, resource_files);
   return all;
-}
-
-const std::vector<std::string_view>& fields_of_body(const Route& route) {
-  static const auto schemas = [] {
-    std::vector<JsonValue> all;
-    for (const Resource& resource : resources()) all.push_back(json_value_from(resource.schemas).value());
-    return all;
-  }();
-  static const auto fields = [] {
-    std::map<std::string_view, std::vector<std::string_view>> all;
-    for (const JsonValue& of_resource : schemas)
-      for (const JsonValue& schema : of_resource.below)
-        if (const JsonValue* members = schema.member("properties"))
-          for (const JsonValue& member : members->below) all[schema.name].emplace_back(member.name);
-    return all;
-  }();
-  return fields.at(route.body);
 }
 
 std::span<const Route> routes() {

@@ -124,9 +124,14 @@ struct Route {
 
 /// What a resource file gives.
 struct Resource {
-  /// JSON Schemas by name, as a JSON object: of requests, and of answers that come as JSON from elsewhere.
+  /// JSON Schemas by name, as a JSON object: of forms, of records, and of answers that are stored as JSON.
   std::string_view schemas = "{}";
-  std::vector<Described> shapes = {};  // of the other answers
+  std::vector<Described> shapes = {};  // of the other answers and requests
+  /// An answer of answer_list: its schema, the member that released clients read, and the schema of an item.
+  struct List {
+    const char *schema, *member, *item;
+  };
+  std::vector<List> lists = {};
   std::vector<Route> routes;
 };
 const std::vector<Resource>& resources();
@@ -137,9 +142,6 @@ std::span<const Route> routes();
 inline const Route& route_of(const Request& request) {
   return routes()[static_cast<std::size_t>(request.route)];
 }
-
-/// REQUIRES: its body is an object of Resource::schemas.
-const std::vector<std::string_view>& fields_of_body(const Route& route);
 
 /// The refusals of every body with an amount, of every route with an Idempotency-Key, and `own`.
 std::vector<Errc> with_amount(const std::vector<Errc>& own);

@@ -10,7 +10,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/requests.hpp"
-#include "text/json/json_tree.hpp"
+#include "text/json/json_value.hpp"
 
 #include <google/protobuf/wire_format_lite.h>
 #include <grpcpp/support/proto_buffer_reader.h>
@@ -62,8 +62,8 @@ void put_settlement(const Settlement& recorded, const Viewer& viewer, pb::Settle
 std::string compact_object(std::string text, std::string_view name, std::vector<Refusal>& errors) {
   std::string compact;
   const auto [tree, fault] = read_json(text, JsonOrigin::request);
-  if (tree && tree->front().kind == JsonKind::object)
-    append_json(compact, *tree, 0);
+  if (tree && tree->kind == JsonKind::object)
+    compact = json_text(*tree);
   else
     errors.push_back({Errc::invalid_value, '/' + std::string(name),
                       tree ? say_request("wrong_type", say_request("json_array"), say_request("json_object"))

@@ -1,7 +1,7 @@
 #include "runtime/oidc_provider.hpp"
 
 #include "connectors/http_client.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/encoding/base64.hpp"

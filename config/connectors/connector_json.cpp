@@ -1,7 +1,7 @@
 #include "config/connectors/connector_json.hpp"
 
 #include "config/address.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "security/secrets/secret_cache.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/encoding/utf8.hpp"
@@ -94,13 +94,13 @@ ConnectorConfig connector_from(const std::string& name, const std::string& value
   auto c = record_defaults(*type);
   c.name = name;
   const JsonValue* given =
-      RecordFields(record, "", {"type", "settings"}, problems).find("settings", true, JsonKind::object);
+      JsonFields(record, "", {"type", "settings"}, problems).find("settings", true, JsonKind::object);
   if (!given) return c;
   const auto keys = record_settings(types, *type);
   std::vector<std::string_view> names;
   names.reserve(keys.size());
   for (const ConnectorSetting& key : keys) names.emplace_back(key.name);
-  RecordFields fields(*given, "/settings", names, problems);
+  JsonFields fields(*given, "/settings", names, problems);
   for (const ConnectorSetting& key : keys)
     if (const JsonValue* one = fields.find(key.name, key.required, json_kind_of(key.kind)))
       if (auto wrong = take_setting(key, *one, sources, c); !wrong.empty())

@@ -1,6 +1,6 @@
 #include "connectors/certification/test_system.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/whole_number.hpp"
 
 #include <future>

@@ -5,7 +5,7 @@
 #include "connectors/rest_bank/bank_answer.hpp"
 #include "connectors/rest_bank/rest_bank_line.hpp"
 #include "domain/payouts/clearing.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "security/hmac.hpp"
 #include "text/encoding/hex.hpp"

@@ -2,7 +2,7 @@
 #include "connectors/failed_call.hpp"
 #include "connectors/http_client.hpp"
 #include "connectors/transports/file_transport.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/whole_number.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "domain/access/participant_reader.hpp"
 #include "domain/bank.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/encoding/utf8.hpp"
@@ -82,7 +82,7 @@ std::string dfsp_of(const JsonValue& value, const std::string& record) {
 }
 
 /// Two participants with one name at the hub could declare for each other.
-void check_dfsp(const RecordCheck& check, RecordFields& fields) {
+void check_dfsp(const RecordCheck& check, JsonFields& fields) {
   constexpr std::size_t longest = 30;  // at the hub
   fields.text("dfsp", false, longest);
   for (const Record* other : check.records.in_force(participant_type.name, check.now)) {
@@ -95,7 +95,7 @@ void check_dfsp(const RecordCheck& check, RecordFields& fields) {
 
 void check_participant(const RecordCheck& check) {
   check_id(check);
-  RecordFields fields(check.value, "", {"kind", "name", "bic", "dfsp"}, check.problems);
+  JsonFields fields(check.value, "", {"kind", "name", "bic", "dfsp"}, check.problems);
   check_dfsp(check, fields);
   fields.text("name", true);
   const auto kind = fields.text("kind", true);
@@ -114,7 +114,7 @@ void check_participant(const RecordCheck& check) {
   }
 }
 
-void check_scopes(RecordFields& fields, Role role, RoleHolder holder) {
+void check_scopes(JsonFields& fields, Role role, RoleHolder holder) {
   const JsonValue* list = fields.find("scopes", false, JsonValue::Kind::array);
   if (!list) return;
   if (list->below.empty())
@@ -132,7 +132,7 @@ void check_scopes(RecordFields& fields, Role role, RoleHolder holder) {
 
 void check_client(const RecordCheck& check) {
   check_id(check, text_of(check.value, "participant"));
-  RecordFields fields(check.value, "", {"participant", "name", "role", "scopes", "person"}, check.problems);
+  JsonFields fields(check.value, "", {"participant", "name", "role", "scopes", "person"}, check.problems);
   fields.text("name", false);
   const bool person = fields.flag("person");
   const auto participant = fields.text("participant", true);

@@ -1,7 +1,7 @@
 #include "domain/access/access_key.hpp"
 
 #include "domain/access/access.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/requests.hpp"
@@ -53,7 +53,7 @@ Micros micros_in(const JsonValue& value, std::string_view name) {
 }
 
 void check_key(const RecordCheck& check) {
-  RecordFields fields(
+  JsonFields fields(
       check.value, "",
       {"client", "digest", "expires_at", "made_alone_by", "made_with", "replaces", "overlap", "test"},
       check.problems);

@@ -1,7 +1,7 @@
 #include "domain/access/mandate.hpp"
 
 #include "domain/access/access.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -14,7 +14,7 @@
 namespace settled {
 namespace {
 FundingLimits read_mandate(const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "", {"daily_max"}, problems);
+  JsonFields fields(value, "", {"daily_max"}, problems);
   FundingLimits sums;
   const JsonValue* listed = fields.find("daily_max", true, JsonValue::Kind::object);
   if (!listed) return sums;

@@ -1,7 +1,7 @@
 #include "domain/access/rate_limit.hpp"
 
 #include "domain/access/access.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
@@ -13,7 +13,7 @@ namespace {
 constexpr std::string_view for_all_clients = "@clients", for_failed_sign_ins = "@failed-sign-ins";
 
 RequestRate read_request_rate(const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "", {"requests", "seconds"}, problems);
+  JsonFields fields(value, "", {"requests", "seconds"}, problems);
   return {fields.whole("requests", true, 1, 100'000'000).value_or(1),
           fields.whole("seconds", true, 1, 86'400).value_or(1)};
 }

@@ -2,7 +2,7 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/controls.hpp"
 
 namespace settled {

@@ -1,7 +1,7 @@
 #include "domain/bank_files/file_layout.hpp"
 
 #include "domain/reconciliation/open_items.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
 #include "text/closest_name.hpp"
 #include "text/words.hpp"
@@ -20,7 +20,7 @@ constexpr auto layout_values = std::to_array<std::string_view>(
 static_assert(layout_values.size() == static_cast<std::size_t>(LayoutValue::payer_name) + 1);
 
 /// The first of `words` if the field is absent.
-std::string one_word_of(RecordFields& fields, std::string_view name,
+std::string one_word_of(JsonFields& fields, std::string_view name,
                         const std::vector<std::string_view>& words) {
   const JsonValue* given = fields.find(name, false, JsonValue::Kind::text);
   if (given && std::ranges::count(words, given->text) == 0)
@@ -28,7 +28,7 @@ std::string one_word_of(RecordFields& fields, std::string_view name,
   return given ? given->text : std::string(words.front());
 }
 
-LayoutField field_from(RecordFields& fields, bool of_row, bool fixed) {
+LayoutField field_from(JsonFields& fields, bool of_row, bool fixed) {
   LayoutField field{.zeros = fields.flag("zeros")};
   if (fields.given("value") == fields.given("text"))
     fields.refuse("value", Errc::invalid_value, say_bank_file("value_or_text"), {});
@@ -62,8 +62,8 @@ const RecordType file_layout_type{.name = "file_layout",
 std::string_view to_string(LayoutValue value) { return layout_values.at(static_cast<std::size_t>(value)); }
 
 PaymentLayout layout_from(const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields whole(value, "", {"separator", "line_end", "date", "decimal", "header", "row", "trailer"},
-                     problems);
+  JsonFields whole(value, "", {"separator", "line_end", "date", "decimal", "header", "row", "trailer"},
+                   problems);
   PaymentLayout layout{
       .separator = whole.given("separator") ? one_word_of(whole, "separator", {";", ",", "|", "\t"}) : "",
       .line_end = one_word_of(whole, "line_end", {"CRLF", "LF"}) == "LF" ? "\n" : "\r\n",
@@ -78,7 +78,7 @@ PaymentLayout layout_from(const JsonValue& value, std::vector<Refusal>& problems
     for (std::size_t i = 0; list && i < list->below.size(); ++i) {
       const auto place = std::string(name) + '/' + std::to_string(i);
       if (!whole.is(list->below[i], place, JsonValue::Kind::object)) continue;
-      RecordFields fields(list->below[i], '/' + place, {"value", "text", "width", "zeros"}, problems);
+      JsonFields fields(list->below[i], '/' + place, {"value", "text", "width", "zeros"}, problems);
       line->push_back(field_from(fields, line == &layout.row, layout.separator.empty()));
     }
   }

@@ -1,7 +1,7 @@
 #include "domain/beneficiaries/bank_directory.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/general.hpp"
@@ -46,12 +46,12 @@ const RecordType bank_directory_type{
 BankDirectory::BankDirectory(std::string country, const JsonValue& value, std::vector<Refusal>& problems)
     : country_(std::move(country)) {
   constexpr std::size_t problems_max = 50;
-  RecordFields whole(value, "", {"banks"}, problems);
+  JsonFields whole(value, "", {"banks"}, problems);
   const JsonValue* list = whole.find("banks", true, JsonValue::Kind::array);
   for (std::size_t i = 0; list && i < list->below.size() && problems.size() < problems_max; ++i) {
     const auto place = "banks/" + std::to_string(i);
     if (!whole.is(list->below[i], place, JsonValue::Kind::object)) continue;
-    RecordFields fields(list->below[i], '/' + place, {"code", "bic", "name"}, problems);
+    JsonFields fields(list->below[i], '/' + place, {"code", "bic", "name"}, problems);
     ListedBank bank{fields.text("code", true), fields.text("bic", true), fields.text("name", false)};
     if (bank.code.empty() || bank.bic.empty()) continue;
     if (const auto wrong = add(std::move(bank))) fields.refuse(wrong->field, *wrong);

@@ -1,12 +1,12 @@
 #include "domain/bulk/bulk_limits.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/accounts.hpp"
 
 namespace settled {
 namespace {
 std::int64_t limit_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "", {"one_person_max"}, problems);
+  JsonFields fields(value, "", {"one_person_max"}, problems);
   const auto text = fields.text("one_person_max", true, 20);
   if (text.empty()) return 0;
   const auto minor = parse_amount(text, currency);

@@ -1,6 +1,6 @@
 #include "domain/bulk/file_choices.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {

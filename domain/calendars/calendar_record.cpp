@@ -1,5 +1,5 @@
 // A holiday calendar as JSON, in both directions.
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "text/catalogue/windows.hpp"
 #include "text/json/json_text.hpp"
@@ -38,7 +38,7 @@ std::optional<HolidayKind> kind_in(const JsonValue& object, const std::string& p
                                                    "days",       "nth",        "weekday",   "date",
                                                    "observance", "first_year", "last_year", "provisional"};
   const auto before = errors.size();
-  RecordFields fields(object, pointer, every, errors);
+  JsonFields fields(object, pointer, every, errors);
   const auto kind =
       fields.choice("kind", true, holiday_kind_from, "fixed, easter, nth_weekday, last_weekday, single");
   return errors.size() == before ? kind : std::nullopt;
@@ -49,7 +49,7 @@ HolidayRule read_rule(const JsonValue& object, const std::string& pointer, std::
   const auto kind = kind_in(object, pointer, errors);
   if (!kind) return rule;
   rule.kind = *kind;
-  RecordFields fields(object, pointer, fields_of(*kind), errors);
+  JsonFields fields(object, pointer, fields_of(*kind), errors);
   // How large each may be is the calendar's own rule (domain/calendars/calendar.cpp).
   const auto whole = [&fields](std::string_view name, bool required, int& value) {
     value = fields.whole(name, required, -9'999, 9'999).value_or(0);
@@ -117,7 +117,7 @@ void append_rule(std::string& out, const HolidayRule& rule) {
 }  // namespace
 
 Calendar read_calendar(const JsonValue& object, std::string name, std::vector<Refusal>& problems) {
-  RecordFields fields(object, "", {"name", "rules", "next"}, problems);  // "next" is shown, and ignored here
+  JsonFields fields(object, "", {"name", "rules", "next"}, problems);  // "next" is shown, and ignored here
   fields.expect_name(name);
   Calendar calendar{std::move(name), {}};
   const JsonValue* list = fields.find("rules", true, JsonValue::Kind::array);

@@ -1,5 +1,5 @@
 // A settlement window as JSON, in both directions.
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "text/catalogue/windows.hpp"
 #include "text/encoding/utf8.hpp"
@@ -14,7 +14,7 @@ constexpr int minutes_of_day = 24 * 60;
 constexpr std::size_t sessions_max = 24;
 
 // "08:00" of the business day, or of a day around it.
-int read_time(RecordFields& fields, std::string_view name, std::string_view day_name, int first_day,
+int read_time(JsonFields& fields, std::string_view name, std::string_view day_name, int first_day,
               int last_day) {
   const int day = fields.whole(day_name, false, first_day, last_day).value_or(0);
   const JsonValue* time = fields.find(name, true, JsonValue::Kind::text);
@@ -26,7 +26,7 @@ int read_time(RecordFields& fields, std::string_view name, std::string_view day_
   return minutes.value_or(0) + day * minutes_of_day;
 }
 
-std::vector<Session> read_sessions(RecordFields& window, std::vector<Refusal>& problems) {
+std::vector<Session> read_sessions(JsonFields& window, std::vector<Refusal>& problems) {
   const JsonValue* list = window.find("sessions", true, JsonValue::Kind::array);
   if (!list) return {};
   if (list->below.empty() || list->below.size() > sessions_max) {
@@ -39,8 +39,8 @@ std::vector<Session> read_sessions(RecordFields& window, std::vector<Refusal>& p
   for (std::size_t i = 0; i < list->below.size(); ++i) {
     const auto place = "sessions/" + std::to_string(i);
     if (!window.is(list->below[i], place, JsonValue::Kind::object)) continue;
-    RecordFields fields(list->below[i], '/' + place,
-                        {"opens", "closes", "cut_off", "opens_day", "closes_day", "cut_off_day"}, problems);
+    JsonFields fields(list->below[i], '/' + place,
+                      {"opens", "closes", "cut_off", "opens_day", "closes_day", "cut_off_day"}, problems);
     sessions.push_back({.opens = read_time(fields, "opens", "opens_day", -1, 0),
                         .closes = read_time(fields, "closes", "closes_day", 0, 1),
                         .cut_off = read_time(fields, "cut_off", "cut_off_day", -1, 1)});
@@ -48,7 +48,7 @@ std::vector<Session> read_sessions(RecordFields& window, std::vector<Refusal>& p
   return sessions;
 }
 
-std::vector<int> read_weekdays(RecordFields& fields) {
+std::vector<int> read_weekdays(JsonFields& fields) {
   const JsonValue* list = fields.find("weekdays", true, JsonValue::Kind::array);
   if (!list) return {};
   if (list->below.empty())
@@ -66,7 +66,7 @@ std::vector<int> read_weekdays(RecordFields& fields) {
   return days;
 }
 
-std::optional<Currency> read_currency(RecordFields& fields) {
+std::optional<Currency> read_currency(JsonFields& fields) {
   const JsonValue* code = fields.find("currency", true, JsonValue::Kind::text);
   if (!code) return std::nullopt;
   auto currency = currency_from(code->text);
@@ -86,10 +86,10 @@ void append_time(std::string& out, std::string_view name, int minutes) {
 }  // namespace
 
 WindowDefinition read_window(const JsonValue& object, std::string name, std::vector<Refusal>& problems) {
-  RecordFields fields(object, "",
-                      {"name", "currency", "method", "zone", "weekdays", "calendar", "effective_from",
-                       "effective_to", "sessions"},
-                      problems);
+  JsonFields fields(object, "",
+                    {"name", "currency", "method", "zone", "weekdays", "calendar", "effective_from",
+                     "effective_to", "sessions"},
+                    problems);
   fields.expect_name(name);
   WindowDefinition window{.name = std::move(name)};
   if (fields.given("currency")) window.currency = read_currency(fields);

@@ -1,12 +1,12 @@
 #include "domain/rails/connector_hold.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/decisions.hpp"
 
 namespace settled {
 namespace {
 void check_hold(const RecordCheck& check) {
-  const RecordFields no_fields(check.value, "", {}, check.problems);
+  const JsonFields no_fields(check.value, "", {}, check.problems);
   if (const auto hold = connector_hold(check.records, check.name); hold.held())
     check.problems.push_back(
         {Errc::already_held, "",

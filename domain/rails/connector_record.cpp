@@ -1,13 +1,13 @@
 #include "domain/rails/connector_record.hpp"
 
 #include "domain/rails/connector_setup.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/reference.hpp"
 
 namespace settled {
 namespace {
 void check_connector_record(const RecordCheck& check) {
-  RecordFields fields(check.value, "", {"type", "settings"}, check.problems);
+  JsonFields fields(check.value, "", {"type", "settings"}, check.problems);
   fields.text("type", true);
   fields.find("settings", true, JsonValue::Kind::object);
 }

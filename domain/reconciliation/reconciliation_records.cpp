@@ -1,6 +1,6 @@
 #include "domain/reconciliation/reconciliation_records.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/statements/bank_amount.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/requests.hpp"
@@ -11,7 +11,7 @@ namespace settled {
 namespace {
 ReconciliationRule rule_from(const JsonValue& value, std::vector<Refusal>& problems) {
   constexpr int days_max = 31;
-  RecordFields fields(value, "", {"tolerance_days", "due_days", "fetch", "fund_max"}, problems);
+  JsonFields fields(value, "", {"tolerance_days", "due_days", "fetch", "fund_max"}, problems);
   ReconciliationRule rule;
   rule.tolerance_days = fields.whole("tolerance_days", false, 0, days_max).value_or(rule.tolerance_days);
   rule.due_days = fields.whole("due_days", false, 0, days_max).value_or(rule.due_days);

@@ -6,7 +6,7 @@
 #include "domain/access/mandate.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/approvals.hpp"

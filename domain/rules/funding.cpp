@@ -1,7 +1,7 @@
 #include "domain/rules/funding.hpp"
 
 #include "domain/calendars/calendar.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/requests.hpp"
@@ -13,7 +13,7 @@
 namespace settled {
 namespace {
 Funding read(const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "", {"account", "amount", "currency", "reference", "value_date"}, problems);
+  JsonFields fields(value, "", {"account", "amount", "currency", "reference", "value_date"}, problems);
   Funding funding;
   const auto account = fields.text("account", true);
   if (const auto id = AccountId::from(account))

@@ -1,5 +1,5 @@
 // Reads rules against fraud from their records.
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/catalogue/general.hpp"
@@ -154,7 +154,7 @@ class RuleReader {
     rule_.hours_to = *to;
   }
 
-  RecordFields fields_;
+  JsonFields fields_;
   RiskRule rule_;
 };
 

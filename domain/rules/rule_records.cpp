@@ -1,7 +1,7 @@
 #include "domain/rules/rule_records.hpp"
 
 #include "domain/calendars/default_windows.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -13,7 +13,7 @@ void check_form(const RecordCheck& check) {
   read(check.value, check.name, check.problems);
 }
 
-BankProfile name_and_status(RecordFields& fields, std::string bic) {
+BankProfile name_and_status(JsonFields& fields, std::string bic) {
   BankProfile bank;
   bank.bic = std::move(bic);
   if (const auto* name = fields.find("name", false, JsonValue::Kind::text); name && !name->text.empty())
@@ -87,12 +87,12 @@ std::vector<Record> default_rule_records(Micros now) {
 }
 
 BankProfile read_bank(const JsonValue& object, std::string bic, std::vector<Refusal>& problems) {
-  RecordFields fields(object, "", {"name", "status"}, problems);
+  JsonFields fields(object, "", {"name", "status"}, problems);
   return name_and_status(fields, std::move(bic));
 }
 
 BankProfile read_bank_profile(const JsonValue& object, std::string bic, std::vector<Refusal>& problems) {
-  RecordFields fields(object, "", {"name", "status", "supported_rails", "currencies"}, problems);
+  JsonFields fields(object, "", {"name", "status", "supported_rails", "currencies"}, problems);
   auto bank = name_and_status(fields, std::move(bic));
   if (const auto* rails = fields.find("supported_rails", false, JsonValue::Kind::array))
     for (const JsonValue& one : rails->below) {

@@ -1,6 +1,6 @@
 #include "domain/rules/wallet_limits.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
@@ -8,7 +8,7 @@
 namespace settled {
 namespace {
 WalletLimits limits_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "", {"transfer_max", "balance_max"}, problems);
+  JsonFields fields(value, "", {"transfer_max", "balance_max"}, problems);
   const auto read = [&](std::string_view name, std::int64_t& limit) {
     const auto text = fields.text(name, false, 20);
     if (text.empty()) return;

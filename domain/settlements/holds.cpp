@@ -1,6 +1,6 @@
 #include "domain/settlements/holds.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/controls.hpp"
 
 namespace settled {

@@ -20,8 +20,8 @@ struct OrderField {
   /// already have must not change.
   enum class Shown : std::uint8_t { always, if_given, never };
 
-  std::string_view name;    // in JSON, in the first row of a CSV file, in settlectl
-  std::string_view schema;  // JSON Schema of the field in a request
+  std::string_view name;         // in JSON, in the first row of a CSV file, in settlectl
+  const char* schema = nullptr;  // JSON Schema of the field in a request
   Form form = Form::text;
   Shown shown = Shown::always;
   bool required = false;

@@ -1,6 +1,6 @@
 #include "domain/statements/sheet_mapping.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/sheets.hpp"
 #include "text/closest_name.hpp"
@@ -169,14 +169,14 @@ std::string json_of(const SheetMapping& mapping) {
 SheetMapping sheet_mapping_from(const JsonValue& value, std::vector<Refusal>& problems) {
   std::vector<std::string_view> known{"columns"};
   known.insert(known.end(), mapping_choices().begin(), mapping_choices().end());
-  RecordFields fields(value, "", known, problems);
+  JsonFields fields(value, "", known, problems);
   SheetMapping mapping;
   for (const auto name : mapping_choices())
     if (const JsonValue* said = fields.find(name, false, JsonValue::Kind::text))
       if (auto wrong = set_choice(mapping, name, said->text)) fields.refuse(name, std::move(*wrong));
   const JsonValue* columns = fields.find("columns", false, JsonValue::Kind::object);
   if (!columns) return mapping;
-  RecordFields titles(*columns, "/columns", {statement_fields().begin(), statement_fields().end()}, problems);
+  JsonFields titles(*columns, "/columns", {statement_fields().begin(), statement_fields().end()}, problems);
   for (const std::string_view field : statement_fields())
     if (auto title = titles.text(field, false, choice_characters_max); !title.empty())
       mapping.table.columns.emplace(field, std::move(title));

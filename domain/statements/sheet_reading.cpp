@@ -1,6 +1,6 @@
 #include "domain/statements/sheet_reading.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/json/json_text.hpp"
 #include "text/whole_number.hpp"
 

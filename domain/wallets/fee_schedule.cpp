@@ -1,5 +1,5 @@
 #include "domain/account.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/wallets/fees.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
@@ -17,7 +17,7 @@ constexpr std::int64_t fee_amount_max = 1'000'000'000'000'000'000;
 
 FeeBand band_from(const JsonValue& value, const std::string& pointer, Currency currency,
                   std::vector<Refusal>& problems) {
-  RecordFields fields(value, pointer, {"up_to", "flat", "percent", "min", "max"}, problems);
+  JsonFields fields(value, pointer, {"up_to", "flat", "percent", "min", "max"}, problems);
   const auto amount = [&](std::string_view name) -> std::optional<std::int64_t> {
     const auto text = fields.text(name, false, 20);
     if (text.empty()) return std::nullopt;
@@ -48,7 +48,7 @@ FeeBand band_from(const JsonValue& value, const std::string& pointer, Currency c
 /// Reads a schedule, and notes everything that is wrong with it.
 FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
   FeeSchedule schedule{.currency = currency};
-  RecordFields fields(value, "", {"paid_by", "bands"}, problems);
+  JsonFields fields(value, "", {"paid_by", "bands"}, problems);
   const auto payer = fields.text("paid_by", false, 10);
   schedule.payee_pays = payer == "receiver";
   if (!payer.empty() && !schedule.payee_pays && payer != "sender")

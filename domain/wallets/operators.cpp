@@ -1,7 +1,7 @@
 #include "domain/wallets/operators.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/wallets/fees.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
@@ -32,7 +32,7 @@ bool digits(std::string_view text) {
   return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) { return c >= '0' && c <= '9'; });
 }
 
-std::vector<std::string> prefixes_from(const JsonValue& list, RecordFields& fields) {
+std::vector<std::string> prefixes_from(const JsonValue& list, JsonFields& fields) {
   std::vector<std::string> all;
   if (list.below.size() > prefixes_max)
     fields.refuse("prefixes", Errc::invalid_value, say_payment("too_many_prefixes", list.below.size()),
@@ -46,7 +46,7 @@ std::vector<std::string> prefixes_from(const JsonValue& list, RecordFields& fiel
   return all;
 }
 
-int time_of_day(RecordFields& fields, std::string_view name) {
+int time_of_day(JsonFields& fields, std::string_view name) {
   const auto text = fields.text(name, true);
   const auto minutes = minutes_from(text);
   if (!minutes && !text.empty()) fields.refuse_word(name, text, verbatim("00:00 … 23:59 (UTC)"));
@@ -54,10 +54,10 @@ int time_of_day(RecordFields& fields, std::string_view name) {
 }
 
 Operator operator_from(std::string_view code, const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "",
-                      {"title", "currency", "country", "prefixes", "min", "max", "flat_cost", "percent_cost",
-                       "cut_off", "opens"},
-                      problems);
+  JsonFields fields(value, "",
+                    {"title", "currency", "country", "prefixes", "min", "max", "flat_cost", "percent_cost",
+                     "cut_off", "opens"},
+                    problems);
   Operator one{.code = std::string(code), .title = fields.text("title", true)};
   const auto currency = fields.text("currency", true, 3);
   if (const auto known = currency_from(currency))

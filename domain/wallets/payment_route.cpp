@@ -1,6 +1,6 @@
 #include "domain/wallets/payment_route.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/json/json_text.hpp"
@@ -49,7 +49,7 @@ int score_of(const PaymentRoute& way, const RouteWeights& weights) {
 }
 
 RouteWeights weights_from(const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "", {route_terms.begin(), route_terms.end()}, problems);
+  JsonFields fields(value, "", {route_terms.begin(), route_terms.end()}, problems);
   RouteWeights weights{};
   for (std::size_t i = 0; i < weights.size(); ++i) {
     const JsonValue* found = fields.find(route_terms[i], true, JsonValue::Kind::number);

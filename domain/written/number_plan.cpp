@@ -1,7 +1,7 @@
 #include "domain/written/number_plan.hpp"
 
 #include "domain/money.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/words.hpp"
@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t plan_list_max = 100;
 
 /// The items of a list that has at least one.
-std::span<const JsonValue> plan_list(RecordFields& fields, std::string_view name) {
+std::span<const JsonValue> plan_list(JsonFields& fields, std::string_view name) {
   const JsonValue* list = fields.find(name, true, JsonValue::Kind::array);
   if (!list) return {};
   if (!list->below.empty() && list->below.size() <= plan_list_max) return list->below;
@@ -24,7 +24,7 @@ std::span<const JsonValue> plan_list(RecordFields& fields, std::string_view name
 }
 
 NumberPlan plan_from(const std::string& code, const JsonValue& value, std::vector<Refusal>& problems) {
-  RecordFields fields(value, "", {"country", "lengths", "starts", "trunk_zero", "currency"}, problems);
+  JsonFields fields(value, "", {"country", "lengths", "starts", "trunk_zero", "currency"}, problems);
   NumberPlan plan{.code = code,
                   .country = fields.text("country", true, 64),
                   .lengths = {},

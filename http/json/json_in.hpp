@@ -4,6 +4,7 @@
 #include "api/idempotency.hpp"
 #include "domain/account.hpp"
 #include "domain/settlements/settlement.hpp"
+#include "http/json/body.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -13,21 +14,15 @@
 
 namespace settled {
 
-template <class T>
-struct Parsed {
-  std::optional<T> value;
-  std::vector<Refusal> errors;  // empty exactly when there is a value
-  explicit operator bool() const { return value.has_value(); }
-};
-
 struct BatchIn {
   std::vector<Parsed<OrderIn>> orders;  // 1 to 1,000
 };
 
-/// `today` is YYYY-MM-DD. `body` may move in memory, its text stays.
-Parsed<OrderIn> parse_order(std::string& body, std::string_view today);
+/// `today` is YYYY-MM-DD.
+OrderIn order_body(Body& in, std::string_view today);
+OrderIn batch_order_body(Body& in, std::string_view today);
 /// Errors are those of the whole; a wrong element is in its own place.
 Parsed<BatchIn> parse_batch(std::string& body, std::string_view today);
-Parsed<FundingIn> parse_funding(std::string& body);
+FundingIn funding_body(Body& in);
 
 }  // namespace settled

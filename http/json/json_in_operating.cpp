@@ -2,7 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/rules/rule_records.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
@@ -10,253 +10,213 @@
 #include "text/catalogue/requests.hpp"
 #include "text/catalogue/windows.hpp"
 #include "text/encoding/plain_text.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <unordered_set>
 
 namespace settled {
 namespace {
-constexpr std::size_t reason_max = 500;
 constexpr std::size_t errors_told_max = 100;  // of one list
+constexpr const char* no_reason = "no reason given";
 
-std::string reason_of(JsonFields& fields) { return fields.line("reason", true, 1, reason_max).value_or(""); }
-
-std::string verdict_of(JsonFields& fields, ActionKind kind) {
-  const auto text = fields.text("verdict", true);
-  if (!text) return {};
-  if (!verdict_allowed(kind, *text))
-    fields.refuse("verdict", {Errc::invalid_value, "", say("not_allowed", excerpt(*text)),
-                              verbatim(std::string(allowed_verdicts(kind)))});
-  return std::string(*text);
-}
-
-std::optional<Obligation> obligation_at(const JsonTree& tree, std::uint32_t index, const std::string& pointer,
-                                        std::vector<Refusal>& errors) {
-  static const std::vector<std::string_view> known{"obligation_id", "from_bank", "to_bank", "amount",
-                                                   "currency"};
-  if (tree[index].kind != JsonKind::object) {
-    errors.push_back(not_an_object(tree[index].kind, pointer));
-    return std::nullopt;
-  }
-  const auto before = errors.size();
-  JsonFields fields(tree, index, pointer, known, errors);
+Obligation obligation_body(Body& in) {
   Obligation o;
-  o.id = fields.line("obligation_id", true, 1, 64).value_or("");
-  o.from = read_bic(fields, "from_bank", true);
-  o.to = read_bic(fields, "to_bank", true);
-  if (const auto money = read_amount(fields, read_currency(fields))) o.amount = *money;
+  o.id = in.line("obligation_id", true, 1, 64).value_or("");
+  o.from = in.bic("from_bank", true, "Who owes.");
+  o.to = in.bic("to_bank", true);
+  o.amount = in.money();
   if (!o.from.empty() && one_bank(o.from, o.to))
-    fields.refuse("to_bank", {Errc::same_bank, "", say_order("same_bank", o.to), say_order("two_banks")});
-  if (errors.size() > before) return std::nullopt;
+    in.refuse("to_bank", Errc::same_bank, say_order("same_bank", o.to), say_order("two_banks"));
   return o;
 }
 
-void read_obligations(const JsonTree& tree, std::uint32_t list, NettingIn& in, std::vector<Refusal>& errors) {
+std::vector<Obligation> read_obligations(Body& in) {
+  const auto* list = in.array("obligations", false, say_request("array_of_obligations"),
+                              {.more = R"({"minItems":1,"maxItems":10000})"}, described<obligation_body>);
+  if (!list) return {};
+  if (list->empty())
+    in.refuse("obligations", Errc::invalid_value, say_window("nothing_to_net"),
+              say_window("obligations_count", netting_obligations_max));
+  std::vector<Obligation> all;
   std::unordered_set<std::string> ids;
-  std::size_t place = 0;
-  for (auto i = list + 1; i < tree[list].end; i = tree[i].end, ++place) {
-    // The rest would be no news.
-    if (errors.size() >= errors_told_max) return;
-    const auto pointer = "/obligations/" + std::to_string(place);
-    auto obligation = obligation_at(tree, i, pointer, errors);
+  for (std::size_t n = 0; n < list->size() && in.error_count() < errors_told_max; ++n) {
+    const auto place = "obligations/" + std::to_string(n);
+    auto obligation = in.below<obligation_body>(&(*list)[n], place);
     if (!obligation) continue;
     if (!ids.emplace(without_outer_blanks(obligation->id)).second)
-      errors.push_back({Errc::invalid_value, pointer + "/obligation_id",
-                        say_window("obligation_twice", obligation->id), say_window("obligation_once")});
-    in.obligations.push_back(std::move(*obligation));
+      in.refuse(place + "/obligation_id", Errc::invalid_value, say_window("obligation_twice", obligation->id),
+                say_window("obligation_once"));
+    all.push_back(std::move(*obligation));
   }
-  if (place == 0)
-    errors.push_back({Errc::invalid_value, "/obligations", say_window("nothing_to_net"),
-                      say_window("obligations_count", netting_obligations_max)});
+  return all;
 }
 
-/// Texts that are BICs, each once; what is wrong is noted and ends it.
-std::vector<std::string> bics_of(const JsonTree& tree, std::uint32_t list, const std::string& name,
-                                 std::vector<Refusal>& errors) {
-  std::vector<std::string> bics;
+/// `read` takes the text of an item. The first one that is wrong is noted, and ends the list.
+std::vector<std::string> banks_in(Body& in, const std::string& name, const std::vector<JsonValue>& list,
+                                  const std::function<Result<std::string>(const std::string&)>& read) {
+  std::vector<std::string> banks;
+  for (const JsonValue& item : list) {
+    auto bank =
+        in.checked(name + '/' + std::to_string(banks.size()),
+                   item.kind == JsonKind::text ? read(item.text)
+                                               : wrong_kind(item.kind, JsonKind::text, say_order("a_bic")));
+    if (!bank) break;
+    banks.push_back(std::move(*bank));
+  }
+  return banks;
+}
+
+std::vector<std::string> distinct_bics(Body& in, const std::string& name,
+                                       const std::vector<JsonValue>& list) {
   std::unordered_set<std::string_view> named;
-  for (auto i = list + 1; i < tree[list].end; i = tree[i].end) {
-    const auto pointer = name + '/' + std::to_string(bics.size());
-    if (tree[i].kind != JsonKind::text) {
-      errors.push_back({Errc::wrong_type, pointer,
-                        say_request("wrong_type", name_of(tree[i].kind), say_request("json_string")),
-                        say_order("a_bic")});
-      return bics;
-    }
-    auto bic = bic_from(tree[i].text);
-    if (!bic) {
-      errors.push_back({Errc::invalid_value, pointer, bic.refusal().detail, bic.refusal().allowed});
-      return bics;
-    }
-    if (!named.insert(short_bic(tree[i].text)).second) {
-      errors.push_back(
-          {Errc::invalid_value, pointer, say_window("bank_twice", *bic), say_window("bank_once")});
-      return bics;
-    }
-    bics.push_back(std::move(*bic));
-  }
-  return bics;
+  return banks_in(in, name, list, [&](const std::string& text) -> Result<std::string> {
+    auto bic = bic_from(text);
+    if (!bic) return Refusal{Errc::invalid_value, "", bic.refusal().detail, bic.refusal().allowed};
+    if (named.insert(short_bic(text)).second) return bic;
+    return Refusal{Errc::invalid_value, "", say_window("bank_twice", *bic), say_window("bank_once")};
+  });
 }
 
-NettingWindow read_netting_window(const JsonTree& tree, std::uint32_t index, std::vector<Refusal>& errors) {
-  static const std::vector<std::string_view> known{"currency", "value_date", "method", "banks"};
+NettingWindow netting_window_body(Body& in) {
+  in.named("NettingWindow", {"The orders that wait (PENDING) in this currency and whose banks are active and "
+                             "have an open vostro here; all of them settle, or none."});
   NettingWindow window;
-  if (tree[index].kind != JsonKind::object) {
-    errors.push_back(not_an_object(tree[index].kind, "/window"));
-    return window;
-  }
-  JsonFields fields(tree, index, "/window", known, errors);
-  if (const auto currency = read_currency(fields)) window.currency = *currency;
-  if (const auto date = read_date(fields, "value_date", false)) window.value_date = to_string(*date);
-  window.one_method = fields.find("method", false).has_value();
-  read_choice(fields, "method", false, method_from, "SWIFT, SEPA, LOCAL_ACH, MOCK", window.method);
-  const auto list = read_array(fields, "banks", false, say_request("array_of_bics"));
+  window.currency = in.currency().value_or(window.currency);
+  if (const auto date = in.date("value_date", false)) window.value_date = to_string(*date);
+  window.one_method = in.given("method");
+  window.method =
+      in.choice("method", false, method_from, "SWIFT, SEPA, LOCAL_ACH, MOCK").value_or(window.method);
+  const auto* list = in.array("banks", false, say_request("array_of_bics"),
+                              {.says = "Payer's and payee's bank are both among these.",
+                               .as = "Bic",
+                               .more = R"({"minItems":2,"maxItems":1000,"uniqueItems":true})"});
   if (!list) return window;
-  const auto before = errors.size();
-  window.banks = bics_of(tree, *list, "/window/banks", errors);
-  if (errors.size() == before && (window.banks.size() < 2 || window.banks.size() > netting_banks_max))
-    fields.refuse("banks", {Errc::invalid_value, "", say_window("one_bank"),
-                            say_window("banks_count", netting_banks_max)});
+  window.banks = distinct_bics(in, "banks", *list);
+  if (window.banks.size() == list->size() && (list->size() < 2 || list->size() > netting_banks_max))
+    in.refuse("banks", Errc::invalid_value, say_window("one_bank"),
+              say_window("banks_count", netting_banks_max));
   return window;
 }
 
-void read_what_to_net(const JsonTree& tree, JsonFields& fields, NettingIn& in, std::vector<Refusal>& errors) {
-  const auto window = fields.find("window", false), obligations = fields.find("obligations", false);
-  if (window && obligations) {
-    fields.refuse("window",
-                  {Errc::invalid_value, "", say_window("two_nettings"), say_window("obligations_or_window")});
-  } else if (window) {
-    in.window = read_netting_window(tree, *window, errors);
-  } else if (!obligations) {
-    fields.refuse("obligations",
-                  {Errc::missing_field, "", say_window("no_netting"), say_window("obligations_or_window")});
-  } else if (const auto list = read_array(fields, "obligations", true, say_request("array_of_obligations"))) {
-    read_obligations(tree, *list, in, errors);
-  }
-}
-
-void read_without(const JsonTree& tree, JsonFields& fields, NettingIn& in, std::vector<Refusal>& errors) {
-  const auto list = read_array(fields, "without", false, say_request("array_of_bics"));
-  if (!list || tree[*list].end == *list + 1) return;
-  if (!in.dry_run) {
-    fields.refuse("without",
-                  {Errc::invalid_value, "", say_window("without_is_dry"), say_window("dry_or_fewer")});
-    return;
+std::vector<std::string> read_without(Body& in, const NettingIn& netting) {
+  const auto* list = in.array("without", false, say_request("array_of_bics"),
+                              {"Of a dry run: compare with these banks left out.", "Bic"});
+  if (!list || list->empty()) return {};
+  if (!netting.dry_run) {
+    in.refuse("without", Errc::invalid_value, say_window("without_is_dry"), say_window("dry_or_fewer"));
+    return {};
   }
   // Who takes part in a window shows when it is looked at.
-  if (in.window) {
-    in.without = bics_of(tree, *list, "/without", errors);
-    return;
-  }
+  if (in.given("window")) return distinct_bics(in, "without", *list);
   std::unordered_set<std::string_view> there;
-  for (const auto& o : in.obligations) there.insert({o.from, o.to});
-  for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end) {
-    const auto pointer = "/without/" + std::to_string(in.without.size());
-    if (tree[i].kind != JsonKind::text) {
-      errors.push_back({Errc::wrong_type, pointer,
-                        say_request("wrong_type", name_of(tree[i].kind), say_request("json_string")),
-                        say_order("a_bic")});
-      return;
-    }
-    if (!there.contains(tree[i].text)) {
-      errors.push_back({Errc::invalid_value, pointer, say_window("takes_no_part", excerpt(tree[i].text)),
-                        say_window("bank_of_obligations")});
-      return;
-    }
-    in.without.emplace_back(tree[i].text);
-  }
-}
-
-}  // namespace
-
-Parsed<ProposalIn> parse_proposal(std::string& body, ActionKind kind) {
-  std::vector<std::string_view> known{"reason"};
-  if (kind != ActionKind::compensate) known.emplace_back("verdict");
-  if (kind == ActionKind::resolve) known.emplace_back("bank_reference");
-  return parse_object<ProposalIn>(body, known, [&](JsonFields& fields, const JsonTree&, auto&) {
-    ProposalIn in;
-    if (kind != ActionKind::compensate) in.verdict = verdict_of(fields, kind);
-    in.reason = reason_of(fields);
-    if (kind != ActionKind::resolve) return in;
-    in.bank_reference = fields.line("bank_reference", false, 1, 64).value_or("");
-    if (!in.bank_reference.empty() && in.verdict == "not_executed")
-      fields.refuse("bank_reference", {Errc::invalid_value, "", say_decision("reference_of_nothing"),
-                                       say_decision("reference_or_executed")});
-    return in;
+  for (const auto& o : netting.obligations) there.insert({o.from, o.to});
+  return banks_in(in, "without", *list, [&](const std::string& bank) -> Result<std::string> {
+    if (there.contains(bank)) return bank;
+    return Refusal{Errc::invalid_value, "", say_window("takes_no_part", excerpt(bank)),
+                   say_window("bank_of_obligations")};
   });
 }
 
-Parsed<std::string> parse_reason(std::string& body) {
-  return parse_object<std::string>(
-      body, {"reason"}, [](JsonFields& fields, const JsonTree&, auto&) { return reason_of(fields); });
-}
-
-Parsed<std::string> parse_cancellation(std::string& body) {
-  constexpr const char* no_reason = "no reason given";
-  if (body.empty()) return {.value = no_reason, .errors = {}};
-  return parse_object<std::string>(body, {"reason"}, [&](JsonFields& fields, const JsonTree&, auto&) {
-    return fields.line("reason", false, 1, reason_max).value_or(no_reason);
-  });
-}
-
-Parsed<std::string> parse_note(std::string& body) {
-  return parse_object<std::string>(body, {"text"}, [](JsonFields& fields, const JsonTree&, auto&) {
-    return fields.line("text", true, 1, 500).value_or("");
-  });
-}
-
-Parsed<Digest> parse_approval(std::string& body) {
-  return parse_object<Digest>(body, {"digest"}, [](JsonFields& fields, const JsonTree&, auto&) {
-    const auto text = fields.text("digest", true);
-    const auto digest = text ? digest_from(*text) : std::nullopt;
-    if (text && !digest)
-      fields.refuse("digest",
-                    {Errc::invalid_value, "", say_decision("not_a_digest"), say_decision("digest_form")});
-    return digest.value_or(Digest{});
-  });
-}
-
-Parsed<AccountChangeIn> parse_account_change(std::string& body) {
-  static const std::vector<std::string_view> known{"status",        "tier",           "floor",
-                                                   "low_threshold", "high_threshold", "external_id"};
-  return parse_object<AccountChangeIn>(
-      body, known, [](JsonFields& fields, const JsonTree&, std::vector<Refusal>& errors) {
-        AccountChangeIn in;
-        AccountStatus status{};
-        read_choice(fields, "status", false, account_status_from, "open, closed", status);
-        if (fields.find("status", false)) in.status = to_string(status);
-        in.tier = read_whole(fields, "tier", false, 0, 9);
-        if (const auto text = fields.digits("floor", false)) in.floor = *text;
-        const auto threshold = [&](std::string_view name, bool& given, std::optional<std::string>& value) {
-          given = fields.names(name);  // null removes it
-          if (const auto text = fields.digits(name, false)) value = *text;
-        };
-        threshold("low_threshold", in.low_given, in.low);
-        threshold("high_threshold", in.high_given, in.high);
-        if (fields.names("external_id"))
-          in.external_id = fields.line("external_id", false, 1, external_id_max).value_or("");
-        if (errors.empty() && in.status.empty() && !in.external_id && !in.tier && !in.floor &&
-            !in.low_given && !in.high_given)
-          errors.push_back({Errc::missing_field, "", say_account("nothing_to_change"),
-                            verbatim("status, tier, floor, low_threshold, high_threshold, external_id")});
-        return in;
-      });
-}
-
-namespace {
 /// The body is the value of a record.
 template <class Rule>
 Parsed<Rule> parse_rule(std::string& body, std::string name,
                         Rule (*read)(const JsonValue&, std::string, std::vector<Refusal>&)) {
   Parsed<Rule> parsed;
-  const auto* tree = object_of(body, parsed.errors);
-  if (!tree) return parsed;
-  std::string json;
-  append_json(json, *tree, 0);
-  auto rule = read(json_value_from(json).value_or(JsonValue{}), std::move(name), parsed.errors);
+  const auto value = parse_json(body, parsed.errors);
+  if (!value) return parsed;
+  if (value->kind != JsonKind::object) return {std::nullopt, {not_an_object(value->kind, "")}};
+  auto rule = read(*value, std::move(name), parsed.errors);
   if (parsed.errors.empty()) parsed.value = std::move(rule);
   return parsed;
 }
+
+bool empty_body(Body&) { return true; }
 }  // namespace
+
+ProposalIn proposal_rows(Body& in, ActionKind kind) {
+  ProposalIn asked;
+  About verdict;
+  if (kind == ActionKind::decide) in.named("Decision");
+  if (kind == ActionKind::recall) {
+    in.named("Recall");
+    verdict.says =
+        "What the bank is told: the customer asks, a duplicate, a technical fault, fraud, a wrong account, a "
+        "wrong amount.";
+  }
+  if (kind != ActionKind::compensate)
+    asked.verdict = in.word("verdict", true, std::string(allowed_verdicts(kind)).c_str(), verdict);
+  asked.reason = in.reason(true);
+  if (kind != ActionKind::resolve) return asked;
+  in.named(
+      "Resolution",
+      {.more =
+           R"({"examples": [{"verdict": "executed", "reason": "seen on the statement of 2026-11-21, line 14",
+                                                     "bank_reference": "BP-7719"}]})"});
+  asked.bank_reference =
+      in.line("bank_reference", false, 1, 64, {"With executed, where the bank told one."}).value_or("");
+  if (!asked.bank_reference.empty() && asked.verdict == "not_executed")
+    in.refuse("bank_reference", Errc::invalid_value, say_decision("reference_of_nothing"),
+              say_decision("reference_or_executed"));
+  return asked;
+}
+
+std::string reason_body(Body& in) {
+  in.named("Reason");
+  return in.reason(true);
+}
+
+std::string cancellation_body(Body& in) {
+  in.named("Cancellation");
+  const auto reason = in.reason(false);
+  return reason.empty() ? no_reason : reason;
+}
+
+Parsed<std::string> parse_cancellation(std::string& body) {
+  if (body.empty()) return {.value = no_reason, .errors = {}};
+  return parse<cancellation_body>(body);
+}
+
+std::string note_body(Body& in) {
+  in.named("Note");
+  return in.line("text", true, 1, 500).value_or("");
+}
+
+Digest read_digest(Body& in, Text allowed) {
+  const auto text =
+      in.text("digest", true,
+              {.says = "SHA-256 of exactly what was shown.", .more = R"({"pattern":"^[0-9a-fA-F]{64}$"})"});
+  const auto digest = text ? digest_from(*text) : std::nullopt;
+  if (text && !digest)
+    in.refuse("digest", Errc::invalid_value, say_decision("not_a_digest"), std::move(allowed));
+  return digest.value_or(Digest{});
+}
+
+Digest approval_body(Body& in) {
+  in.named("Approval");
+  return read_digest(in, say_decision("digest_form"));
+}
+
+AccountChangeIn account_change_body(Body& in) {
+  in.named("AccountChange", {.more = R"({"minProperties":1})"});
+  AccountChangeIn change;
+  change.status = in.word("status", false, "open, closed");
+  change.tier = in.whole("tier", false, 0, 9, {.as = "Tier"});
+  change.floor = in.digits("floor", false, {"Zero, or a negative amount for a credit line."});
+  const About threshold{.says = "Null: none.", .more = R"({"type":["string","number","null"]})"};
+  change.low_given = in.names("low_threshold");
+  change.low = in.digits("low_threshold", false, threshold);
+  change.high_given = in.names("high_threshold");
+  change.high = in.digits("high_threshold", false, threshold);
+  const auto number =
+      in.line("external_id", false, 1, external_id_max,
+              {.says = "Its number at the bank. Null: none.", .more = R"({"type":["string","null"]})"});
+  if (in.names("external_id")) change.external_id = number.value_or("");
+  if (in.error_count() == 0 && change.status.empty() && !change.external_id && !change.tier &&
+      !change.floor && !change.low_given && !change.high_given)
+    in.refuse_whole({Errc::missing_field, "", say_account("nothing_to_change"),
+                     verbatim("status, tier, floor, low_threshold, high_threshold, external_id")});
+  return change;
+}
 
 Parsed<BankProfile> parse_bank(std::string& body, std::string bic) {
   return parse_rule(body, std::move(bic), read_bank);
@@ -280,32 +240,33 @@ Parsed<Calendar> parse_calendar(std::string& body, std::string name) {
   return parsed;
 }
 
-Parsed<HolidayRule> parse_holiday(std::string& body) {
-  return parse_object<HolidayRule>(body, {"date", "name"}, [](JsonFields& fields, const JsonTree&, auto&) {
-    HolidayRule rule;
-    rule.kind = HolidayKind::single;
-    rule.date = read_date(fields, "date", true);
-    rule.name = fields.line("name", true, 1, 140).value_or("");
-    return rule;
-  });
+HolidayRule holiday_body(Body& in) {
+  in.named("Holiday");
+  HolidayRule rule;
+  rule.kind = HolidayKind::single;
+  rule.date = in.date("date", true);
+  rule.name = in.line("name", true, 1, 140).value_or("");
+  return rule;
 }
 
-Parsed<NettingIn> parse_netting(std::string& body) {
-  static const std::vector<std::string_view> known{"obligations", "window", "dry_run", "without"};
-  return parse_object<NettingIn>(body, known,
-                                 [](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
-                                   NettingIn in;
-                                   in.dry_run = fields.boolean("dry_run").value_or(false);
-                                   read_what_to_net(tree, fields, in, errors);
-                                   read_without(tree, fields, in, errors);
-                                   return in;
-                                 });
+NettingIn netting_body(Body& in) {
+  in.named("Netting", {.more = R"({"oneOf":[{"required":["obligations"]},{"required":["window"]}]})"});
+  NettingIn netting;
+  if (in.given("window") && in.given("obligations")) {
+    in.refuse("window", Errc::invalid_value, say_window("two_nettings"), say_window("obligations_or_window"));
+  } else {
+    netting.obligations = read_obligations(in);
+    netting.window = in.object<netting_window_body>("window", false);
+  }
+  if (!in.given("window") && !in.given("obligations"))
+    in.refuse("obligations", Errc::missing_field, say_window("no_netting"),
+              say_window("obligations_or_window"));
+  netting.dry_run = in.flag("dry_run", {"Shows what would happen and changes nothing. Left out: false."});
+  netting.without = read_without(in, netting);
+  return netting;
 }
 
 std::vector<Refusal> check_no_body(std::string& body) {
-  std::vector<Refusal> errors;
-  if (body.empty()) return errors;
-  if (const auto* tree = object_of(body, errors)) JsonFields(*tree, 0, "", {}, errors);
-  return errors;
+  return body.empty() ? std::vector<Refusal>() : parse<empty_body>(body).errors;
 }
 }  // namespace settled

@@ -13,15 +13,21 @@ namespace settled {
 struct ProposalIn {
   std::string verdict, reason, bank_reference;
 };
-Parsed<ProposalIn> parse_proposal(std::string& body, ActionKind kind);
+ProposalIn proposal_rows(Body& in, ActionKind kind);
+template <ActionKind kind>
+ProposalIn proposal_body(Body& in) {
+  return proposal_rows(in, kind);
+}
 /// {"reason": …} of a cancellation or of a break that is closed.
-Parsed<std::string> parse_reason(std::string& body);
+std::string reason_body(Body& in);
 /// The reason why a client cancels its own order. It may give none, and send no body.
+std::string cancellation_body(Body& in);
 Parsed<std::string> parse_cancellation(std::string& body);
 /// {"text": …} about a break, an incident or a shift.
-Parsed<std::string> parse_note(std::string& body);
+std::string note_body(Body& in);
 /// {"digest": 64 hex digits}.
-Parsed<Digest> parse_approval(std::string& body);
+Digest approval_body(Body& in);
+Digest read_digest(Body& in, Text allowed);
 
 /// Amounts are still text: their currency is the account's.
 struct AccountChangeIn {
@@ -32,7 +38,7 @@ struct AccountChangeIn {
   std::optional<std::string> low, high;    // given and nothing: no threshold
   std::optional<std::string> external_id;  // empty: none
 };
-Parsed<AccountChangeIn> parse_account_change(std::string& body);
+AccountChangeIn account_change_body(Body& in);
 
 Parsed<BankProfile> parse_bank(std::string& body, std::string bic);
 Parsed<BankProfile> parse_bank_profile(std::string& body, std::string bic);
@@ -40,7 +46,7 @@ Parsed<BankProfile> parse_bank_profile(std::string& body, std::string bic);
 Parsed<WindowDefinition> parse_window(std::string& body, std::string name);
 Parsed<Calendar> parse_calendar(std::string& body, std::string name);
 /// A holiday on one day.
-Parsed<HolidayRule> parse_holiday(std::string& body);
+HolidayRule holiday_body(Body& in);
 
 inline constexpr std::size_t netting_banks_max = 1'000;
 struct NettingIn {
@@ -49,7 +55,7 @@ struct NettingIn {
   bool dry_run = false;
   std::vector<std::string> without;  // of a dry run: compare with these banks left out
 };
-Parsed<NettingIn> parse_netting(std::string& body);
+NettingIn netting_body(Body& in);
 
 /// A body that says nothing: absent, or an object without fields. What is wrong otherwise.
 std::vector<Refusal> check_no_body(std::string& body);

@@ -9,20 +9,18 @@
 
 namespace settled {
 
-/// {"type": "collect", …}
-Parsed<SettlementOrder> parse_payment(std::string& body, const NumberPlans& plans);
-/// {"amount", "currency", "reason"}. Without an amount: all that is left.
-Parsed<SettlementOrder> parse_repayment(std::string& body);
+SettlementOrder payment_body(Body& in, const NumberPlans& plans);
+/// Without an amount: all that is left.
+SettlementOrder refund_body(Body& in, Flow flow);
 
 /// A collection without its payer, for a payment token.
 struct CheckoutTerms {
   SettlementOrder order;
   int lasts_s = 900;
 };
-Parsed<CheckoutTerms> parse_checkout_terms(std::string& body);
-/// {"payer_msisdn", "payer_operator", "device"}: the collection of these terms.
-Parsed<SettlementOrder> parse_checkout(std::string& body, const SettlementOrder& terms,
-                                       const NumberPlans& plans);
+CheckoutTerms checkout_terms_body(Body& in);
+/// The collection of these terms.
+SettlementOrder checkout_body(Body& in, const SettlementOrder& terms, const NumberPlans& plans);
 
 /// How the last payments would have gone with other weights.
 struct WhatIf {
@@ -33,6 +31,6 @@ struct WhatIf {
 inline constexpr int what_if_max = 10'000;
 /// The ledger writer plans them, and settles nothing meanwhile.
 inline constexpr std::size_t what_if_payments_max = 1'000;
-Parsed<WhatIf> parse_what_if(std::string& body, const NumberPlans& plans);
+WhatIf what_if_body(Body& in, const NumberPlans& plans);
 
 }  // namespace settled

@@ -21,8 +21,13 @@ class SchemaBuilder {
     if (about.one_of && or_null) schema["enum"].push_back(nullptr);
     if (about.like) schema["examples"] = words_in(about.like);
     if (about.format) schema["format"] = about.format;
-    if (about.more) schema.merge_patch(Schema::parse(about.more));
+    if (about.more) add_keywords(schema, about.more);
     return schema;
+  }
+  static void add_keywords(Schema& schema, const char* text) {
+    const auto more = Schema::parse(text);
+    if (more.contains("$ref") || more.contains("enum")) schema.erase("type");
+    schema.merge_patch(more);
   }
   static Schema list_of(Schema item) { return {{"type", "array"}, {"items", std::move(item)}}; }
   static Schema or_null(Schema object) {
@@ -36,6 +41,9 @@ class SchemaBuilder {
     if (open_.back().name) return;
     open_.back().name = own;
     if (says) open_.back().schema["description"] = says;
+  }
+  Schema& schema_of(std::string_view member) {
+    return member.empty() ? open_.back().schema : open_.back().schema["properties"][std::string(member)];
   }
   void add_base(Schema base) { open_.back().bases.push_back(std::move(base)); }
   void add_member(std::string_view member, Schema schema, const char* says, bool required) {
@@ -78,7 +86,8 @@ class SchemaBuilder {
   static Schema words_in(const char* list) {
     Schema words;
     std::istringstream in(list);
-    for (std::string word; std::getline(in, word, '|');) words.push_back(word);
+    const char between = std::string_view(list).find('|') == std::string_view::npos ? ',' : '|';
+    for (std::string word; std::getline(in >> std::ws, word, between);) words.push_back(word);
     return words;
   }
 
@@ -98,6 +107,10 @@ std::string schemas_of(std::span<const Described> shapes) {
 
 void Shape::named(const char* schema, const char* says) const {
   if (schema_) schema_->name(schema, says);
+}
+
+void Shape::keywords(const char* more, Name member) const {
+  if (schema_ && more) SchemaBuilder::add_keywords(schema_->schema_of(member), more);
 }
 
 Shape Shape::only_if(bool present) const {

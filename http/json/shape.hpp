@@ -24,7 +24,7 @@ struct About {
   const char* says = nullptr;
   /// The name of its schema. An object or a list defines it; another row refers to it.
   const char* as = nullptr;
-  const char *one_of = nullptr, *like = nullptr;  // all values, and examples: "paid|failed"
+  const char *one_of = nullptr, *like = nullptr;  // all values, and examples: "paid|failed" or "paid, failed"
   const char* format = nullptr;
   const char* more = nullptr;  // further keywords, as a JSON object
 };
@@ -41,12 +41,15 @@ class Shape {
  public:
   using Name = std::string_view;  // needs no escapes
 
+  Shape() = default;  // its rows do nothing
   /// The rows go into the object that is open at the end of `json`.
   explicit Shape(std::string& json) : json_(&json) {}
   explicit Shape(SchemaBuilder& schema) : schema_(&schema) {}
 
   /// Gives the object a schema of its own. Shapes of one name share it. The first name of an object counts.
   void named(const char* schema, const char* says = nullptr) const;
+  /// Further keywords for the schema of the object, or of one member, as a JSON object.
+  void keywords(const char* more, Name member = {}) const;
   /// Its rows are left out unless `present`. It is false if they need not run.
   Shape only_if(bool present) const;
   explicit operator bool() const { return json_ || schema_; }
@@ -112,6 +115,7 @@ class Shape {
   }
 
  private:
+  friend class Body;
   enum class Nested : std::uint8_t { object, object_or_null, list, texts, base };
 
   /// True: the name is written, and the value must follow. `type` is one of JSON Schema, or a schema's name.

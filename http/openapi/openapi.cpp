@@ -3,7 +3,6 @@
 #include "domain/settlements/order_fields.hpp"
 #include "domain/settlements/payment_outcome.hpp"
 #include "formats/sheets/workbook.hpp"
-#include "http/json/account_fields.hpp"
 #include "http/openapi/examples.hpp"
 #include "http/openapi/openapi_schemas.hpp"
 #include "http/problem.hpp"
@@ -386,16 +385,13 @@ Json operation(const Route& route) {
 
 /// Puts the fields of an order into the schemas that have them.
 void add_order_fields(Json& schemas) {
-  for (const char* name : {"Order", "BatchOrder", "Receipt", "Settlement"}) {
+  for (const char* name : {"Receipt", "Settlement"}) {
     auto& schema = schemas.at(name);
-    const bool request = std::string_view(name).ends_with("Order");
     for (const OrderField& field : order_fields()) {
-      if (!request && field.shown == OrderField::Shown::never) continue;
-      const bool amount_shown = !request && field.form == OrderField::Form::amount;
+      if (field.shown == OrderField::Shown::never) continue;
       schema["properties"][std::string(field.name)] =
-          amount_shown ? ref("AmountText") : Json::parse(field.schema);
-      if (request ? field.required : field.shown == OrderField::Shown::always)
-        schema["required"].push_back(field.name);
+          field.form == OrderField::Form::amount ? ref("AmountText") : Json::parse(field.schema);
+      if (field.shown == OrderField::Shown::always) schema["required"].push_back(field.name);
     }
   }
 }
@@ -437,18 +433,6 @@ void add_page_members(Json& schemas) {
     members["data"] = Json(members.front());
     members["next_cursor"] = {{"type", "null"}};
     (*schema)["required"].push_back("next_cursor");
-  }
-}
-
-void add_account_fields(Json& schemas) {
-  for (const AccountField& field : account_fields()) {
-    const auto add = [&](Json& schema, std::string_view of_field) {
-      schema["properties"][std::string(field.name)] = Json::parse(of_field);
-      if (field.required) schema["required"].push_back(field.name);
-    };
-    add(schemas.at("Account"), field.schema);
-    if (field.read)
-      add(schemas.at("NewAccount"), field.request_schema.empty() ? field.schema : field.request_schema);
   }
 }
 
@@ -509,10 +493,15 @@ std::string make_document() {
     shapes.insert(shapes.end(), resource.shapes.begin(), resource.shapes.end());
   auto schemas = Json::parse(schemas_of(shapes));
   schemas.update(Json::parse(common_schemas));
-  for (const Resource& resource : resources()) schemas.update(Json::parse(resource.schemas));
+  for (const Resource& resource : resources()) {
+    schemas.update(Json::parse(resource.schemas));
+    for (const auto& [name, member, item] : resource.lists)
+      schemas[name] = {{"type", "object"},
+                       {"required", {member}},
+                       {"properties", {{member, {{"type", "array"}, {"items", ref(item)}}}}}};
+  }
   add_order_fields(schemas);
   widen_settlement(schemas);
-  add_account_fields(schemas);
   add_outcomes(schemas);
   add_page_members(schemas);
   for (auto& [name, schema] : schemas.items()) describe_defaults(schema);

@@ -15,8 +15,20 @@ inline constexpr char common_schemas[] = R"json({
 "Method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"], "default": "LOCAL_ACH"},
 "Time": {"type": ["string", "null"], "format": "date-time"},
 "ReasonText": {"type": "string", "minLength": 1, "maxLength": 500},
-"Cancellation": {"type": "object", "additionalProperties": false, "properties": {"reason": {"$ref": "#/components/schemas/ReasonText"}}},
-"Reason": {"type": "object", "additionalProperties": false, "required": ["reason"], "properties": {"reason": {"$ref": "#/components/schemas/ReasonText"}}}
+"OperatorCode": {"type": "string", "pattern": "^[A-Z0-9]{2,8}-[A-Z]{2}$", "description": "An operator of wallets.", "examples": ["MTN-GH", "TELECEL-GH", "AT-GH"]},
+"PaymentState": {"enum": ["INITIATED", "VALIDATING", "PENDING", "PROCESSING", "CONFIRMED", "FAILED", "EXPIRED", "REFUNDED", "CANCELLED"],
+  "description": "INITIATED only in the answer to a new payment. REFUNDED: the customer has all the money back."},
+"BulkPolicy": {"enum": ["continue", "stop_on_error", "all_or_nothing"], "default": "continue"},
+"BulkState": {"enum": ["CHECKING", "CHECKED", "REFUSED", "APPROVED", "RUNNING", "PAUSED", "STOPPED", "DONE"]},
+"BulkStatus": {"enum": ["PENDING", "PROCESSING", "COMPLETED", "FAILED"]},
+"AccountKind": {"enum": ["nostro", "vostro", "wallet", "treasury", "fee", "suspense", "clearing", "transit"]},
+"Tier": {"type": "integer", "minimum": 0, "maximum": 9, "description": "Of a wallet: how well its owner is known. The records wallet_limits have the limits of each tier."},
+"Msisdn": {"type": "string", "examples": ["+221771234567"], "description": "A phone number with its country code. Blanks, hyphens and a leading 00 are read, too."},
+"Live": {"type": "object", "required": ["status"], "properties": {"status": {"const": "live"}}},
+"Places": {"type": "object", "additionalProperties": {"type": "string"}},
+"KeyOfTwoPeople": {"type": "boolean", "description": "A second person approves the key, also where one would do. Level 2 of the controls takes such a key."},
+"Words": {"type": "array", "items": {"type": "string"}, "description": "What the second person reads: sentences with amounts, accounts, names and the bank's text, in the language of the request. Only the answer to a GET has them."},
+"EventTypes": {"type": "array", "minItems": 1, "items": {"type": "string"}, "examples": [["payment.*", "refund.failed"]], "description": "Types, families or *, which is the default."}
 })json";
 
 }  // namespace settled

@@ -17,7 +17,7 @@
 #include "text/catalogue/tries.hpp"
 #include "text/catalogue/windows.hpp"
 #include "text/encoding/plain_text.hpp"
-#include "text/json/json_tree.hpp"
+#include "text/json/json_value.hpp"
 #include "text/time.hpp"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 #include "connectors/registry.hpp"
 #include "security/tls.hpp"
 #include "text/catalogue/banks/connectors.hpp"
-#include "text/json/json_tree.hpp"
+#include "text/json/json_value.hpp"
 
 #include <fstream>
 
@@ -199,12 +199,10 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
 }
 
 /// As people have written them, also those that cannot be read now.
-std::string settings_in(std::string record) {
-  std::string settings;
-  if (const JsonTree* tree = read_json(record, JsonOrigin::other).tree)
-    for (std::uint32_t at = 1; at < tree->size(); at = (*tree)[at].end)
-      if ((*tree)[at].key == "settings") append_json(settings, *tree, at);
-  return settings;
+std::string settings_in(std::string_view record) {
+  const auto value = json_value_from(record);
+  const JsonValue* settings = value ? value->member("settings") : nullptr;
+  return settings ? json_text(*settings) : "";
 }
 
 template <class T>

@@ -2,7 +2,7 @@
 #include "config/connectors/connector_json.hpp"
 #include "config/setting.hpp"
 #include "connectors/registry.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "runtime/rails/connector_manager.hpp"
 #include "text/catalogue/banks/connectors.hpp"

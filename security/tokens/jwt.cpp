@@ -1,6 +1,6 @@
 #include "security/tokens/jwt.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "security/hmac.hpp"
 #include "text/encoding/base64.hpp"
 

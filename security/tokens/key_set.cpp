@@ -1,6 +1,6 @@
 #include "security/tokens/key_set.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "security/openssl_owner.hpp"
 #include "text/encoding/base64.hpp"
 

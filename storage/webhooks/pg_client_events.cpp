@@ -1,6 +1,6 @@
 #include "storage/webhooks/pg_client_events.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/hub/pg_hub.hpp"

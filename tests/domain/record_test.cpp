@@ -1,5 +1,5 @@
 #include "domain/access/access.hpp"
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 
 #include <boost/test/unit_test.hpp>
 

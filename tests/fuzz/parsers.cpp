@@ -79,27 +79,32 @@ void values(const std::string& text) {
          recorded_party_id(text), id_type_from(text));
 }
 
+template <auto shape>
+void parse_copy(std::string body, const auto&... facts) {
+  ignore(parse<shape>(body, facts...));
+}
+
 void request_bodies(const std::string& text) {
   const auto with = [&](auto parse, const auto&... more) {
     auto body = text;  // a parser may change it
     ignore(parse(body, more...));
   };
   const auto& plans = known_number_plans();
-  with(parse_order, "2026-12-20");
+  parse_copy<order_body>(text, "2026-12-20");
   with(parse_batch, "2026-12-20");
-  with(parse_funding);
-  with(parse_account, plans);
-  with(parse_account_change);
-  with(parse_payment, plans);
-  with(parse_repayment);
-  with(parse_payout);
-  with(parse_correction);
-  with(parse_what_if, plans);
-  with(parse_netting);
-  with(parse_proposal, ActionKind::resolve);
+  parse_copy<funding_body>(text);
+  parse_copy<account_body>(text, plans);
+  parse_copy<account_change_body>(text);
+  parse_copy<payment_body>(text, plans);
+  parse_copy<refund_body>(text, Flow::repayment);
+  parse_copy<payout_body>(text);
+  parse_copy<correction_body>(text);
+  parse_copy<what_if_body>(text, plans);
+  parse_copy<netting_body>(text);
+  parse_copy<proposal_body<ActionKind::resolve>>(text);
   with(parse_window, "w");
   with(parse_calendar, "c");
-  with(parse_holiday);
+  parse_copy<holiday_body>(text);
 }
 
 void records(const std::string& text) {

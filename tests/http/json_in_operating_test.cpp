@@ -79,16 +79,16 @@ BOOST_AUTO_TEST_CASE(a_wrong_proposal_is_refused_by_name) {
        "/bank_reference"},
       {R"({"verdict":"executed","reason":"x","approved_by":"me"})", Errc::unknown_field, "/approved_by"},
   };
-  check(resolutions, [](std::string& body) { return parse_proposal(body, ActionKind::resolve); });
+  check(resolutions, [](std::string& body) { return parse<proposal_body<ActionKind::resolve>>(body); });
   check({{R"({"verdict":"executed","reason":"x"})", Errc::invalid_value, "/verdict"},
          {R"({"verdict":"release","reason":"x","bank_reference":"B"})", Errc::unknown_field,
           "/bank_reference"}},
-        [](std::string& body) { return parse_proposal(body, ActionKind::decide); });
+        [](std::string& body) { return parse<proposal_body<ActionKind::decide>>(body); });
   check({{R"({"verdict":"executed","reason":"x"})", Errc::unknown_field, "/verdict"},
          {"{}", Errc::missing_field, "/reason"}},
-        [](std::string& body) { return parse_proposal(body, ActionKind::compensate); });
+        [](std::string& body) { return parse<proposal_body<ActionKind::compensate>>(body); });
   std::string good = R"({"verdict":"executed","reason":"seen on the statement","bank_reference":"BP-1"})";
-  const auto parsed = parse_proposal(good, ActionKind::resolve);
+  const auto parsed = parse<proposal_body<ActionKind::resolve>>(good);
   BOOST_REQUIRE(parsed);
   BOOST_TEST(parsed.value->bank_reference == "BP-1");
 }
@@ -100,11 +100,11 @@ BOOST_AUTO_TEST_CASE(an_approval_is_sixty_four_hex_digits) {
          {R"({"digest":")" + std::string(63, 'a') + "\"}", Errc::invalid_value, "/digest"},
          {R"({"digest":")" + std::string(63, 'a') + "g\"}", Errc::invalid_value, "/digest"},
          {R"({"digest":"x","action":"act_1"})", Errc::unknown_field, "/action"}},
-        parse_approval);
+        [](std::string& text) { return parse<approval_body>(text); });
   const auto digest = sha256("what was shown");
   for (auto text : {hex_of(digest), std::string(64, 'F')}) {
     auto body = R"({"digest":")" + text + "\"}";
-    BOOST_TEST(!!parse_approval(body));
+    BOOST_TEST(!!parse<approval_body>(body));
   }
   BOOST_TEST((digest_from(hex_of(digest)) == digest));
 }
@@ -220,15 +220,15 @@ BOOST_AUTO_TEST_CASE(wrong_obligations_are_refused_one_by_one) {
           {netting(one, R"(,"windows":"today")"), Errc::unknown_field, "/windows"},
           {netting(one, R"(,"window":{"currency":"XOF"})"), Errc::invalid_value, "/window"},
       },
-      parse_netting);
+      [](std::string& text) { return parse<netting_body>(text); });
   auto good = netting(one + ',' + two, R"(,"dry_run":true,"without":["DAKRSNDA"])");
-  const auto parsed = parse_netting(good);
+  const auto parsed = parse<netting_body>(good);
   BOOST_REQUIRE(parsed);
   BOOST_TEST(parsed.value->obligations.size() == 2U);
   BOOST_TEST(parsed.value->obligations[1].amount.minor == 50);
   BOOST_TEST(parsed.value->without.at(0) == "DAKRSNDA");
   auto empty = netting(one, R"(,"without":[])");
-  BOOST_TEST(!!parse_netting(empty));
+  BOOST_TEST(!!parse<netting_body>(empty));
 }
 
 BOOST_AUTO_TEST_CASE(a_wrong_window_of_a_netting_is_refused_by_name) {
@@ -252,9 +252,9 @@ BOOST_AUTO_TEST_CASE(a_wrong_window_of_a_netting_is_refused_by_name) {
           {R"({"window":{"currency":"XOF"},"dry_run":true,"without":["A"]})", Errc::invalid_value,
            "/without/0"},
       },
-      parse_netting);
+      [](std::string& text) { return parse<netting_body>(text); });
   auto all = of(R"(,"value_date":"2026-11-23","method":"SWIFT","banks":["ABIDCIAB","DAKRSNDA"])");
-  const auto parsed = parse_netting(all);
+  const auto parsed = parse<netting_body>(all);
   BOOST_REQUIRE(parsed);
   const NettingWindow& window = *parsed.value->window;
   BOOST_TEST(window.currency.code() == "XOF");
@@ -263,7 +263,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_window_of_a_netting_is_refused_by_name) {
   BOOST_TEST(to_string(window.method) == "SWIFT");
   BOOST_TEST(window.banks.size() == 2U);
   auto plain = of("");
-  BOOST_TEST(!parse_netting(plain).value->window->one_method);
+  BOOST_TEST(!parse<netting_body>(plain).value->window->one_method);
   // Another filter is another request; the order of the banks says nothing.
   auto other = window;
   std::swap(other.banks[0], other.banks[1]);
@@ -285,9 +285,9 @@ BOOST_AUTO_TEST_CASE(ten_thousand_obligations_fit_and_a_flood_of_errors_is_cut_s
     wrong += i ? ",{}" : "{}";
   }
   auto fits = netting(many), over = netting(many + ',' + one), flood = netting(wrong);
-  BOOST_TEST(!!parse_netting(fits));
-  BOOST_TEST(!parse_netting(over));
-  BOOST_TEST(parse_netting(flood).errors.size() < 200U);
+  BOOST_TEST(!!parse<netting_body>(fits));
+  BOOST_TEST(!parse<netting_body>(over));
+  BOOST_TEST(parse<netting_body>(flood).errors.size() < 200U);
 }
 
 BOOST_AUTO_TEST_CASE(other_changes_are_refused_by_name) {
@@ -298,9 +298,9 @@ BOOST_AUTO_TEST_CASE(other_changes_are_refused_by_name) {
          {R"({"low_threshold":true})", Errc::wrong_type, "/low_threshold"},
          {R"({"high_treshold":"1"})", Errc::unknown_field, "/high_treshold"},
          {R"({"balance":"1"})", Errc::unknown_field, "/balance"}},
-        parse_account_change);
+        [](std::string& text) { return parse<account_change_body>(text); });
   std::string change = R"({"status":"closed","floor":-10.5,"low_threshold":null})";
-  const auto parsed = parse_account_change(change);
+  const auto parsed = parse<account_change_body>(change);
   BOOST_REQUIRE(parsed);
   BOOST_TEST(*parsed.value->floor == "-10.5");
   BOOST_TEST((parsed.value->low_given && !parsed.value->low && !parsed.value->high_given));
@@ -314,9 +314,9 @@ BOOST_AUTO_TEST_CASE(other_changes_are_refused_by_name) {
          {R"({"date":"2026-03-29"})", Errc::missing_field, "/name"},
          {R"({"date":"2026-03-29","name":""})", Errc::invalid_value, "/name"},
          {R"({"date":"2026-03-29","name":"x","kind":"easter"})", Errc::unknown_field, "/kind"}},
-        parse_holiday);
+        [](std::string& text) { return parse<holiday_body>(text); });
   check({{R"({"reason":null})", Errc::wrong_type, "/reason"}, {"{}", Errc::missing_field, "/reason"}},
-        parse_reason);
+        [](std::string& text) { return parse<reason_body>(text); });
   std::string nothing, object = "{}", something = R"({"force":true})";
   BOOST_TEST(check_no_body(nothing).empty());
   BOOST_TEST(check_no_body(object).empty());
@@ -324,7 +324,9 @@ BOOST_AUTO_TEST_CASE(other_changes_are_refused_by_name) {
 }
 
 BOOST_AUTO_TEST_CASE(the_digest_of_a_netting_knows_values_not_spelling) {
-  const auto digest = [](std::string body) { return netting_digest(parse_netting(body).value->obligations); };
+  const auto digest = [](std::string body) {
+    return netting_digest(parse<netting_body>(body).value->obligations);
+  };
   const auto other = obligation("O1", "ABIDCIAB", "DAKRSNDA", "101");
   BOOST_TEST((digest(netting(one)) == digest(netting(obligation("O1", "ABIDCIAB", "DAKRSNDA", "100")))));
   BOOST_TEST((digest(netting(one)) != digest(netting(other))));

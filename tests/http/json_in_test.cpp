@@ -3,7 +3,7 @@
 
 #include "api/idempotency.hpp"
 #include "http/json/account_fields.hpp"
-#include "http/json/json_fields.hpp"
+#include "http/json/body.hpp"
 #include "text/json/json_text.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -295,7 +295,7 @@ void check(const std::vector<Case>& cases, Parse parse) {
   }
 }
 OrderIn good(std::string body) {
-  auto parsed = parse_order(body, today);
+  auto parsed = parse<order_body>(body, today);
   BOOST_REQUIRE_MESSAGE(
       parsed, body + (parsed.errors.empty() ? "" : ": " + parsed.errors.front().detail.in(Lang::en)));
   return *parsed.value;
@@ -304,7 +304,7 @@ OrderIn good(std::string body) {
 
 BOOST_AUTO_TEST_CASE(every_bad_order_is_refused_by_field_and_code) {
   BOOST_TEST(bad_orders.size() >= 100U);
-  check(bad_orders, [](std::string& body) { return parse_order(body, today); });
+  check(bad_orders, [](std::string& body) { return parse<order_body>(body, today); });
 }
 BOOST_AUTO_TEST_CASE(
     an_order_means_the_same_with_null_for_optional_fields_and_with_other_forms_of_its_values) {
@@ -313,7 +313,7 @@ BOOST_AUTO_TEST_CASE(
                                           {"settlement_date", "null"},
                                           {"metadata", "null"},
                                           {"insufficient_funds", "null"}});
-  const auto one = parse_order(plain, "2026-11-21"), other = parse_order(untidy, "2026-11-21");
+  const auto one = parse<order_body>(plain, "2026-11-21"), other = parse<order_body>(untidy, "2026-11-21");
   BOOST_REQUIRE(one && other);
   BOOST_TEST(other.value->order.obligation_id == "OB-1");
   BOOST_TEST(other.value->order.amount.minor == one.value->order.amount.minor);
@@ -321,9 +321,11 @@ BOOST_AUTO_TEST_CASE(
 }
 
 BOOST_AUTO_TEST_CASE(every_bad_account_is_refused_by_field_and_code) {
-  check(bad_accounts, [](std::string& body) { return parse_account(body); });
+  check(bad_accounts, [](std::string& body) { return parse<account_body>(body, known_number_plans()); });
 }
-BOOST_AUTO_TEST_CASE(every_bad_funding_is_refused_by_field_and_code) { check(bad_fundings, parse_funding); }
+BOOST_AUTO_TEST_CASE(every_bad_funding_is_refused_by_field_and_code) {
+  check(bad_fundings, [](std::string& text) { return parse<funding_body>(text); });
+}
 BOOST_AUTO_TEST_CASE(every_bad_batch_is_refused_as_a_whole) {
   check(bad_batches, [](std::string& body) { return parse_batch(body, today); });
 }
@@ -361,7 +363,7 @@ BOOST_AUTO_TEST_CASE(an_order_says_what_shall_happen_where_it_cannot_go_at_once)
 BOOST_AUTO_TEST_CASE(a_date_that_is_over_becomes_today_on_demand_and_stays_the_same_request) {
   const auto sent = [](std::string_view on, const char* past_date) {
     auto body = order({{"settlement_date", R"("2026-11-20")"}, {"past_date", past_date}});
-    auto parsed = parse_order(body, on);
+    auto parsed = parse<order_body>(body, on);
     BOOST_REQUIRE(parsed);
     return std::move(*parsed.value);
   };
@@ -396,7 +398,7 @@ BOOST_AUTO_TEST_CASE(the_largest_amount_keeps_every_digit) {
 
 BOOST_AUTO_TEST_CASE(all_that_is_wrong_is_told_at_once) {
   auto body = order({{"from_bank", "1"}, {"amount", R"("x")"}, {"currency", R"("ZZZ")"}, {"prioritty", "1"}});
-  const auto parsed = parse_order(body, today);
+  const auto parsed = parse<order_body>(body, today);
   std::vector<std::string> pointers;
   for (const auto& e : parsed.errors) pointers.push_back(e.field);
   const std::vector<std::string> expected{"/prioritty", "/from_bank", "/currency", "/amount"};
@@ -443,7 +445,7 @@ BOOST_AUTO_TEST_CASE(a_digest_knows_values_not_spelling) {
   dated.insert(1, R"("settlement_date":"2026-11-20",)");
   BOOST_TEST((plain != digest(dated)));
   auto retried = ghs("150.5");
-  BOOST_TEST((plain == order_digest(*parse_order(retried, "2026-11-21").value)));
+  BOOST_TEST((plain == order_digest(*parse<order_body>(retried, "2026-11-21").value)));
 }
 
 BOOST_AUTO_TEST_CASE(whatever_a_client_sent_can_be_shown_as_json) {
@@ -462,10 +464,10 @@ BOOST_AUTO_TEST_CASE(bodies_of_any_bytes_never_do_more_than_get_refused) {
     for (const char c : {'\0', '"', '{', ']', ',', ':', '\\', '9', '\xff', '\x1f'}) {
       auto twisted = whole;
       twisted[i] = c;
-      (void)parse_order(twisted, today);
+      (void)parse<order_body>(twisted, today);
     }
     auto cut = whole.substr(0, i);
-    BOOST_TEST(!parse_order(cut, today));
+    BOOST_TEST(!parse<order_body>(cut, today));
   }
 }
 

@@ -1,6 +1,6 @@
 #include "ledger/state/record_book.hpp"
 
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 #include "security/digest.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -13,7 +13,7 @@ BOOST_AUTO_TEST_SUITE(record_book_test)
 
 namespace {
 void check_fee(const RecordCheck& check) {
-  RecordFields(check.value, "", {"percent"}, check.problems).text("percent", true);
+  JsonFields(check.value, "", {"percent"}, check.problems).text("percent", true);
 }
 const std::array types{RecordType{.name = "fee", .purpose = "", .check = check_fee, .two_people = true},
                        RecordType{.name = "colour", .purpose = "", .check = check_fee, .at_once = true}};

@@ -11,6 +11,5 @@ namespace settled {
 using ChangeJsonValue = std::function<void(std::string_view name, std::string& value)>;
 
 /// A number that was changed becomes a string. Nothing: the text is no JSON object or array.
-/// REQUIRES: `change` reads no JSON itself.
 std::optional<std::string> rewritten_json(std::string json, const ChangeJsonValue& change);
 }  // namespace settled

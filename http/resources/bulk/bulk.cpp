@@ -5,8 +5,8 @@
 #include "formats/sheets/workbook.hpp"
 #include "http/call.hpp"
 #include "http/front/gate.hpp"
+#include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/json/json_values.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/bulk/bulk_json.hpp"
 #include "http/resources/bulk/bulk_sheets.hpp"
@@ -77,15 +77,16 @@ Task rows(Call& call) {
       });
 }
 
-std::optional<std::vector<BulkId>> read_repeat_of(JsonFields& fields, const JsonTree& tree) {
-  const auto list = read_array(fields, "repeat_of", false, say_bulk("bulk_ids"));
+std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
+  const auto* list =
+      in.array("repeat_of", false, say_bulk("bulk_ids"),
+               {"The files of pays_again that the person has seen. allow_repeat then holds for no others."});
   if (!list) return std::nullopt;
   std::vector<BulkId> ids;
-  for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end) {
-    const auto id = BulkId::from(tree[i].text);
+  for (const JsonValue& item : *list) {
+    const auto id = BulkId::from(item.text);
     if (!id) {
-      fields.refuse("repeat_of", {Errc::invalid_value, "", say("not_allowed", excerpt(tree[i].text)),
-                                  say_bulk("bulk_ids")});
+      in.refuse_word("repeat_of", item.text, say_bulk("bulk_ids"));
       break;
     }
     ids.push_back(*id);
@@ -93,23 +94,18 @@ std::optional<std::vector<BulkId>> read_repeat_of(JsonFields& fields, const Json
   return ids;
 }
 
-ChangeBulk read_file_approval(JsonFields& fields, const JsonTree& tree, std::vector<Refusal>&) {
+ChangeBulk bulk_approval_body(Body& in) {
+  in.named("BulkApproval");
   ChangeBulk request{.step = BulkStep::approve};
-  if (const auto text = fields.text("digest", true)) {
-    if (const auto digest = digest_from(*text))
-      request.digest = *digest;
-    else
-      fields.refuse("digest",
-                    {Errc::invalid_value, "", say_decision("not_a_digest"), say_bulk("bulk_digest_form")});
-  }
-  request.allow_repeat = fields.boolean("allow_repeat").value_or(false);
-  request.repeat_of = read_repeat_of(fields, tree);
+  request.digest = read_digest(in, say_bulk("bulk_digest_form"));
+  request.allow_repeat = in.flag("allow_repeat", {"What approved files pay, too, is due once more."});
+  request.repeat_of = read_repeat_of(in);
   return request;
 }
 
 Task approve_file(Call& call) {
   const auto id = id_in_path<BulkId>(call);
-  auto request = read_body<ChangeBulk>(call, read_file_approval);
+  auto request = read_body<bulk_approval_body>(call);
   if (!id || !request) return {};
   request->job = *id;
   request->caller = call.acting();
@@ -118,7 +114,7 @@ Task approve_file(Call& call) {
 
 template <BulkStep step>
 Task change(Call& call) {
-  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
+  expect_no_body(call);
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
   return ask<BulkFound>(&FrontActors::bulk, ChangeBulk{.job = *id, .step = step, .caller = call.acting()},
@@ -126,7 +122,7 @@ Task change(Call& call) {
 }
 
 Task rerun(Call& call) {
-  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
+  expect_no_body(call);
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
   return ask<BulkFound>(&FrontActors::bulk, RerunBulk{*id, call.acting()}, show_new, &FrontLimits::job_max);
@@ -185,21 +181,11 @@ constexpr std::string_view schemas = R"json({
   "country": {"type": "string", "examples": ["221"], "description": "The country code of numbers that have none."},
   "pay_at": {"type": "string", "description": "No row is sent before this day or time."},
   "file_name": {"type": "string"}, "replaces": {"type": "string", "description": "The draft that this file corrects, blk_…. It is stopped."}}},
-"BulkCorrection": {"type": "object", "additionalProperties": false, "properties": {
-  "rows": {"type": "array", "items": {"type": "object", "required": ["row"], "description": "Either drop, or new texts for its cells. Each column of a file may stand here.", "properties": {
-    "row": {"type": "integer"}, "drop": {"type": "boolean"}, "msisdn": {"type": "string"}, "amount": {"type": "string"}, "name": {"type": "string"}}}},
-  "pay_at": {"type": ["string", "null"], "description": "No row is sent before this day or time. Null: at once."}}},
-"BulkPolicy": {"enum": ["continue", "stop_on_error", "all_or_nothing"], "default": "continue"},
 "BulkLayout": {"type": "object", "description": "How the file was read.", "properties": {
   "sheet": {"type": ["string", "null"]},
   "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "For each field, the title of its column."},
   "columns_left_out": {"type": "array", "items": {"type": "string"}},
-  "rows_left_out": {"type": "array", "items": {"type": "integer"}, "description": "The first 50 rows with a total or a remark."}}},
-"BulkState": {"enum": ["CHECKING", "CHECKED", "REFUSED", "APPROVED", "RUNNING", "PAUSED", "STOPPED", "DONE"]},
-"BulkStatus": {"enum": ["PENDING", "PROCESSING", "COMPLETED", "FAILED"]},
-"BulkApproval": {"type": "object", "additionalProperties": false, "required": ["digest"], "properties": {
-  "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$"}, "allow_repeat": {"type": "boolean", "description": "What approved files pay, too, is due once more."},
-  "repeat_of": {"type": "array", "items": {"type": "string"}, "description": "The files of pays_again that the person has seen. allow_repeat then holds for no others."}}}
+  "rows_left_out": {"type": "array", "items": {"type": "integer"}, "description": "The first 50 rows with a total or a remark."}}}
 })json";
 
 Route upload_route(std::string_view pattern) {
@@ -256,7 +242,8 @@ Resource bulk_resource() {
   static const auto csv_or_workbook = std::string("text/csv|") + workbook_type;
   return {
       .schemas = schemas,
-      .shapes = {described<bulk_summary_shape>, described<bulk_shape>, described<bulk_item_shape>},
+      .shapes = {described<bulk_correction_body>, described<bulk_approval_body>,
+                 described<bulk_summary_shape>, described<bulk_shape>, described<bulk_item_shape>},
       .routes = {
           upload_route("/api/v1/bulk"),
           upload_route("/bulk/upload/"),

@@ -2,7 +2,7 @@
 
 #include "domain/written/written_phone.hpp"
 #include "formats/orders/payroll.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/bulk/bulk_json.hpp"
 #include "http/upload.hpp"
 #include "text/catalogue/bulk.hpp"
@@ -47,19 +47,16 @@ std::optional<Micros> pay_time_from(std::string_view text, Micros now) {
                                                                                               : std::nullopt;
 }
 
-void read_row_edit(const JsonTree& tree, std::uint32_t node, const std::string& pointer,
-                   UploadBulk::Correction& correction, std::vector<Refusal>& errors) {
-  if (tree[node].kind != JsonKind::object) return errors.push_back(not_an_object(tree[node].kind, pointer));
-  std::vector<std::string_view> known{"row", "drop"};
-  for (const TableColumn& column : payroll_form().columns) known.push_back(column.field);
-  JsonFields fields(tree, node, pointer, known, errors);
+std::pair<int, RowEdit> row_edit_body(Body& in) {
+  in.named(nullptr, {"Either drop, or new texts for its cells. Each column of a file may stand here."});
+  const int row = in.whole("row", true, 1, 10'000'000).value_or(0);
+  const bool drop = in.flag("drop");
   RowEdit cells;
   for (const TableColumn& column : payroll_form().columns)
-    if (auto typed = fields.line(column.field, false, 0, 200)) cells.emplace(column.field, *std::move(typed));
-  const int row = read_whole(fields, "row", true, 1, 10'000'000).value_or(0);
-  if (fields.boolean("drop").value_or(false) != cells.empty() ||
-      !correction.edits.emplace(row, std::move(cells)).second)
-    fields.refuse("row", {Errc::invalid_value, "", say_office("edit_unclear"), say_office("cells_or_drop")});
+    if (auto typed = in.line(column.field, false, 0, 200)) cells.emplace(column.field, *std::move(typed));
+  if (drop != cells.empty())
+    in.refuse("row", Errc::invalid_value, say_office("edit_unclear"), say_office("cells_or_drop"));
+  return {row, std::move(cells)};
 }
 
 /// REQUIRES: `country` is set before `sender_msisdn`.
@@ -145,25 +142,32 @@ Task upload_bulk(Call& call) {
       [](PendingRequest& asker, BulkFound& found) { answer_bulk(asker, found, 202); }, &FrontLimits::job_max);
 }
 
+UploadBulk::Correction bulk_correction_body(Body& in, Micros now) {
+  in.named("BulkCorrection");
+  UploadBulk::Correction correction;
+  const auto* rows = in.array("rows", false, say_office("cells_or_drop"), {}, described<row_edit_body>);
+  for (std::size_t n = 0; rows && n < rows->size(); ++n) {
+    const auto place = "rows/" + std::to_string(n);
+    if (auto edit = in.below<row_edit_body>(&(*rows)[n], place);
+        edit && !correction.edits.insert(std::move(*edit)).second)
+      in.refuse(place + "/row", Errc::invalid_value, say_office("edit_unclear"), say_office("cells_or_drop"));
+  }
+  if (const auto text = in.text("pay_at", false,
+                                {.says = "No row is sent before this day or time. Null: at once.",
+                                 .more = R"({"type":["string","null"]})"})) {
+    correction.pay_at = pay_time_from(*text, now);
+    if (!correction.pay_at) in.refuse_word("pay_at", *text, say_office("pay_time_form"));
+  } else if (in.names("pay_at")) {
+    correction.pay_at = 0;
+  }
+  return correction;
+}
+
 Task correct_bulk(Call& call) {
-  const auto read = [&](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
-    UploadBulk::Correction correction;
-    if (const auto rows = read_array(fields, "rows", false, say_office("cells_or_drop")))
-      for (std::uint32_t node = *rows + 1, n = 0; node < tree[*rows].end; node = tree[node].end)
-        read_row_edit(tree, node, "/rows/" + std::to_string(n++), correction, errors);
-    if (const auto text = fields.text("pay_at", false)) {
-      correction.pay_at = pay_time_from(*text, call.now);
-      if (!correction.pay_at)
-        fields.refuse("pay_at", not_allowed("pay_at", std::string(*text), say_office("pay_time_form")));
-    } else if (fields.names("pay_at")) {
-      correction.pay_at = 0;
-    }
-    return correction;
-  };
   UploadBulk request;
   request.caller = call.acting();
   request.replaces = id_in_path<BulkId>(call).value_or(BulkId());
-  request.correction = read_body<UploadBulk::Correction>(call, read);
+  request.correction = read_body<bulk_correction_body>(call, call.now);
   if (!call.errors.empty()) return {};
   return ask<BulkFound>(
       &FrontActors::bulk, std::move(request),

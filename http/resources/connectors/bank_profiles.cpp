@@ -77,10 +77,10 @@ Resource bank_profile_resource() {
   "name": {"type": "string", "maxLength": 140}, "status": {"enum": ["active", "suspended"]},
   "supported_rails": {"type": "array", "items": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"]}, "description": "An order to this bank by another method is refused. Empty: all."},
   "currencies": {"type": "array", "items": {"type": "string"}, "description": "The same for currencies."}},
-  "examples": [{"name": "Banque de Dakar", "status": "active", "supported_rails": ["LOCAL_ACH"], "currencies": ["XOF"]}]},
-"BankProfiles": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/BankProfile"}}}}
+  "examples": [{"name": "Banque de Dakar", "status": "active", "supported_rails": ["LOCAL_ACH"], "currencies": ["XOF"]}]}
 })json",
           .shapes = {described<profile_shape>},
+          .lists = {{"BankProfiles", "data", "BankProfile"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/bank-profiles",

@@ -2,7 +2,7 @@
 // for a second person.
 #include "domain/rails/connector_record.hpp"
 #include "http/call.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
@@ -30,22 +30,31 @@ Task propose_connector(const Call& call, Kind kind, ChangeRecord change) {
   };
 }
 
+/// `in_path` is empty for a new connector.
+ChangeRecord connector_body(Body& in, const std::string& in_path) {
+  in.named(
+      "ConnectorChange",
+      {.more = R"({"examples": [{"name": "dakar", "type": "rest_bank", "settings": {"banks": ["DAKRSNDA"],
+      "url": "https://bank.example/api", "key_id": "settled", "secret": "vault:bank/dakar#hmac"}}]})"});
+  ChangeRecord change{
+      .name = in.line("name", in_path.empty() && !in.is_described(), 1, 64, {"A new connector needs it."})
+                  .value_or(in_path)};
+  if (!in_path.empty() && change.name != in_path)
+    in.refuse("name", Errc::invalid_value, say_window("not_the_name", excerpt(change.name)),
+              verbatim(in_path));
+  const auto type = in.text("type", true).value_or("");
+  if (const auto* settings = in.json(
+          "settings", true,
+          {"All of them: one that is left out has its default. GET /api/v1/connector-types lists them."}))
+    change.value = JsonObject{}.text("type", type).raw("settings", json_text(*settings)).done();
+  change.reason = in.reason(false);
+  return change;
+}
+
 template <Kind kind>
 Task set_connector(Call& call) {
   const auto in_path = kind == Kind::add ? "" : name_in_path(call);
-  const auto read = [&](JsonFields& fields, const JsonTree& tree, auto&) {
-    ChangeRecord change{.name = fields.line("name", kind == Kind::add, 1, 64).value_or(in_path)};
-    if (kind != Kind::add && change.name != in_path)
-      fields.refuse("name", {Errc::invalid_value, "", say_window("not_the_name", excerpt(change.name)),
-                             verbatim(in_path)});
-    std::string settings;
-    if (const auto given = fields.find("settings", true)) append_json(settings, tree, *given);
-    change.value =
-        JsonObject{}.text("type", fields.text("type", true).value_or("")).raw("settings", settings).done();
-    change.reason = fields.line("reason", false, 1, 500).value_or("");
-    return change;
-  };
-  auto change = read_body<ChangeRecord>(call, read);
+  auto change = read_body<connector_body>(call, in_path);
   return change ? propose_connector(call, kind, std::move(*change)) : Task{};
 }
 
@@ -61,11 +70,6 @@ Task list_connector_types(Call& call) {
 
 Resource connector_change_resource() {
   return {.schemas = R"json({
-"ConnectorChange": {"type": "object", "additionalProperties": false, "required": ["type", "settings"], "properties": {
-  "name": {"type": "string", "maxLength": 64, "description": "A new connector needs it."}, "type": {"type": "string"},
-  "settings": {"type": "object", "description": "All of them: one that is left out has its default. GET /api/v1/connector-types lists them."},
-  "reason": {"$ref": "#/components/schemas/ReasonText"}},
-  "examples": [{"name": "dakar", "type": "rest_bank", "settings": {"banks": ["DAKRSNDA"], "url": "https://bank.example/api", "key_id": "settled", "secret": "vault:bank/dakar#hmac"}}]},
 "ConnectorSetting": {"type": "object", "required": ["name", "kind", "required", "common", "default", "choices", "allowed", "meaning"], "properties": {
   "name": {"type": "string"}, "kind": {"enum": ["text", "number", "on_off", "list", "secret"]}, "required": {"type": "boolean"},
   "common": {"type": "boolean", "description": "All types have it."}, "default": {}, "choices": {"type": "array", "items": {"type": "string"}},
@@ -73,6 +77,7 @@ Resource connector_change_resource() {
 "ConnectorTypes": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"type": "object", "required": ["type", "settings"], "properties": {
   "type": {"type": "string"}, "settings": {"type": "array", "items": {"$ref": "#/components/schemas/ConnectorSetting"}}}}}}}
 })json",
+          .shapes = {described<connector_body>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/connector-types",

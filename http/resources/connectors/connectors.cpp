@@ -53,14 +53,14 @@ Task reset_circuit(Call& call) {
 
 Task check(Call& call) {
   auto name = name_in_path(call);
-  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
+  expect_no_body(call);
   return call.errors.empty() ? ask_one(CheckConnector{std::move(name)}, call.route.status) : Task{};
 }
 
 template <bool hold>
 Task change_hold(Call& call) {
   auto name = name_in_path(call);
-  auto reason = body_of(call, parse_reason(call.request.body));
+  auto reason = read_body<reason_body>(call);
   if (!call.errors.empty()) return {};
   return ask_one(HoldConnector{
       .caller = call.acting(), .name = std::move(name), .reason = std::move(*reason), .hold = hold});
@@ -68,10 +68,8 @@ Task change_hold(Call& call) {
 }  // namespace
 
 Resource connector_resource() {
-  return {.schemas = R"json({
-"Connectors": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/Connector"}}}}
-})json",
-          .shapes = {described<connector_shape>},
+  return {.shapes = {described<connector_shape>},
+          .lists = {{"Connectors", "data", "Connector"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/connectors",

@@ -1,6 +1,6 @@
 // What a connector has said to its bank: the log, its figures, and the certification.
 #include "http/call.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
@@ -51,14 +51,22 @@ Task show_stats(Call& call) {
   };
 }
 
-Task certify_connector(Call& call) {
-  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
-    const auto given = [&](std::string_view name) { return fields.line(name, false, 1, 40).value_or(""); };
-    return CertifyConnector{
-        call.acting(),  name_in_path(call), given("bank"),    read_bic(fields, "from_bank", false),
-        given("payee"), given("amount"),    given("currency")};
+CertifyConnector test_payment_body(Body& in, const Caller& caller, const std::string& connector) {
+  in.named("TestPayment");
+  const auto given = [&](std::string_view name, const char* says) {
+    return in.line(name, false, 1, 40, {says}).value_or("");
   };
-  const auto request = read_body<CertifyConnector>(call, read);
+  return {caller,
+          connector,
+          given("bank", "The payee's bank or operator. Left out: the connector's first."),
+          in.bic("from_bank", false),
+          given("payee", "A test number of the operator. Only the sandbox needs none."),
+          given("amount", "Left out: 100."),
+          given("currency", nullptr)};
+}
+
+Task certify_connector(Call& call) {
+  const auto request = read_body<test_payment_body>(call, call.acting(), name_in_path(call));
   return request ? ask<ConnectorDocument>(&FrontActors::certifier, *request, answer_document,
                                           &FrontLimits::certification_max)
                  : Task{};
@@ -73,10 +81,6 @@ Task show_certification(Call& call) {
 
 Resource exchange_resource() {
   return {.schemas = R"json({
-"TestPayment": {"type": "object", "additionalProperties": false, "properties": {
-  "bank": {"type": "string", "description": "The payee's bank or operator. Left out: the connector's first."}, "from_bank": {"$ref": "#/components/schemas/Bic"},
-  "payee": {"type": "string", "description": "A test number of the operator. Only the sandbox needs none."},
-  "amount": {"type": "string", "description": "Left out: 100."}, "currency": {"type": "string"}}},
 "Certification": {"type": "object", "required": ["passed", "truth", "cases", "capabilities", "connector", "type", "version", "address", "amount", "currency", "by", "at"], "properties": {
   "passed": {"type": "boolean"}, "truth": {"enum": ["sandbox", "answers"], "description": "Who has counted the executions: the sandbox, or we from the bank's answers."},
   "cases": {"type": "array", "items": {"type": "object", "required": ["name", "result", "sent"], "properties": {
@@ -91,7 +95,7 @@ Resource exchange_resource() {
   "connector": {"type": "string"}, "type": {"type": "string"}, "version": {"type": "integer"}, "address": {"type": "string"},
   "amount": {"type": "string"}, "currency": {"type": "string"}, "by": {"type": "string"}, "at": {"$ref": "#/components/schemas/Time"}}}
 })json",
-          .shapes = {described<exchange_shape>, described<stats_shape>},
+          .shapes = {described<test_payment_body>, described<exchange_shape>, described<stats_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/connectors/{name}/logs",

@@ -24,8 +24,7 @@ void account_proposal_shape(Shape out, const AccountChanged& changed, std::strin
   out.text("shown", changed.shown, {"What the second person approves."});
   out.text("digest", hex_of(sha256(changed.shown)));
   out.text("approve", path + "/approve", {"Where to send the digest."});
-  out.json("account", account_json(changed.account),
-           {.says = "As it is until the approval.", .as = "Account"});
+  out.object("account", with(account_shape, changed.account), {"As it is until the approval."});
 }
 
 /// A change that waits for a second person, who approves it as a record of this type.
@@ -34,7 +33,7 @@ void answer_proposal(PendingRequest& asker, const AccountChanged& changed, const
 }
 
 Task open(Call& call) {
-  auto account = body_of(call, parse_account(call.request.body, call.plans));
+  auto account = read_body<account_body>(call, call.plans);
   if (!account) return {};
   return ask<AccountChanged>(&FrontActors::ledger, OpenAccount{call.acting(), std::move(*account)},
                              [](PendingRequest& asker, const AccountChanged& changed) {
@@ -49,7 +48,7 @@ Task open(Call& call) {
                                auto response = json_response(201);
                                response.headers.emplace_back("Location",
                                                              "/api/v1/accounts/" + opened.id.text());
-                               response.body = account_json(opened);
+                               response.body = shaped(account_shape, opened);
                                asker.answer(std::move(response));
                              });
 }
@@ -74,8 +73,7 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
   question.after = cursor_of(call, *query);
   only_own(call.viewer(), question);
   return search<AccountPage>(std::move(question), [](PendingRequest& asker, const AccountPage& page) {
-    answer_page(asker, page.items, page.next,
-                [](Shape out, const Account& one) { stored_shape(out, account_json(one)); });
+    answer_page(asker, page.items, page.next, account_shape);
   });
 }
 Task list_accounts(Call& call) { return list_of_kind(call, ""); }
@@ -98,7 +96,7 @@ Task show_account(Call& call) {
   const auto id = id_in_path<AccountId>(call);
   if (!id) return {};
   return with_account(*id, [](PendingRequest& asker, const Account& account) {
-    answer_json(asker, 200, account_json(account));
+    answer_with(asker, 200, account_shape, account);
     return Task{};
   });
 }
@@ -125,7 +123,7 @@ std::vector<Refusal> read_amounts(ChangeAccount& change, const AccountChangeIn& 
 Task change(Call& call) {
   const auto id = id_in_path<AccountId>(call);
   if (!id) return {};
-  const auto in = body_of(call, parse_account_change(call.request.body));
+  const auto in = read_body<account_change_body>(call);
   if (!in) return {};
   ChangeAccount wanted;
   wanted.caller = call.acting();
@@ -147,7 +145,7 @@ Task change(Call& call) {
                                  if (refused(t, changed.refusal)) return;
                                  if (!changed.proposal.empty())
                                    return answer_proposal(t, changed, account_terms_type);
-                                 answer_json(t, 200, account_json(changed.account));
+                                 answer_with(t, 200, account_shape, changed.account);
                                });
   });
 }
@@ -170,7 +168,7 @@ Task list_entries(Call& call) {
 
 void funded_shape(Shape out, const AccountChanged& changed, Money amount) {
   out.named("Funded");
-  out.json("account", account_json(changed.account), {.as = "Account"});
+  out.object("account", with(account_shape, changed.account));
   out.text("journal", changed.journal.text());
   out.money(amount);
 }
@@ -178,7 +176,7 @@ void funded_shape(Shape out, const AccountChanged& changed, Money amount) {
 Task fund(Call& call) {
   const auto id = id_in_path<AccountId>(call);
   if (!id) return {};
-  auto in = body_of(call, parse_funding(call.request.body));
+  auto in = read_body<funding_body>(call);
   if (!in) return {};
   const Money amount = in->amount;
   const auto digest = funding_digest(*id, *in);
@@ -203,21 +201,8 @@ Task fund(Call& call) {
 }  // namespace
 
 Resource account_resource() {
-  return {.schemas = R"json({
-"AccountKind": {"enum": ["nostro", "vostro", "wallet", "treasury", "fee", "suspense", "clearing", "transit"]},
-"Tier": {"type": "integer", "minimum": 0, "maximum": 9, "description": "Of a wallet: how well its owner is known. The records wallet_limits have the limits of each tier."},
-"NewAccount": {"type": "object", "additionalProperties": false},
-"Account": {"type": "object"},
-"AccountChange": {"type": "object", "additionalProperties": false, "minProperties": 1, "properties": {
-  "status": {"enum": ["open", "closed"]}, "tier": {"$ref": "#/components/schemas/Tier"}, "floor": {"type": ["string", "number"], "description": "Zero, or a negative amount for a credit line."},
-  "low_threshold": {"type": ["string", "number", "null"]}, "high_threshold": {"type": ["string", "number", "null"], "description": "Null: none."},
-  "external_id": {"type": ["string", "null"], "maxLength": 64, "description": "Its number at the bank. Null: none."}}},
-"Funding": {"type": "object", "additionalProperties": false, "required": ["amount", "currency"], "properties": {
-  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "reference": {"type": "string", "minLength": 1, "maxLength": 35, "description": "Of the payment, as in the bank's statement. An account gets the money of a reference once. Required in production."},
-  "value_date": {"type": "string", "format": "date"}}}
-})json",
-          .shapes = {described<entry_shape>, described<account_proposal_shape>, described<funded_shape>},
+  return {.shapes = {described<account_body>, described<account_change_body>, described<funding_body>,
+                     described<entry_shape>, described<account_proposal_shape>, described<funded_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/accounts",

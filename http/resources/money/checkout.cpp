@@ -21,7 +21,7 @@ void payment_token_shape(Shape out, const std::string& token, Micros ends_at) {
 }
 
 Task issue_payment_token(Call& call) {
-  const auto terms = body_of(call, parse_checkout_terms(call.request.body));
+  const auto terms = read_body<checkout_terms_body>(call);
   if (!terms) return {};
   const Micros ends_at = (call.now / one_second + terms->lasts_s) * one_second;
   const auto token = make_payment_token(terms->order, call.acting(), ends_at, call.gate.tokens.own_secret);
@@ -69,7 +69,7 @@ void pay_with_token(Call& call, NewOrders& orders) {
   if (!token || !token->grant)
     return call.errors.push_back({Errc::forbidden, "header:Authorization", say_access("needs_payment_token"),
                                   verbatim("POST /api/v1/payment-tokens")});
-  auto order = body_of(call, parse_checkout(call.request.body, token->grant->order, call.plans));
+  auto order = read_body<checkout_body>(call, token->grant->order, call.plans);
   if (!order) return;
   orders.orders.caller = call.acting();
   // Clients cannot send a key with a blank.
@@ -82,17 +82,8 @@ void pay_with_token(Call& call, NewOrders& orders) {
 }  // namespace
 
 Resource checkout_resource() {
-  return {.schemas = R"json({
-"NewPaymentToken": {"type": "object", "additionalProperties": false, "required": ["amount", "currency", "account"], "properties": {
-  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "account": {"type": "string", "description": "The wallet that gets the money, acc_…."},
-  "reference": {"type": "string", "maxLength": 64}, "description": {"type": "string", "maxLength": 140},
-  "expires_in_s": {"type": "integer", "minimum": 1, "maximum": 3600, "default": 900}}},
-"CheckoutPayer": {"type": "object", "additionalProperties": false, "required": ["payer_msisdn"], "properties": {
-  "payer_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "payer_operator": {"$ref": "#/components/schemas/OperatorCode"},
-  "device": {"type": "string", "maxLength": 64}}}
-})json",
-          .shapes = {described<payment_token_shape>, described<checkout_shape>},
+  return {.shapes = {described<checkout_terms_body>, described<checkout_body>, described<payment_token_shape>,
+                     described<checkout_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/payment-tokens",

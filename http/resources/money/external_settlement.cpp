@@ -2,7 +2,7 @@
 // missing. The first two routes have the hub's style of names, in camel case (docs/api/hub.md).
 #include "domain/access/mandate.hpp"
 #include "http/call.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/resources.hpp"
@@ -41,16 +41,24 @@ Task ask_hub(Question question, Show show) {
   };
 }
 
-HubNotice read_notice(JsonFields& fields) {
+HubNotice notice_body(Body& in) {
+  in.named("HubNotice");
   HubNotice notice;
-  notice.participant = fields.line("participantId", true, 1, 64).value_or("");
-  if (const auto money = read_amount(fields, read_currency(fields))) notice.amount = *money;
-  notice.reference = fields.line("reference", true, 1, hub_reference_max).value_or("");
-  read_choice(fields, "type", false, hub_direction_from, "paid, received", notice.direction);
+  notice.participant =
+      in.line("participantId", true, 1, 64, {.says = "The participant's name at the hub.", .like = "mtn-ci"})
+          .value_or("");
+  notice.amount = in.money();
+  notice.reference = in.line("reference", true, 1, hub_reference_max,
+                             {.says = "Of the bank transfer. The same one again is the same notice.",
+                              .like = "RTGS-2024-001"})
+                         .value_or("");
+  notice.direction = in.choice("type", false, hub_direction_from, "paid, received",
+                               {"Which way the money went. Left out: as the hub has it."})
+                         .value_or(notice.direction);
   // What counts is when the notice reaches us.
-  if (const auto time = fields.text("settledAt", false); time && !time_from(*time))
-    fields.refuse("settledAt", {Errc::invalid_value, "", say("not_allowed", excerpt(*time)),
-                                verbatim("2026-12-17T10:00:00Z")});
+  const auto time =
+      in.text("settledAt", false, {.says = "Is checked, and not recorded.", .format = "date-time"});
+  if (time && !time_from(*time)) in.refuse_word("settledAt", *time, verbatim("2026-12-17T10:00:00Z"));
   return notice;
 }
 
@@ -94,10 +102,7 @@ void answer_notice(PendingRequest& asker, const HubNoticeAnswered& answered) {
 Task notify(Call& call) {
   const auto id = hub_number_in_path(call);
   if (!id) return {};
-  auto notice = body_of(
-      call, parse_object<HubNotice>(
-                call.request.body, {"participantId", "amount", "currency", "reference", "type", "settledAt"},
-                [](JsonFields& fields, const JsonTree&, auto&) { return read_notice(fields); }));
+  auto notice = read_body<notice_body>(call);
   if (!notice) return {};
   if (auto refusal = speaks_for_another(call.client(), notice->participant)) {
     call.errors.push_back(std::move(*refusal));
@@ -287,15 +292,8 @@ void hub_status_shape(Shape out, const HubCaseView& view, const std::string& own
 
 Resource external_settlement_resource() {
   return {
-      .schemas = R"json({
-"HubNotice": {"type": "object", "additionalProperties": false, "required": ["participantId", "amount", "currency", "reference"], "properties": {
-  "participantId": {"type": "string", "examples": ["mtn-ci"], "description": "The participant's name at the hub."},
-  "settledAt": {"type": "string", "format": "date-time", "description": "Is checked, and not recorded."},
-  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "reference": {"type": "string", "minLength": 1, "maxLength": 50, "examples": ["RTGS-2024-001"], "description": "Of the bank transfer. The same one again is the same notice."},
-  "type": {"enum": ["paid", "received"], "description": "Which way the money went. Left out: as the hub has it."}}}
-})json",
-      .shapes = {described<notice_answer_shape>, described<notices_shape>, described<case_shape>},
+      .shapes = {described<notice_body>, described<notice_answer_shape>, described<notices_shape>,
+                 described<case_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/external-settlement/{settlementId}",

@@ -3,7 +3,7 @@
 
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
 
@@ -22,10 +22,14 @@ std::optional<Charged> charged_for(std::string_view type) {
   return std::nullopt;
 }
 
-QuoteRequest read_quote(JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-  QuoteRequest request{read_amount(fields, read_currency(fields)).value_or(Money{})};
-  read_choice(fields, "type", false, charged_for, "wallet_transfer, collect, disburse, transfer, payout",
-              request.what);
+QuoteRequest quote_body(Body& in) {
+  in.named("QuoteRequest");
+  const auto what =
+      in.choice("type", false, charged_for, "wallet_transfer, collect, disburse, transfer, payout",
+                {"wallet_transfer: between two wallets here. payout: to a bank. The others are the types of "
+                 "a payment over operators. Left out: wallet_transfer."});
+  QuoteRequest request{in.money()};
+  request.what = what.value_or(request.what);
   return request;
 }
 
@@ -39,7 +43,7 @@ void quote_shape(Shape out, const Money& asked, const Fee& fee) {
 }
 
 Task quote(Call& call) {
-  const auto request = read_body<QuoteRequest>(call, read_quote);
+  const auto request = read_body<quote_body>(call);
   if (!request) return {};
   return ask<RecordsFound>(
       &FrontActors::ledger,
@@ -54,13 +58,7 @@ Task quote(Call& call) {
 }  // namespace
 
 Resource fee_resource() {
-  return {.schemas = R"json({
-"QuoteRequest": {"type": "object", "additionalProperties": false, "required": ["amount", "currency"], "properties": {
-  "type": {"enum": ["wallet_transfer", "collect", "disburse", "transfer", "payout"], "default": "wallet_transfer",
-    "description": "wallet_transfer: between two wallets here. payout: to a bank. The others are the types of a payment over operators."},
-  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"}}}
-})json",
-          .shapes = {described<quote_shape>},
+  return {.shapes = {described<quote_body>, described<quote_shape>},
           .routes = {{.method = "POST",
                       .pattern = "/api/v1/fees/quote",
                       .summary = "What a payment would cost",

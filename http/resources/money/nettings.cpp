@@ -146,7 +146,7 @@ Task ask_dry_run(NettingIn in) {
 }
 
 Task post(Call& call) {
-  auto in = body_of(call, parse_netting(call.request.body));
+  auto in = read_body<netting_body>(call);
   if (!in) return {};
   // Of the ids as they were written, so that a request to an earlier version is recognised.
   const auto digest = in->window ? netting_digest(*in->window) : netting_digest(in->obligations);
@@ -171,24 +171,11 @@ Task list_nettings(Call& call) {
 
 Resource netting_resource() {
   return {.schemas = R"json({
-"Netting": {"type": "object", "additionalProperties": false, "oneOf": [{"required": ["obligations"]}, {"required": ["window"]}], "properties": {
-  "window": {"$ref": "#/components/schemas/NettingWindow"},
-  "obligations": {"type": "array", "minItems": 1, "maxItems": 10000, "items": {"type": "object", "additionalProperties": false,
-    "required": ["obligation_id", "from_bank", "to_bank", "amount", "currency"], "properties": {
-    "obligation_id": {"type": "string", "minLength": 1, "maxLength": 64},
-    "from_bank": {"$ref": "#/components/schemas/Bic", "description": "Who owes."}, "to_bank": {"$ref": "#/components/schemas/Bic"},
-    "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"}}}},
-  "dry_run": {"type": "boolean", "default": false, "description": "Shows what would happen and changes nothing."},
-  "without": {"type": "array", "items": {"$ref": "#/components/schemas/Bic"}, "description": "Of a dry run: compare with these banks left out."}}},
-"NettingWindow": {"type": "object", "additionalProperties": false, "required": ["currency"], "description": "The orders that wait (PENDING) in this currency and whose banks are active and have an open vostro here; all of them settle, or none.", "properties": {
-  "currency": {"$ref": "#/components/schemas/Currency"}, "value_date": {"type": "string", "format": "date"},
-  "method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"]},
-  "banks": {"type": "array", "minItems": 2, "maxItems": 1000, "uniqueItems": true, "items": {"$ref": "#/components/schemas/Bic"}, "description": "Payer's and payee's bank are both among these."}}},
 "BookedNetting": {"type": "object", "required": ["id", "positions", "obligations", "at", "caller"], "properties": {
   "id": {"type": "string"}, "positions": {"type": "array", "items": {"type": "object"}}, "obligations": {"type": "array", "items": {"type": "object"}},
   "at": {"$ref": "#/components/schemas/Time"}, "caller": {"type": "string"}}}
 })json",
-          .shapes = {described<net_trial_shape>, described<net_booking_shape>},
+          .shapes = {described<netting_body>, described<net_trial_shape>, described<net_booking_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/nettings",

@@ -16,7 +16,7 @@ namespace {
 std::string today_of(const Call& call) { return rfc3339(call.now).substr(0, 10); }
 
 void read_one(Call& call, NewOrders& orders) {
-  auto in = body_of(call, parse_order(call.request.body, today_of(call)));
+  auto in = read_body<order_body>(call, today_of(call));
   if (!in) return;
   auto order =
       new_order(call.client(), std::move(*in), *idempotency_key_of(call.request), call.request.trace_id);
@@ -130,7 +130,7 @@ void answer_batch(PendingRequest& asker, const std::vector<Submission>& submissi
 }
 
 Task retry(Call& call) {
-  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
+  expect_no_body(call);
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
   return [id = *id, caller = call.acting(), trace_id = call.request.trace_id](FrontContext context,
@@ -151,18 +151,12 @@ void answer_orders(FrontContext context, const PendingPtr& asker, const Submissi
 Resource order_resource() {
   return {
       .schemas = R"json({
-"Order": {"type": "object", "additionalProperties": false, "required": [], "properties": {
-    "past_date": {"enum": ["refuse", "today"], "default": "refuse", "description": "What happens to a settlement_date that is over. Not part of what makes two requests the same."}},
-  "examples": [{"obligation_id": "OB-1", "from_bank": "ABIDCIAB", "to_bank": "DAKRSNDA", "amount": "150000", "currency": "XOF"}]},
-"BatchOrder": {"type": "object", "additionalProperties": false, "required": [], "properties": {
-    "idempotency_key": {"type": "string", "minLength": 1, "maxLength": 255, "description": "The header's key, a slash and the index when left out."},
-    "former_key": {"type": "string", "minLength": 1, "maxLength": 255, "description": "A key under which this order may have been sent before. If it was, that order is the answer."},
-    "past_date": {"enum": ["refuse", "today"], "default": "refuse"}}},
 "Orders": {"type": "array", "minItems": 1, "maxItems": 1000, "items": {"$ref": "#/components/schemas/BatchOrder"}},
 "Batch": {"oneOf": [{"$ref": "#/components/schemas/Orders"},
   {"type": "object", "additionalProperties": false, "required": ["orders"], "properties": {"orders": {"$ref": "#/components/schemas/Orders"}}}]}
 })json",
-      .shapes = {described<receipt_shape>, described<batch_shape>},
+      .shapes = {described<order_body>, described<batch_order_body>, described<receipt_shape>,
+                 described<batch_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/settlements",

@@ -8,7 +8,6 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_in_payment.hpp"
 #include "http/list_filter.hpp"
-#include "http/openapi/payment_schemas.hpp"
 #include "http/resources/money/payment_view.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
@@ -50,7 +49,7 @@ void answer_new(FrontContext context, const PendingPtr& asker, const Submission&
 }
 
 void initiate(Call& call, NewOrders& orders) {
-  auto in = body_of(call, parse_payment(call.request.body, call.plans));
+  auto in = read_body<payment_body>(call, call.plans);
   if (!in) return;
   orders.orders.caller = call.acting();
   orders.orders.orders.push_back(
@@ -141,7 +140,7 @@ void answer_waited(PendingRequest& asker, const NewRefund& made, const PaymentVi
 Task read_repayment(Call& call) {
   query_of(call);
   const auto id = id_in_path<SettlementId>(call);
-  auto in = body_of(call, parse_repayment(call.request.body));
+  auto in = read_body<refund_body>(call, Flow::repayment);
   if (!id || !in) return {};
   auto order = new_payment(call.client(), std::move(*in), *idempotency_key_of(call.request),
                            call.request.trace_id, id->text());
@@ -198,9 +197,9 @@ Task list_payments(Call& call) {
 
 Resource payment_resource() {
   return {
-      .schemas = payment_schemas,
-      .shapes = {described<payment_receipt_shape>, described<payment_shape>, described<payment_status_shape>,
-                 described<refund_receipt_shape>, described<refund_shape>, described<refund_status_shape>},
+      .shapes = {described<payment_body>, described<payment_receipt_shape>, described<payment_shape>,
+                 described<payment_status_shape>, described<refund_receipt_shape>, described<refund_shape>,
+                 described<refund_status_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/payments/initiate",

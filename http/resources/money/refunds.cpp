@@ -2,7 +2,7 @@
 #include "api/refunds.hpp"
 
 #include "http/answers.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/money/payment_view.hpp"
 #include "http/resources/resources.hpp"
@@ -56,25 +56,26 @@ void answer_new_refund(PendingRequest& asker, SettlementId payment, const Submis
   asker.answer(std::move(response));
 }
 
-RefundRequest read_refund_request(JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
+RefundRequest new_refund_body(Body& in) {
+  in.named("NewRefund");
   RefundRequest request;
-  if (const auto id = fields.text("payment", true)) {
+  if (const auto id = in.text("payment", true, {"The id of a payment or of a transfer, set_…."})) {
     request.payment = SettlementId::from(*id).value_or(SettlementId{});
     if (!request.payment)
-      fields.refuse("payment",
-                    {Errc::invalid_value, "", say_payment("no_such_payment"), say_request("id_form")});
+      in.refuse("payment", Errc::invalid_value, say_payment("no_such_payment"), say_request("id_form"));
   }
-  request.currency = read_currency(fields, false);
+  request.currency = in.currency(false, "Left out: that of the payment.");
   // A client that has lost its amount must not give all back.
-  if (const auto amount = fields.digits("amount", request.currency || fields.names("amount")))
+  if (const auto amount = in.digits("amount", request.currency || in.names("amount"),
+                                    {"Left out: all that is left.", "Amount"}))
     request.amount = *amount;
-  request.reason = fields.line("reason", false, 1, 140).value_or("");
+  request.reason = in.line("reason", false, 1, 140).value_or("");
   return request;
 }
 
 Task create_refund(Call& call) {
   query_of(call);
-  auto request = read_body<RefundRequest>(call, read_refund_request);
+  auto request = read_body<new_refund_body>(call);
   if (!request) return {};
   request->client = call.request.client;
   request->key = *idempotency_key_of(call.request);
@@ -121,14 +122,7 @@ Task show_refund(Call& call) {
 }  // namespace
 
 Resource refund_resource() {
-  return {.schemas = R"json({
-"NewRefund": {"type": "object", "additionalProperties": false, "required": ["payment"], "properties": {
-  "payment": {"type": "string", "description": "The id of a payment or of a transfer, set_…."},
-  "amount": {"$ref": "#/components/schemas/Amount", "description": "Left out: all that is left."},
-  "currency": {"$ref": "#/components/schemas/Currency", "description": "Left out: that of the payment."},
-  "reason": {"type": "string", "minLength": 1, "maxLength": 140}}}
-})json",
-          .shapes = {described<refund_object_shape>},
+  return {.shapes = {described<new_refund_body>, described<refund_object_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/refunds",

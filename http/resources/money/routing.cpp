@@ -122,7 +122,7 @@ void answer_what_if(PendingRequest& asker, const RoutesFound& found, const Route
 
 /// Thousands of choices take a while, so the answer maker computes them.
 Task what_if(Call& call) {
-  const auto in = body_of(call, parse_what_if(call.request.body, call.plans));
+  const auto in = read_body<what_if_body>(call, call.plans);
   if (!in) return {};
   return [in = *in](FrontContext context, const PendingPtr& asker) {
     const auto compare = [=](PendingRequest&, const RoutesFound& found) {
@@ -152,15 +152,9 @@ Resource routing_resource() {
     "terms": {"$ref": "#/components/schemas/WayTerms"}, "score": {"type": "integer", "description": "0 to 1000: the terms, weighted."}}}}}},
 "Routing": {"type": "object", "required": ["choices"], "properties": {"choices": {"type": "array", "items": {"type": "object", "required": ["settlement", "confirmed", "choice"], "properties": {
   "settlement": {"type": "string"}, "confirmed": {"type": "boolean", "description": "The recorded facts lead to the same choice again."},
-  "choice": {"$ref": "#/components/schemas/WayChoice"}}}}}},
-"WhatIf": {"type": "object", "additionalProperties": false, "required": ["weights"], "properties": {
-  "last": {"type": "integer", "minimum": 1, "maximum": 10000, "default": 1000, "description": "How many payments."},
-  "payments": {"type": "array", "minItems": 1, "maxItems": 1000, "items": {"$ref": "#/components/schemas/NewPayment"}, "description": "In place of the last ones. They are not sent."},
-  "weights": {"type": "object", "additionalProperties": false, "required": ["number", "success", "cost", "funds", "speed"], "properties": {
-    "number": {"type": "integer", "minimum": 0, "maximum": 1000}, "success": {"type": "integer", "minimum": 0, "maximum": 1000}, "cost": {"type": "integer", "minimum": 0, "maximum": 1000},
-    "funds": {"type": "integer", "minimum": 0, "maximum": 1000}, "speed": {"type": "integer", "minimum": 0, "maximum": 1000}}}}}
+  "choice": {"$ref": "#/components/schemas/WayChoice"}}}}}}
 })json",
-      .shapes = {described<what_if_shape>},
+      .shapes = {described<what_if_body>, described<what_if_shape>},
       .routes = {
           {.method = "GET",
            .pattern = "/api/v1/payments/{id}/routing",

@@ -41,7 +41,7 @@ void statement_line_shape(Shape out, const StatementLine& line, const Account& a
 void statement_shape(Shape out, const Account& account, const ReadStatement& period,
                      const StatementFound& found) {
   out.named("Statement");
-  out.json("account", account_json(account), {.as = "Account"});
+  out.object("account", with(account_shape, account));
   out.time("from", period.from);
   out.time("to", period.to);
   out.amount("opening_balance", found.opening, account.currency);

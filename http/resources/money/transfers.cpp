@@ -4,8 +4,9 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "http/call.hpp"
+#include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/json_in_payment.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/operating/timelines.hpp"
@@ -75,26 +76,31 @@ void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder o
   orders.answer = answer_to;
 }
 
+SettlementOrder transfer_body(Body& in, const NumberPlans& plans) {
+  in.named("NewTransfer");
+  SettlementOrder order{.flow = Flow::transfer};
+  if (const auto id = in.text(
+          "transfer_id", false,
+          {.says = "Your own id. A wallet pays each one once. With it, the Idempotency-Key may be left out.",
+           .format = "uuid"})) {
+    if (const auto uuid = uuid_from(*id))
+      order.obligation_id = to_string(*uuid);
+    else
+      in.refuse("transfer_id", Errc::invalid_value, say_account("not_a_uuid", excerpt(*id)),
+                say_account("uuid_form"));
+  }
+  order.payer.phone = in.wallet_number("sender_msisdn", true, plans);
+  order.payee.phone = in.wallet_number("receiver_msisdn", true, plans);
+  order.amount = in.money();
+  order.purpose = in.line("purpose", false, 1, 140).value_or("");
+  if (order.payee.phone && order.payer.phone == order.payee.phone)
+    in.refuse("receiver_msisdn", Errc::same_bank, say_account("same_wallet", order.payee.phone.text()),
+              say_account("two_numbers"));
+  return order;
+}
+
 void send(Call& call, NewOrders& orders) {
-  auto in = read_body<SettlementOrder>(call, [&](JsonFields& fields, const JsonTree&,
-                                                 std::vector<Refusal>& errors) {
-    SettlementOrder order{.flow = Flow::transfer};
-    if (const auto id = fields.text("transfer_id", false)) {
-      if (const auto uuid = uuid_from(*id))
-        order.obligation_id = to_string(*uuid);
-      else
-        fields.refuse("transfer_id", {Errc::invalid_value, "", say_account("not_a_uuid", excerpt(*id)),
-                                      say_account("uuid_form")});
-    }
-    order.payer.phone = read_wallet_number(fields, "sender_msisdn", true, call.plans);
-    order.payee.phone = read_wallet_number(fields, "receiver_msisdn", true, call.plans);
-    if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
-    order.purpose = fields.line("purpose", false, 1, 140).value_or("");
-    if (order.payee.phone && order.payer.phone == order.payee.phone)
-      errors.push_back({Errc::same_bank, "/receiver_msisdn",
-                        say_account("same_wallet", order.payee.phone.text()), say_account("two_numbers")});
-    return order;
-  });
+  auto in = read_body<transfer_body>(call, call.plans);
   if (!in) return;
   std::string key = in->obligation_id;
   if (key.empty() || call.request.header("idempotency-key")) {
@@ -114,13 +120,7 @@ std::optional<Uuid> transfer_in_path(Call& call) {
 
 void refund(Call& call, NewOrders& orders) {
   const auto original = transfer_in_path(call);
-  auto in = read_body<SettlementOrder>(call, [](JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-    SettlementOrder order{.flow = Flow::refund};
-    if (fields.find("amount", false) || fields.find("currency", false))
-      if (const auto money = read_amount(fields, read_currency(fields))) order.amount = *money;
-    order.purpose = fields.line("reason", false, 1, 140).value_or("");
-    return order;
-  });
+  auto in = read_body<refund_body>(call, Flow::refund);
   if (!in || !original) return;
   in->parent = {*original};
   add_order(call, orders, *idempotency_key_of(call.request), std::move(*in));
@@ -178,18 +178,7 @@ void transfer_now_shape(Shape out, const Settlement& transfer, const Viewer& vie
 
 Resource transfer_resource() {
   return {
-      .schemas = R"json({
-"Msisdn": {"type": "string", "examples": ["+221771234567"], "description": "A phone number with its country code. Blanks, hyphens and a leading 00 are read, too."},
-"NewTransfer": {"type": "object", "additionalProperties": false, "required": ["sender_msisdn", "receiver_msisdn", "amount", "currency"], "properties": {
-  "transfer_id": {"type": "string", "format": "uuid", "description": "Your own id. A wallet pays each one once. With it, the Idempotency-Key may be left out."},
-  "sender_msisdn": {"$ref": "#/components/schemas/Msisdn"}, "receiver_msisdn": {"$ref": "#/components/schemas/Msisdn"},
-  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "purpose": {"type": "string", "minLength": 1, "maxLength": 140}}},
-"Refund": {"type": "object", "additionalProperties": false, "properties": {
-  "amount": {"$ref": "#/components/schemas/Amount", "description": "Without it: all that is left."}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "reason": {"type": "string", "minLength": 1, "maxLength": 140}}}
-})json",
-      .shapes = {described<transfer_shape>},
+      .shapes = {described<transfer_body>, described<refund_body>, described<transfer_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/transfers",

@@ -14,7 +14,7 @@ namespace {
 void outlook_shape(Shape out, const LiquidityOutlook& outlook) {
   const Currency currency = outlook.account.currency;
   out.named("Liquidity");
-  out.json("account", account_json(outlook.account), {.as = "Account"});
+  out.object("account", with(account_shape, outlook.account));
   out.text("state",
            outlook.urgent             ? "urgent"
            : outlook.runs_dry_at != 0 ? "short"

@@ -80,11 +80,8 @@ Task show_balances(Call& call) {
 }  // namespace
 
 Resource overview_resource() {
-  return {.schemas = R"json({
-"Balances": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/BalanceAt"}}}},
-"Overview": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"$ref": "#/components/schemas/OverviewDay"}}}}
-})json",
-          .shapes = {described<balance_shape>, described<day_shape>},
+  return {.shapes = {described<balance_shape>, described<day_shape>},
+          .lists = {{"Balances", "data", "BalanceAt"}, {"Overview", "data", "OverviewDay"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/overview",

@@ -63,10 +63,10 @@ Resource preview_resource() {
   return {.shapes = {described<preview_shape>},
           .routes = {preview_route("/api/v1/payments/preview", "NewPayment",
                                    [](Call& call) {
-                                     return preview(call, parse_payment(call.request.body, call.plans));
+                                     return preview(call, parse<payment_body>(call.request.body, call.plans));
                                    }),
                      preview_route("/api/v1/payouts/preview", "NewPayout", [](Call& call) {
-                       return preview(call, parse_payout(call.request.body));
+                       return preview(call, parse<payout_body>(call.request.body));
                      })}};
 }
 }  // namespace settled

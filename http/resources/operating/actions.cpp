@@ -2,8 +2,8 @@
 #include "http/resources/operating/actions.hpp"
 
 #include "http/call.hpp"
+#include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/json/json_values.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
@@ -60,7 +60,7 @@ template <ActionKind kind>
 Task propose(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   if (!id) return {};
-  auto in = body_of(call, parse_proposal(call.request.body, kind));
+  auto in = read_body<proposal_body<kind>>(call);
   if (!in) return {};
   const ProposeAction asked{
       call.acting(), kind, *id, std::move(in->verdict), std::move(in->reason), std::move(in->bank_reference)};
@@ -81,47 +81,41 @@ Task propose(Call& call) {
 
 constexpr int list_max = 1'000;
 
-std::vector<SettlementId> read_list(const JsonTree& tree, std::uint32_t list, std::vector<Refusal>& errors) {
+std::vector<SettlementId> read_list(Body& in) {
+  const auto allowed = say_decision("list_of_ids", 1, list_max);
+  const auto* list = in.array("settlements", true, allowed,
+                              {.more = R"({"minItems":1,"maxItems":1000,"uniqueItems":true})"});
+  if (!list) return {};
   std::vector<SettlementId> ids;
   std::unordered_set<SettlementId> named;
-  for (auto i = list + 1; i < tree[list].end; i = tree[i].end) {
-    const auto pointer = "/settlements/" + std::to_string(ids.size());
-    const auto id = tree[i].kind == JsonKind::text ? SettlementId::from(tree[i].text) : std::nullopt;
+  for (const JsonValue& item : *list) {
+    const auto place = "settlements/" + std::to_string(ids.size());
+    const auto id = item.kind == JsonKind::text ? SettlementId::from(item.text) : std::nullopt;
     if (!id)
-      errors.push_back({Errc::invalid_value, pointer,
-                        say_request("not_a_settlement_id", excerpt(tree[i].text)), say_request("id_form")});
+      in.refuse(place, Errc::invalid_value, say_request("not_a_settlement_id", excerpt(item.text)),
+                say_request("id_form"));
     else if (!named.insert(*id).second)
-      errors.push_back({Errc::invalid_value, pointer, say_decision("list_twice", id->text()), say("once")});
+      in.refuse(place, Errc::invalid_value, say_decision("list_twice", id->text()), say("once"));
     ids.push_back(id.value_or(SettlementId{}));
   }
   if (ids.empty() || ids.size() > list_max)
-    errors.push_back({Errc::invalid_value, "/settlements", say_decision("list_length", ids.size()),
-                      say_decision("list_of_ids", 1, list_max)});
+    in.refuse("settlements", Errc::invalid_value, say_decision("list_length", ids.size()), allowed);
   return ids;
 }
 
+ProposeAction action_on_list_body(Body& in) {
+  in.named("ActionOnList", {.more = R"({"examples": [{"operation": "resolve", "outcome": "executed",
+      "settlements": ["set_01m7z0ved7fa29z9vrpd70s9f6"], "reason": "statement of 17 December, page 3"}]})"});
+  ProposeAction asked;
+  in.word("operation", true, "resolve", {.more = R"({"enum":null,"const":"resolve"})"});
+  asked.verdict = in.word("outcome", true, std::string(allowed_verdicts(ActionKind::resolve)).c_str());
+  asked.reason = in.reason(true);
+  asked.settlements = read_list(in);
+  return asked;
+}
+
 Task propose_list(Call& call) {
-  const auto read = [](JsonFields& fields, const JsonTree& tree, std::vector<Refusal>& errors) {
-    ProposeAction in;
-    const auto one_of = [&](std::string_view name, std::string_view allowed, std::string& value) {
-      const auto word = fields.text(name, true);
-      if (word &&
-          (", " + std::string(allowed) + ',').find(", " + std::string(*word) + ',') == std::string::npos)
-        fields.refuse(name, {Errc::invalid_value, "", say("not_allowed", excerpt(*word)),
-                             verbatim(std::string(allowed))});
-      value = word.value_or("");
-    };
-    std::string operation;
-    one_of("operation", to_string(ActionKind::resolve), operation);
-    one_of("outcome", allowed_verdicts(ActionKind::resolve), in.verdict);
-    in.reason = fields.line("reason", true, 1, 500).value_or("");
-    if (const auto list = read_array(fields, "settlements", true, say_decision("list_of_ids", 1, list_max)))
-      in.settlements = read_list(tree, *list, errors);
-    return in;
-  };
-  auto request =
-      body_of(call, parse_object<ProposeAction>(call.request.body,
-                                                {"operation", "outcome", "settlements", "reason"}, read));
+  auto request = read_body<action_on_list_body>(call);
   if (!request) return {};
   request->caller = call.acting();
   return ask<ActionAnswered>(&FrontActors::ledger, std::move(*request),
@@ -144,7 +138,7 @@ void approved_shape(Shape out, const ActionAnswered& answered, const Viewer& vie
 }
 
 Task ask_approval(Call& call, ApproveAction approval) {
-  const auto digest = body_of(call, parse_approval(call.request.body));
+  const auto digest = read_body<approval_body>(call);
   if (!digest) return {};
   approval.caller = call.acting();
   approval.digest = *digest;
@@ -176,7 +170,7 @@ Task reject_action(Call& call) {
     return {};
   }
   const auto id = id_in_path<ActionId>(call);
-  auto reason = body_of(call, parse_reason(call.request.body));
+  auto reason = read_body<reason_body>(call);
   if (!id || !reason) return {};
   return ask<ActionAnswered>(&FrontActors::ledger, RejectAction{call.acting(), *id, std::move(*reason)},
                              [](PendingRequest& asker, const ActionAnswered& answered) {
@@ -219,24 +213,10 @@ void answer_action(PendingRequest& asker, int status, const OperatorAction& acti
 
 Resource action_resource() {
   return {
-      .schemas = R"json({
-"Resolution": {"type": "object", "additionalProperties": false, "required": ["verdict", "reason"], "properties": {
-  "verdict": {"enum": ["executed", "not_executed"]}, "reason": {"$ref": "#/components/schemas/ReasonText"},
-  "bank_reference": {"type": "string", "minLength": 1, "maxLength": 64, "description": "With executed, where the bank told one."}},
-  "examples": [{"verdict": "executed", "reason": "seen on the statement of 2026-11-21, line 14", "bank_reference": "BP-7719"}]},
-"Decision": {"type": "object", "additionalProperties": false, "required": ["verdict", "reason"], "properties": {
-  "verdict": {"enum": ["release", "reject"]}, "reason": {"$ref": "#/components/schemas/ReasonText"}}},
-"Recall": {"type": "object", "additionalProperties": false, "required": ["verdict", "reason"], "properties": {
-  "verdict": {"enum": ["CUST", "DUPL", "TECH", "FRAD", "AC03", "AM09"], "description": "What the bank is told: the customer asks, a duplicate, a technical fault, fraud, a wrong account, a wrong amount."},
-  "reason": {"$ref": "#/components/schemas/ReasonText"}}},
-"Approval": {"type": "object", "additionalProperties": false, "required": ["digest"], "properties": {
-  "digest": {"type": "string", "pattern": "^[0-9a-fA-F]{64}$", "description": "SHA-256 of exactly what was shown."}}},
-"ActionOnList": {"type": "object", "additionalProperties": false, "required": ["operation", "outcome", "settlements", "reason"], "properties": {
-  "operation": {"const": "resolve"}, "outcome": {"enum": ["executed", "not_executed"]}, "reason": {"$ref": "#/components/schemas/ReasonText"},
-  "settlements": {"type": "array", "minItems": 1, "maxItems": 1000, "uniqueItems": true, "items": {"type": "string"}}},
-  "examples": [{"operation": "resolve", "outcome": "executed", "settlements": ["set_01m7z0ved7fa29z9vrpd70s9f6"], "reason": "statement of 17 December, page 3"}]}
-})json",
-      .shapes = {described<action_shape>, described<approved_shape>, described<action_words_shape>},
+      .shapes = {described<proposal_body<ActionKind::resolve>>, described<proposal_body<ActionKind::decide>>,
+                 described<proposal_body<ActionKind::recall>>, described<approval_body>,
+                 described<action_on_list_body>, described<reason_body>, described<cancellation_body>,
+                 described<action_shape>, described<approved_shape>, described<action_words_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/settlements/{id}/compensate",

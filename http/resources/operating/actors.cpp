@@ -42,7 +42,7 @@ Task list_actors(Call& call) {
 template <class Change>
 Task change_actor(Call& call) {
   auto name = name_in_path(call);
-  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
+  expect_no_body(call);
   return ask<ActorsFound>(&FrontActors::supervisor, Change{std::move(name), call.caller()},
                           [](PendingRequest& asker, const ActorsFound& found) {
                             if (refused(asker, found.refusal)) return;
@@ -52,10 +52,8 @@ Task change_actor(Call& call) {
 }  // namespace
 
 Resource actor_resource() {
-  return {.schemas = R"json({
-"Actors": {"type": "object", "required": ["actors"], "properties": {"actors": {"type": "array", "items": {"$ref": "#/components/schemas/Actor"}}}}
-})json",
-          .shapes = {described<actor_shape>},
+  return {.shapes = {described<actor_shape>},
+          .lists = {{"Actors", "actors", "Actor"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/actors",

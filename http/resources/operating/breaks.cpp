@@ -1,8 +1,8 @@
 // Breaks: where our books and a bank disagree, or a doubt lasts too long.
 #include "domain/records/decisions.hpp"
 #include "http/call.hpp"
+#include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/json/json_values.hpp"
 #include "http/resources/operating/actions.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
@@ -21,14 +21,21 @@ void closed_break_shape(Shape out, BreakId id) {
   out.text("state", "closed", {.more = R"({"const":"closed"})"});
 }
 
+CloseBreak closing_body(Body& in, const Caller& caller, BreakId id) {
+  in.named("BreakClosing");
+  constexpr About book_to{.says =
+                              "Where the difference goes: suspense; nothing, if the bank has corrected its "
+                              "answer; or, for money in transit and for the break of a statement, the id of "
+                              "an account. Left out: the proposed booking, or else suspense. For a break "
+                              "that is closed: the account that gets its item in suspense, once.",
+                          .like = "suspense"};
+  return {caller, id, in.reason(true), in.line("book_to", false, 1, 40, book_to).value_or("")};
+}
+
 Task close(Call& call) {
   const auto id = id_in_path<BreakId>(call);
   if (!id) return {};
-  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
-    return CloseBreak{call.acting(), *id, fields.line("reason", true, 1, 500).value_or(""),
-                      fields.line("book_to", false, 1, 40).value_or("")};
-  };
-  auto request = read_body<CloseBreak>(call, read);
+  auto request = read_body<closing_body>(call, call.acting(), *id);
   if (!request) return {};
   return ask<ActionAnswered>(
       &FrontActors::ledger, std::move(*request),
@@ -51,7 +58,7 @@ void break_note_shape(Shape out, const NoteBreak& note) {
 Task note_break(Call& call) {
   const auto id = id_in_path<BreakId>(call);
   if (!id) return {};
-  const auto text = body_of(call, parse_note(call.request.body));
+  const auto text = read_body<note_body>(call);
   if (!text) return {};
   const NoteBreak note{call.acting(), *id, *text};
   return ask<ActionAnswered>(&FrontActors::ledger, note,
@@ -76,13 +83,10 @@ Resource break_resource() {
   "owner": {"type": ["string", "null"], "description": "Who looks after it: the author of the last note."}, "note": {"type": ["string", "null"]},
   "closed_at": {"$ref": "#/components/schemas/Time"}, "closed_by": {"type": ["string", "null"]}, "close_reason": {"type": ["string", "null"]},
   "bank_text": {"type": ["string", "null"], "description": "Of a statement's line."}, "counterparty": {"type": ["string", "null"]},
-  "in_suspense": {"type": ["string", "null"], "description": "What its booking has put into suspense, until that is given to its owner. Below zero: a loss."}}},
-"BreakClosing": {"type": "object", "additionalProperties": false, "required": ["reason"], "properties": {
-  "reason": {"$ref": "#/components/schemas/ReasonText"},
-  "book_to": {"type": "string", "examples": ["suspense"], "description": "Where the difference goes: suspense; nothing, if the bank has corrected its answer; or, for money in transit and for the break of a statement, the id of an account. Left out: the proposed booking, or else suspense. For a break that is closed: the account that gets its item in suspense, once."}}},
-"Note": {"type": "object", "additionalProperties": false, "required": ["text"], "properties": {"text": {"type": "string", "minLength": 1, "maxLength": 500}}}
+  "in_suspense": {"type": ["string", "null"], "description": "What its booking has put into suspense, until that is given to its owner. Below zero: a loss."}}}
 })json",
-          .shapes = {described<closed_break_shape>, described<break_note_shape>},
+          .shapes = {described<closing_body>, described<note_body>, described<closed_break_shape>,
+                     described<break_note_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/breaks",

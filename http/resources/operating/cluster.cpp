@@ -3,8 +3,7 @@
 
 #include "http/answers.hpp"
 #include "http/call.hpp"
-#include "http/json/json_fields.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
 #include "text/json/json_text.hpp"
@@ -61,10 +60,13 @@ void hand_over_shape(Shape out, const HandingOver& begun) {
   out.text("to", begun.to);
 }
 
+HandOver hand_over_body(Body& in) {
+  in.named("HandOver");
+  return {in.line("to", false, 1, 300, {"A node's name. Default: the fittest standby."}).value_or("")};
+}
+
 Task hand_over(Call& call) {
-  const auto request = read_body<HandOver>(call, [](JsonFields& fields, const JsonTree&, auto&) {
-    return HandOver{fields.line("to", false, 1, 300).value_or("")};
-  });
+  const auto request = read_body<hand_over_body>(call);
   if (!request) return {};
   return [request = *request, by = call.acting()](FrontContext context, const PendingPtr& asker) {
     if (!context.self->state.actors.cluster)
@@ -83,10 +85,7 @@ Task hand_over(Call& call) {
 }  // namespace
 
 Resource cluster_resource() {
-  return {.schemas = R"json({
-"HandOver": {"type": "object", "additionalProperties": false, "properties": {"to": {"type": "string", "description": "A node's name. Default: the fittest standby."}}}
-})json",
-          .shapes = {described<cluster_shape>, described<hand_over_shape>},
+  return {.shapes = {described<hand_over_body>, described<cluster_shape>, described<hand_over_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/cluster",

@@ -3,7 +3,7 @@
 #include "api/access/viewer.hpp"
 #include "http/call.hpp"
 #include "http/front/gate.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/connectors/connector_json.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
@@ -38,12 +38,16 @@ Task stream(Call& call) {
   };
 }
 
-ResendEvents read_resending(JsonFields& fields, const JsonTree&, std::vector<Refusal>&) {
-  const auto text = fields.digits("from", true).value_or("1");
+ResendEvents nats_resend_body(Body& in) {
+  in.named("NatsResend");
+  const auto text = in.digits("from", true,
+                              {.says = "The id or the number of the first event that goes again.",
+                               .more = R"({"type":["string","integer"]})"})
+                        .value_or("1");
   const auto from = event_seq_from(text);
   if (!from)
-    fields.refuse("from", {Errc::invalid_value, "", say_account("not_an_event", excerpt(text)),
-                           say_account("event_form")});
+    in.refuse("from", Errc::invalid_value, say_account("not_an_event", excerpt(text)),
+              say_account("event_form"));
   return {from.value_or(1)};
 }
 
@@ -66,7 +70,7 @@ void nats_resent_shape(Shape out, const ResendEvents& request, const EventsResen
 }
 
 Task resend_to_nats(Call& call) {
-  const auto request = read_body<ResendEvents>(call, read_resending);
+  const auto request = read_body<nats_resend_body>(call);
   if (!request) return {};
   return [request = *request, caller = call.acting()](FrontContext context, const PendingPtr& asker) {
     if (!context.self->state.actors.nats)
@@ -102,11 +106,8 @@ Task ask_timeline(Call& call, const Query& query, Uuid subject) {
 }
 
 Resource event_resource() {
-  return {.schemas = R"json({
-"NatsResend": {"type": "object", "additionalProperties": false, "required": ["from"], "properties": {
-  "from": {"type": ["string", "integer"], "description": "The id or the number of the first event that goes again."}}}
-})json",
-          .shapes = {described<event_shape>, described<timeline_shape>, described<nats_resent_shape>},
+  return {.shapes = {described<nats_resend_body>, described<event_shape>, described<timeline_shape>,
+                     described<nats_resent_shape>},
           .routes = {{.method = "GET",
                       .pattern = "/api/v1/events",
                       .summary = "Committed events as they happen (SSE)",

@@ -167,10 +167,7 @@ std::optional<Response> metrics(const Request&, const FrontStatus& status) {
 }  // namespace
 
 Resource health_resource() {
-  return {.schemas = R"json({
-"Live": {"type": "object", "required": ["status"], "properties": {"status": {"const": "live"}}}
-})json",
-          .shapes = {described<health_shape>, described<detailed_health_shape>, described<concerns_shape>,
+  return {.shapes = {described<health_shape>, described<detailed_health_shape>, described<concerns_shape>,
                      described<ready_shape>},
           .routes = {
               {.method = "GET",

@@ -1,7 +1,7 @@
 // Incidents: outages of banks, with an owner and notes for the next shift.
 #include "http/call.hpp"
+#include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -74,31 +74,28 @@ Task change(ChangeIncident request) {
   };
 }
 
+std::string owner_body(Body& in) {
+  in.named("IncidentOwner");
+  return in.line("owner", true, in.peek("owner").empty() ? 0 : 1, 64, {"Empty: nobody."}).value_or("");
+}
+
 Task set_owner(Call& call) {
-  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
-    const auto owner = fields.text("owner", true);
-    return owner && !owner->empty() ? fields.line("owner", true, 1, 64).value_or("") : std::string();
-  };
   const auto id = id_in_path<IncidentId>(call);
-  const auto owner = read_body<std::string>(call, read);
+  const auto owner = read_body<owner_body>(call);
   if (!id || !owner) return {};
   return change({.caller = call.acting(), .id = *id, .owner = *owner, .note = {}});
 }
 
 Task note_incident(Call& call) {
   const auto id = id_in_path<IncidentId>(call);
-  const auto note = body_of(call, parse_note(call.request.body));
+  const auto note = read_body<note_body>(call);
   if (!id || !note) return {};
   return change({.caller = call.acting(), .id = *id, .owner = {}, .note = *note});
 }
 }  // namespace
 
 Resource incident_resource() {
-  return {.schemas = R"json({
-"IncidentOwner": {"type": "object", "additionalProperties": false, "required": ["owner"], "properties": {
-  "owner": {"type": "string", "maxLength": 64, "description": "Empty: nobody."}}}
-})json",
-          .shapes = {described<incident_shape>},
+  return {.shapes = {described<owner_body>, described<incident_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/incidents",

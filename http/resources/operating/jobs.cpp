@@ -36,7 +36,7 @@ Task list_jobs(Call& call) {
 
 Task run(Call& call) {
   const auto name = name_in_path(call);
-  for (auto& error : check_no_body(call.request.body)) call.errors.push_back(std::move(error));
+  expect_no_body(call);
   const auto show = [name](PendingRequest& asker, const JobsReport& report) {
     if (refused(asker, report.refusal)) return;
     const auto job = std::find_if(report.jobs.begin(), report.jobs.end(),
@@ -104,10 +104,8 @@ Task invariants(Call& call) {
 }  // namespace
 
 Resource job_resource() {
-  return {.schemas = R"json({
-"Jobs": {"type": "object", "required": ["jobs"], "properties": {"jobs": {"type": "array", "items": {"$ref": "#/components/schemas/Job"}}}}
-})json",
-          .shapes = {described<job_shape>, described<recovery_shape>, described<invariants_shape>},
+  return {.shapes = {described<job_shape>, described<recovery_shape>, described<invariants_shape>},
+          .lists = {{"Jobs", "jobs", "Job"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/recovery",

@@ -46,13 +46,11 @@ Task decide_as_participant(Call& call, ApproveAction decision) {
 }
 
 Task approve_own_payment(Call& call) {
-  return decide_as_participant(
-      call, {.digest = body_of(call, parse_approval(call.request.body)).value_or(Digest{})});
+  return decide_as_participant(call, {.digest = read_body<approval_body>(call).value_or(Digest{})});
 }
 
 Task reject_own_payment(Call& call) {
-  return decide_as_participant(
-      call, {.declined_because = body_of(call, parse_reason(call.request.body)).value_or("")});
+  return decide_as_participant(call, {.declined_because = read_body<reason_body>(call).value_or("")});
 }
 }  // namespace
 

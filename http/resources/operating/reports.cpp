@@ -131,7 +131,7 @@ void shift_note_shape(Shape out, const std::string& by, const std::string& text)
 }
 
 Task note_shift(Call& call) {
-  const auto text = body_of(call, parse_note(call.request.body));
+  const auto text = read_body<note_body>(call);
   if (!text) return {};
   const auto note = shaped(shift_note_shape, call.caller(), *text);
   return ask<EventNoted>(&FrontActors::ledger,

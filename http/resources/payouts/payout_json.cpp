@@ -147,19 +147,4 @@ void answer_slices(PendingRequest& asker, const SlicePage& page) {
   answer_page(asker, page.items, page.next, with(slice_shape, asker.viewer));
 }
 
-const char* const payout_schemas = R"json({
-"Beneficiary": {"type": "object", "additionalProperties": false, "description": "An order needs name, and iban or account_number. SWIFT needs town and country.", "properties": {
-  "name": {"type": "string", "maxLength": 140}, "iban": {"type": "string", "description": "Or a RIB of the UEMOA."}, "account_number": {"type": "string"},
-  "bank": {"$ref": "#/components/schemas/Bic"}, "clearing_number": {"type": "string", "description": "With country, it finds the bank in the directory, as an IBAN does."},
-  "street": {"type": "string", "maxLength": 70}, "postcode": {"type": "string", "maxLength": 16}, "town": {"type": "string", "maxLength": 35}, "country": {"type": "string", "pattern": "^[A-Z]{2}$"}}},
-"NewPayout": {"type": "object", "additionalProperties": false, "required": ["account", "beneficiary", "amount", "currency"], "properties": {
-  "account": {"type": "string", "description": "The wallet or vostro that pays, acc_…."}, "beneficiary": {"$ref": "#/components/schemas/Beneficiary"},
-  "amount": {"$ref": "#/components/schemas/Amount"}, "currency": {"$ref": "#/components/schemas/Currency"},
-  "purpose": {"type": "string", "maxLength": 140}, "reference": {"type": "string", "maxLength": 64, "description": "Your own name for it."},
-  "method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"], "description": "Left out: by the currency and the account's country."},
-  "priority": {"$ref": "#/components/schemas/Priority"}, "settlement_date": {"type": "string", "format": "date"}, "metadata": {"type": "object"},
-  "again": {"type": "boolean", "description": "Pay it although an open or paid payout has the same account, reference, amount and beneficiary. Needed with security.controls = 2."}}},
-"PayoutCorrection": {"type": "object", "additionalProperties": false, "description": "What is left out stays.", "properties": {
-  "beneficiary": {"$ref": "#/components/schemas/Beneficiary"}, "purpose": {"type": "string", "maxLength": 140}, "method": {"enum": ["SWIFT", "SEPA", "LOCAL_ACH", "MOCK"]}}}
-})json";
 }  // namespace settled

@@ -18,5 +18,4 @@ void payout_receipt_shape(Shape out, const Settlement& first);
 void payout_shape(Shape out, const PayoutView& payout, const Viewer& viewer);
 void answer_slices(PendingRequest& asker, const SlicePage& page);
 
-extern const char* const payout_schemas;
 }  // namespace settled

@@ -34,7 +34,7 @@ void answer_new_payout(FrontContext context, const PendingPtr& asker, const Subm
 }
 
 void order_payout(Call& call, NewOrders& orders) {
-  auto in = body_of(call, parse_payout(call.request.body));
+  auto in = read_body<payout_body>(call);
   if (!in) return;
   orders.orders.caller = call.acting();
   orders.orders.orders.push_back(
@@ -109,7 +109,7 @@ Task list_dead_letters(Call& call) {
 
 Task replay(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
-  const auto correction = body_of(call, parse_correction(call.request.body));
+  const auto correction = read_body<correction_body>(call);
   if (!id || !correction) return {};
   return [request = Replay{call.acting(), *id, *correction, call.request.trace_id}](FrontContext context,
                                                                                     const PendingPtr& asker) {
@@ -138,8 +138,8 @@ std::vector<Errc> with_payout(std::vector<Errc> own) {
 }  // namespace
 
 Resource payout_resource() {
-  return {.schemas = payout_schemas,
-          .shapes = {described<payout_receipt_shape>, described<payout_shape>},
+  return {.shapes = {described<payout_body>, described<correction_body>, described<payout_receipt_shape>,
+                     described<payout_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/payouts",

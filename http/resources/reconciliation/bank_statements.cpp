@@ -1,7 +1,7 @@
 // Files with the statements of banks and operators: importing them, reading them, and deciding what they
 // prove.
+#include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/json/json_values.hpp"
 #include "http/resources/reconciliation/reconciliation_json.hpp"
 #include "http/resources/reconciliation/statement_decisions.hpp"
 #include "http/resources/resources.hpp"
@@ -81,13 +81,15 @@ Task import_file(Call& call) {
   return call.errors.empty() ? change_statements(std::move(request), 201) : Task{};
 }
 
+FetchStatement fetch_body(Body& in, const Caller& caller) {
+  in.named("StatementFetch");
+  const auto account = in.account("account", true, {"Ours at the bank, acc_…."});
+  const auto day = in.date("date", true);
+  return {caller, account, day ? to_string(*day) : ""};
+}
+
 Task fetch_file(Call& call) {
-  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
-    const auto account = read_account_id(fields, "account", true);
-    const auto day = read_date(fields, "date", true);
-    return FetchStatement{call.acting(), account, day ? to_string(*day) : ""};
-  };
-  auto request = read_body<FetchStatement>(call, read);
+  auto request = read_body<fetch_body>(call, call.acting());
   return request ? change_statements(std::move(*request), 201) : Task{};
 }
 
@@ -160,8 +162,6 @@ std::vector<std::string_view> import_parameters() {
 constexpr std::string_view statement_file_schemas = R"json({
 "StatementUpload": {"type": "object", "required": ["file"], "description": "Each parameter may be a field of the form.", "additionalProperties": true, "properties": {
   "file": {"type": "string", "format": "binary", "description": "MT940, MT942, MT950, camt.052, camt.053, camt.054, .xlsx or CSV; or a ZIP file of them."}}},
-"StatementFetch": {"type": "object", "additionalProperties": false, "required": ["account", "date"], "properties": {
-  "account": {"type": "string", "description": "Ours at the bank, acc_…."}, "date": {"type": "string", "format": "date"}}},
 "StatementFile": {"type": "object", "required": ["id", "file_name", "sha256", "size", "standing", "imported_by", "imported_at", "statement_count", "lines", "repeated", "errors", "warnings", "statements"], "properties": {
   "id": {"type": "string", "examples": ["bst_01m7z0wybfez7rnh5fkc1w62v9"]}, "file_name": {"type": "string"}, "sha256": {"type": "string"}, "size": {"type": "integer"},
   "standing": {"enum": ["unconfirmed", "faulty", "evidence", "withdrawn"], "description": "Only evidence ends a doubt or funds an account. The lines of a faulty file do not count until it is accepted."},
@@ -212,6 +212,7 @@ Resource bank_statement_resource() {
       Errc::file_refused,     Errc::unknown_account, Errc::currency_mismatch, Errc::not_found,
       Errc::peer_unavailable, Errc::no_rail,         Errc::illegal_transition};
   return {.schemas = statement_file_schemas,
+          .shapes = {described<fetch_body>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/bank-statements",

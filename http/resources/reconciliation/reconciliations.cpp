@@ -1,5 +1,5 @@
 // The comparison of our accounts with their statements: its reports, its matches, and the proof of a day.
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/reconciliation/proof_page.hpp"
 #include "http/resources/reconciliation/reconciliation_json.hpp"
 #include "http/resources/resources.hpp"
@@ -24,12 +24,14 @@ void compared_shape(Shape out, const ReportsFound& found) {
   out.text_or_null("trouble", found.trouble, {"What could not be fetched or compared."});
 }
 
+Reconcile comparison_body(Body& in, const Caller& caller) {
+  in.named("Comparison");
+  return {caller, in.account("account", false, {"Left out: all that have statements."}),
+          in.flag("fetch", {"First ask the banks for the statements that the accounts' rules want."})};
+}
+
 Task run_comparison(Call& call) {
-  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
-    return Reconcile{call.acting(), read_account_id(fields, "account", false),
-                     fields.boolean("fetch").value_or(false)};
-  };
-  auto request = read_body<Reconcile>(call, read);
+  auto request = read_body<comparison_body>(call, call.acting());
   if (!request) return {};
   return ask<ReportsFound>(
       &FrontActors::reconciler, std::move(*request),
@@ -122,16 +124,15 @@ Task undo_match(Call& call) {
   return ask_for_match(&FrontActors::reconciler, UndoMatch{call.acting(), match_in_path(call)}, 200);
 }
 
-std::vector<std::int64_t> read_item_ids(JsonFields& fields, const JsonTree& tree, std::string_view name) {
+std::vector<std::int64_t> read_item_ids(Body& in, std::string_view name) {
+  const auto* list =
+      in.array(name, false, say_proof("ids_of_items"), {.more = R"({"items":{"type":"integer"}})"});
+  if (!list) return {};
   std::vector<std::int64_t> ids;
-  const auto list = read_array(fields, name, false, say_proof("ids_of_items"));
-  if (!list) return ids;
-  for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end) {
-    const auto id =
-        tree[i].kind == JsonKind::number ? whole_number_in<std::int64_t>(tree[i].text) : std::nullopt;
+  for (const JsonValue& item : *list) {
+    const auto id = item.kind == JsonKind::number ? whole_number_in<std::int64_t>(item.text) : std::nullopt;
     if (!id) {
-      fields.refuse(name, {Errc::invalid_value, "", say("not_allowed", excerpt(tree[i].text)),
-                           say_proof("ids_of_items")});
+      in.refuse_word(name, item.text, say_proof("ids_of_items"));
       break;
     }
     ids.push_back(*id);
@@ -139,25 +140,18 @@ std::vector<std::int64_t> read_item_ids(JsonFields& fields, const JsonTree& tree
   return ids;
 }
 
-Task match_by_hand(Call& call) {
-  const auto read = [&](JsonFields& fields, const JsonTree& tree, const std::vector<Refusal>& errors) {
-    HandMatch match{read_account_id(fields, "account", true), read_item_ids(fields, tree, "lines"),
-                    read_item_ids(fields, tree, "entries")};
-    if (errors.empty() && match.lines.empty() && match.entries.empty())
-      fields.refuse("lines", {Errc::missing_field, "", say("field_missing"), say_proof("ids_of_items")});
-    return MatchByHand{call.acting(), std::move(match)};
-  };
-  auto request = read_body<MatchByHand>(call, read);
-  return request ? ask_for_match(&FrontActors::reconciler, std::move(*request), 201) : Task{};
+MatchByHand hand_match_body(Body& in, const Caller& caller) {
+  in.named("HandMatch");
+  HandMatch match{in.account("account", true), read_item_ids(in, "lines"), read_item_ids(in, "entries")};
+  if (in.error_count() == 0 && match.lines.empty() && match.entries.empty())
+    in.refuse("lines", Errc::missing_field, say("field_missing"), say_proof("ids_of_items"));
+  return {caller, std::move(match)};
 }
 
-constexpr std::string_view comparison_schemas = R"json({
-"Comparison": {"type": "object", "additionalProperties": false, "properties": {
-  "account": {"type": "string", "description": "Left out: all that have statements."},
-  "fetch": {"type": "boolean", "description": "First ask the banks for the statements that the accounts' rules want."}}},
-"HandMatch": {"type": "object", "additionalProperties": false, "required": ["account"], "properties": {
-  "account": {"type": "string"}, "lines": {"type": "array", "items": {"type": "integer"}}, "entries": {"type": "array", "items": {"type": "integer"}}}}
-})json";
+Task match_by_hand(Call& call) {
+  auto request = read_body<hand_match_body>(call, call.acting());
+  return request ? ask_for_match(&FrontActors::reconciler, std::move(*request), 201) : Task{};
+}
 
 Route match_decision(std::string_view pattern, std::string_view summary, Task (*read)(Call&),
                      Control control) {
@@ -177,9 +171,8 @@ Route match_decision(std::string_view pattern, std::string_view summary, Task (*
 }  // namespace
 
 Resource reconciliation_resource() {
-  return {.schemas = comparison_schemas,
-          .shapes = {described<proof_shape>, described<match_shape>, described<report_shape>,
-                     described<compared_shape>},
+  return {.shapes = {described<comparison_body>, described<hand_match_body>, described<proof_shape>,
+                     described<match_shape>, described<report_shape>, described<compared_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/reconciliations",

@@ -53,7 +53,7 @@ using FileObjection = std::optional<Refusal> (*)(const ImportedFile&);
 
 Task propose_about_file(Call& call, const RecordType& kind, FileObjection objection_to) {
   const auto id = id_in_path<StatementFileId>(call);
-  const auto reason = body_of(call, parse_reason(call.request.body));
+  const auto reason = read_body<reason_body>(call);
   if (!id || !reason) return {};
   const ChangeRecord request{
       .caller = call.acting(), .kind = std::string(kind.name), .name = id->text(), .reason = *reason};

@@ -39,10 +39,10 @@ Task put_bank(Call& call) {
 Resource bank_resource() {
   return {.schemas = R"json({
 "BankChange": {"type": "object", "additionalProperties": false, "required": ["status"], "properties": {
-  "name": {"type": "string", "maxLength": 140}, "status": {"enum": ["active", "suspended"]}}},
-"Banks": {"type": "object", "required": ["banks"], "properties": {"banks": {"type": "array", "items": {"$ref": "#/components/schemas/Bank"}}}}
+  "name": {"type": "string", "maxLength": 140}, "status": {"enum": ["active", "suspended"]}}}
 })json",
           .shapes = {described<bank_shape>},
+          .lists = {{"Banks", "banks", "Bank"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/banks",

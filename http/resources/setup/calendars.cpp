@@ -40,7 +40,7 @@ Task put_calendar(Call& call) {
 Task add_holiday(Call& call) {
   const auto name = name_in_path(call);
   if (!call.errors.empty()) return {};
-  const auto holiday = body_of(call, parse_holiday(call.request.body));
+  const auto holiday = read_body<holiday_body>(call);
   if (!holiday) return {};
   return change_rules(
       call, calendar_type, name, {.calendar = name, .put_holiday = *holiday},
@@ -63,8 +63,6 @@ Task drop_holiday(Call& call) {
 
 Resource calendar_resource() {
   return {.schemas = R"json({
-"Holiday": {"type": "object", "additionalProperties": false, "required": ["date", "name"], "properties": {
-  "date": {"type": "string", "format": "date"}, "name": {"type": "string", "minLength": 1, "maxLength": 140}}},
 "HolidayRule": {"type": "object", "additionalProperties": false, "required": ["name", "kind"], "properties": {
   "name": {"type": "string", "minLength": 1, "maxLength": 140}, "kind": {"enum": ["fixed", "easter", "nth_weekday", "last_weekday", "single"], "description": "A kind takes its own fields of these and no others."},
   "month": {"type": "integer", "minimum": 1, "maximum": 12, "description": "fixed, nth_weekday, last_weekday"}, "day": {"type": "integer", "minimum": 1, "maximum": 31, "description": "fixed"},
@@ -80,9 +78,10 @@ Resource calendar_resource() {
   "next": {"type": "array", "description": "The holidays of this and the next year.", "items": {"type": "object", "properties": {
     "date": {"type": "string", "format": "date"}, "name": {"type": "string"},
     "substitute": {"type": "boolean", "description": "The day given for a holiday on a weekend."},
-    "provisional": {"type": "boolean", "description": "Subject to an announcement: look again."}}}}}},
-"Calendars": {"type": "object", "required": ["calendars"], "properties": {"calendars": {"type": "array", "items": {"$ref": "#/components/schemas/Calendar"}}}}
+    "provisional": {"type": "boolean", "description": "Subject to an announcement: look again."}}}}}}
 })json",
+          .shapes = {described<holiday_body>},
+          .lists = {{"Calendars", "calendars", "Calendar"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/calendars",

@@ -54,10 +54,7 @@ std::optional<Response> problem_page(const Request& request, const FrontStatus&)
 }  // namespace
 
 Resource document_resource() {
-  return {.schemas = R"json({
-"Places": {"type": "object", "additionalProperties": {"type": "string"}}
-})json",
-          .shapes = {described<problem_type_shape>},
+  return {.shapes = {described<problem_type_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/",

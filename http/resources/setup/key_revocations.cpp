@@ -1,7 +1,7 @@
 // How a key ends. A plain revocation names what the key has made, which goes on. One for theft ends that,
 // too.
 #include "api/webhooks.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/keys.hpp"
 #include "http/tasks.hpp"
@@ -242,22 +242,27 @@ Task revoke_plainly(Call& call) {
   return call.errors.empty() ? revoke_key(call, {.key = id}, show_in_headers) : Task();
 }
 
+Revocation revocation_body(Body& in, const std::string& key, Micros now) {
+  in.named("KeyRevocation");
+  const auto since = in.text(
+      "stolen_since", false,
+      {.says =
+           "A day or a time. What the key has made since then ends with it. The key may be revoked already.",
+       .like = "2026-12-24T18:00:00Z"});
+  Revocation asked{.key = key, .dry_run = in.flag("dry_run", {"Only the list: nothing ends."})};
+  if (!since) return asked;
+  asked.stolen_since = time_from(*since);
+  if (!asked.stolen_since)
+    in.refuse_word("stolen_since", *since, say_request("day_or_time"));
+  else if (*asked.stolen_since > now)
+    in.refuse("stolen_since", Errc::invalid_value, say_control("stolen_since_future"),
+              say_request("day_or_time"));
+  return asked;
+}
+
 Task revoke_as_asked(Call& call) {
   const auto id = name_in_path(call);
-  const auto read = [&](JsonFields& fields, const JsonTree&, auto&) {
-    Revocation asked{.key = id, .dry_run = fields.boolean("dry_run").value_or(false)};
-    const auto since = fields.text("stolen_since", false);
-    if (!since) return asked;
-    asked.stolen_since = time_from(*since);
-    if (!asked.stolen_since)
-      fields.refuse("stolen_since", {Errc::invalid_value, "", say("not_allowed", excerpt(*since)),
-                                     say_request("day_or_time")});
-    else if (*asked.stolen_since > call.now)
-      fields.refuse("stolen_since", {Errc::invalid_value, "", say_control("stolen_since_future"),
-                                     say_request("day_or_time")});
-    return asked;
-  };
-  const auto asked = read_body<Revocation>(call, read);
+  const auto asked = read_body<revocation_body>(call, id, call.now);
   return call.errors.empty() ? revoke_key(call, *asked, show_in_body) : Task();
 }
 }  // namespace
@@ -265,12 +270,7 @@ Task revoke_as_asked(Call& call) {
 Resource key_revocation_resource() {
   const std::vector refusals{Errc::not_found, Errc::already_resolved, Errc::illegal_transition};
   return {
-      .schemas = R"json({
-"KeyRevocation": {"type": "object", "additionalProperties": false, "properties": {
-  "stolen_since": {"type": "string", "description": "A day or a time. What the key has made since then ends with it. The key may be revoked already.", "examples": ["2026-12-24T18:00:00Z"]},
-  "dry_run": {"type": "boolean", "description": "Only the list: nothing ends."}}}
-})json",
-      .shapes = {described<offspring_shape>},
+      .shapes = {described<revocation_body>, described<offspring_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/keys/{name}/revoke",

@@ -3,8 +3,8 @@
 #include "http/resources/setup/keys.hpp"
 
 #include "http/front/gate.hpp"
+#include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/json/json_values.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
 #include "security/access_key.hpp"
@@ -112,13 +112,15 @@ struct NewKeyIn {
   bool two_people = false;
 };
 
+NewKeyIn new_key_body(Body& in) {
+  in.named("NewKey");
+  return {in.line("client", true, 1, 64, {.like = "abidjan-erp"}).value_or(""),
+          in.whole("expires_in_days", false, 1, 3650, {"Left out: the key does not expire."}).value_or(0),
+          in.flag("two_people", {.as = "KeyOfTwoPeople"})};
+}
+
 Task create(Call& call) {
-  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
-    return NewKeyIn{fields.line("client", true, 1, 64).value_or(""),
-                    read_whole(fields, "expires_in_days", false, 1, 3650).value_or(0),
-                    fields.boolean("two_people").value_or(false)};
-  };
-  const auto in = read_body<NewKeyIn>(call, read);
+  const auto in = read_body<new_key_body>(call);
   if (!in) return {};
   const auto made = make_key_for(call);
   auto key = new_key(made, in->client, call.acting());
@@ -202,14 +204,18 @@ struct KeyRotationIn {
   bool two_people = false;
 };
 
+KeyRotationIn key_rotation_body(Body& in) {
+  in.named("KeyRotation");
+  return {
+      in.whole("overlap_hours", false, 0, 24 * 90, {"How long the old key stays valid. Left out: 24 hours."})
+          .value_or(24),
+      in.flag("two_people", {.as = "KeyOfTwoPeople"})};
+}
+
 /// Makes a new key for the client, then lets the old one end after a while.
 Task rotate(Call& call) {
   const auto id = name_in_path(call);
-  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
-    return KeyRotationIn{read_whole(fields, "overlap_hours", false, 0, 24 * 90).value_or(24),
-                         fields.boolean("two_people").value_or(false)};
-  };
-  const auto in = read_body<KeyRotationIn>(call, read);
+  const auto in = read_body<key_rotation_body>(call);
   if (!call.errors.empty()) return {};
   const auto made = make_key_for(call);
   auto store = change_of(call, made.id, "", "replaces " + id);
@@ -295,18 +301,8 @@ Task with_key(const Client& client, const std::string& id, const WithKey& next, 
 }
 
 Resource key_resource() {
-  return {.schemas = R"json({
-"NewKey": {"type": "object", "additionalProperties": false, "required": ["client"], "properties": {
-  "client": {"type": "string", "examples": ["abidjan-erp"]},
-  "expires_in_days": {"type": "integer", "minimum": 1, "maximum": 3650, "description": "Left out: the key does not expire."},
-  "two_people": {"$ref": "#/components/schemas/KeyOfTwoPeople"}}},
-"KeyOfTwoPeople": {"type": "boolean", "description": "A second person approves the key, also where one would do. Level 2 of the controls takes such a key."},
-"KeyRotation": {"type": "object", "additionalProperties": false, "properties": {
-  "overlap_hours": {"type": "integer", "minimum": 0, "maximum": 2160, "description": "How long the old key stays valid. Left out: 24 hours."},
-  "two_people": {"$ref": "#/components/schemas/KeyOfTwoPeople"}}},
-"Keys": {"type": "object", "required": ["keys"], "properties": {"keys": {"type": "array", "items": {"$ref": "#/components/schemas/Key"}}}}
-})json",
-          .shapes = {described<key_shape>},
+  return {.shapes = {described<new_key_body>, described<key_rotation_body>, described<key_shape>},
+          .lists = {{"Keys", "keys", "Key"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/keys",

@@ -4,8 +4,7 @@
 // it. The provider sends the browser back to the console, which posts the code. No token ever reaches the
 // page.
 #include "http/call.hpp"
-#include "http/json/json_fields.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/session.hpp"
 #include "http/tasks.hpp"
@@ -125,15 +124,17 @@ struct ReturnedBrowser {
   }
 };
 
+struct SignInCode {
+  std::string code, state;
+};
+
+SignInCode sign_in_code_body(Body& in) {
+  in.named("SignInCode");
+  return {in.line("code", true, 1, 4'096).value_or(""), in.line("state", true, 1, 200).value_or("")};
+}
+
 Task end_sign_in(Call& call) {
-  struct Returned {
-    std::string code, state;
-  };
-  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
-    return Returned{fields.line("code", true, 1, 4'096).value_or(""),
-                    fields.line("state", true, 1, 200).value_or("")};
-  };
-  const auto in = read_body<Returned>(call, read);
+  const auto in = read_body<sign_in_code_body>(call);
   if (!in) return {};
   const TokenRules& rules = call.gate.tokens;
   const SignInSecret secret{
@@ -164,11 +165,7 @@ Task end_sign_in(Call& call) {
 
 Resource provider_resource() {
   return {
-      .schemas = R"json({
-"SignInCode": {"type": "object", "additionalProperties": false, "required": ["code", "state"], "properties": {
-  "code": {"type": "string"}, "state": {"type": "string"}}}
-})json",
-      .shapes = {described<provider_shape>, described<sign_in_shape>},
+      .shapes = {described<sign_in_code_body>, described<provider_shape>, described<sign_in_shape>},
       .routes = {
           {.method = "GET",
            .pattern = "/api/v1/session/provider",

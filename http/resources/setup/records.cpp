@@ -9,8 +9,8 @@
 #include "domain/records/decisions.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
+#include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
-#include "http/json/json_values.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/reconciliation/compare_again.hpp"
 #include "http/resources/resources.hpp"
@@ -181,25 +181,32 @@ const RecordType* type_to_change(Call& call) {
   return type;
 }
 
+ChangeRecord record_change_body(Body& in, Micros now) {
+  in.named(
+      "RecordChange",
+      {.more = R"({"examples": [{"value": {"kind": "bank", "name": "Banque d'Abidjan", "bic": "ABIDCIAB"},
+                                                       "reason": "joins on 1 December"}]})"});
+  ChangeRecord change;
+  if (const auto* value = in.json("value", true, {"Its fields depend on the kind."}))
+    change.value = json_text(*value);
+  if (const auto day = in.date("valid_from", false, {"The first day, from 00:00 UTC. Left out: at once."})) {
+    using namespace std::chrono;
+    change.valid_from = duration_cast<microseconds>(sys_days(*day).time_since_epoch()).count();
+    if (change.valid_from <= now)
+      in.refuse("valid_from", Errc::invalid_value, say_decision("day_begun", to_string(*day)),
+                say_decision("later_day"));
+  }
+  change.reason = in.reason(false);
+  change.based_on = in.whole("based_on", false, 0, 1'000'000,
+                             {"The newest version that you have read, or 0 for a new record. If there is a "
+                              "newer one, the change is refused."});
+  return change;
+}
+
 Task put_record(Call& call) {
   const RecordType* type = type_to_change(call);
   const auto name = new_name_in_path(call, 1);
-  const auto read = [&call](JsonFields& fields, const JsonTree& tree, auto&) {
-    ChangeRecord change;
-    if (const auto value = fields.find("value", true)) append_json(change.value, tree, *value);
-    change.reason = fields.line("reason", false, 1, 500).value_or("");
-    change.based_on = read_whole(fields, "based_on", false, 0, 1'000'000);
-    if (const auto day = read_date(fields, "valid_from", false)) {
-      using namespace std::chrono;
-      change.valid_from = duration_cast<microseconds>(sys_days(*day).time_since_epoch()).count();
-      if (change.valid_from <= call.now)
-        fields.refuse("valid_from", {Errc::invalid_value, "", say_decision("day_begun", to_string(*day)),
-                                     say_decision("later_day")});
-    }
-    return change;
-  };
-  auto change = body_of(call, parse_object<ChangeRecord>(
-                                  call.request.body, {"value", "valid_from", "reason", "based_on"}, read));
+  auto change = read_body<record_change_body>(call, call.now);
   if (!call.errors.empty()) return {};
   change->caller = call.acting();
   change->kind = type->name;
@@ -294,9 +301,9 @@ std::optional<DecideRecord> decision_of(Call& call, bool approve) {
   DecideRecord decision{
       .caller = call.acting(), .name = name_in_path(call, 1), .approve = approve, .reason = {}};
   if (approve)
-    decision.digest = body_of(call, parse_approval(call.request.body)).value_or(Digest{});
+    decision.digest = read_body<approval_body>(call).value_or(Digest{});
   else
-    decision.reason = body_of(call, parse_reason(call.request.body)).value_or("");
+    decision.reason = read_body<reason_body>(call).value_or("");
   if (!call.errors.empty()) return {};
   decision.kind = type->name;
   return decision;
@@ -364,17 +371,8 @@ Task change_record(const ChangeRecord& change, Micros now) {
 }
 
 Resource record_resource() {
-  return {.schemas = R"json({
-"RecordChange": {"type": "object", "additionalProperties": false, "required": ["value"], "properties": {
-  "value": {"type": "object", "description": "Its fields depend on the kind."},
-  "valid_from": {"type": "string", "format": "date", "description": "The first day, from 00:00 UTC. Left out: at once."},
-  "based_on": {"type": "integer", "description": "The newest version that you have read, or 0 for a new record. If there is a newer one, the change is refused."},
-  "reason": {"$ref": "#/components/schemas/ReasonText"}},
-  "examples": [{"value": {"kind": "bank", "name": "Banque d'Abidjan", "bic": "ABIDCIAB"}, "reason": "joins on 1 December"}]},
-"Records": {"type": "object", "required": ["records"], "properties": {"records": {"type": "array", "items": {"$ref": "#/components/schemas/Record"}}}},
-"Words": {"type": "array", "items": {"type": "string"}, "description": "What the second person reads: sentences with amounts, accounts, names and the bank's text, in the language of the request. Only the answer to a GET has them."}
-})json",
-          .shapes = {described<record_shape>, described<story_shape>},
+  return {.shapes = {described<record_change_body>, described<record_shape>, described<story_shape>},
+          .lists = {{"Records", "records", "Record"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/proposals",

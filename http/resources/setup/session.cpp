@@ -5,7 +5,7 @@
 #include "api/access/rates.hpp"
 #include "http/answers.hpp"
 #include "http/front/gate.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/resources.hpp"
 #include "security/access_key.hpp"
 #include "text/catalogue/requests.hpp"
@@ -82,11 +82,14 @@ std::optional<Response> who(const Request& request, const FrontStatus& status) {
   return not_signed_in(request, std::move(found.why_not));
 }
 
+std::string session_key_body(Body& in) {
+  in.named("SessionKey");
+  return in.line("key", true, 1, 200, {"An API key."}).value_or("");
+}
+
 std::optional<Response> sign_in(const Request& request, const FrontStatus& status) {
   std::string body = request.body;
-  const auto key = parse_object<std::string>(body, {"key"}, [](JsonFields& fields, const JsonTree&, auto&) {
-    return fields.line("key", true, 1, 200).value_or("");
-  });
+  const auto key = parse<session_key_body>(body);
   if (!key) return refuse(request, problem_of(key.errors, MoneyState::none));
   return signed_in(request, digest_of_key(*key.value), status);
 }
@@ -116,11 +119,7 @@ void open_session(Response& response, const Request& request, const Digest& key,
 }
 
 Resource session_resource() {
-  return {.schemas = R"json({
-"SessionKey": {"type": "object", "additionalProperties": false, "required": ["key"], "properties": {
-  "key": {"type": "string", "description": "An API key."}}}
-})json",
-          .shapes = {described<signed_in_shape>},
+  return {.shapes = {described<session_key_body>, described<signed_in_shape>},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/session",

@@ -81,10 +81,10 @@ Resource window_resource() {
   "calendar": {"type": ["string", "null"], "description": "Whose holidays are no business days."},
   "effective_from": {"type": ["string", "null"], "format": "date"}, "effective_to": {"type": ["string", "null"], "format": "date"},
   "sessions": {"type": "array", "minItems": 1, "maxItems": 24, "items": {"$ref": "#/components/schemas/Session"}}},
-  "examples": [{"currency": "XOF", "zone": "Africa/Abidjan", "weekdays": [1, 2, 3, 4, 5], "calendar": "UEMOA", "sessions": [{"opens": "08:00", "closes": "15:30", "cut_off": "15:00"}]}]},
-"Windows": {"type": "object", "required": ["windows"], "properties": {"windows": {"type": "array", "items": {"$ref": "#/components/schemas/Window"}}}}
+  "examples": [{"currency": "XOF", "zone": "Africa/Abidjan", "weekdays": [1, 2, 3, 4, 5], "calendar": "UEMOA", "sessions": [{"opens": "08:00", "closes": "15:30", "cut_off": "15:00"}]}]}
 })json",
           .shapes = {described<next_window_shape>},
+          .lists = {{"Windows", "windows", "Window"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/windows",

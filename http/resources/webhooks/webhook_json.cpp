@@ -80,16 +80,4 @@ void delivery_shape(Shape out, const WebhookDelivery& delivery) {
                           : 0);
 }
 
-const char* const webhook_schemas = R"json({
-"EventTypes": {"type": "array", "minItems": 1, "items": {"type": "string"}, "examples": [["payment.*", "refund.failed"]], "description": "Types, families or *, which is the default."},
-"NewWebhook": {"type": "object", "additionalProperties": false, "required": ["url"], "properties": {
-  "url": {"type": "string", "maxLength": 2000, "examples": ["https://shop.example/events"]}, "types": {"$ref": "#/components/schemas/EventTypes"},
-  "description": {"type": "string", "maxLength": 140}, "enabled": {"type": "boolean"}}},
-"WebhookChange": {"type": "object", "additionalProperties": false, "description": "What is left out stays.", "properties": {
-  "url": {"type": "string", "maxLength": 2000}, "types": {"$ref": "#/components/schemas/EventTypes"}, "description": {"type": "string", "maxLength": 140},
-  "enabled": {"type": "boolean", "description": "While it is off, its events wait."}}},
-"SecretRotation": {"type": "object", "additionalProperties": false, "properties": {
-  "overlap_hours": {"type": "integer", "minimum": 0, "maximum": 168, "default": 24, "description": "So long the old secret signs, too."}}},
-"Resend": {"type": "object", "additionalProperties": false, "properties": {"delivery": {"type": "integer", "description": "Its number. Left out: all that have failed."}}}
-})json";
 }  // namespace settled

@@ -12,5 +12,4 @@ void client_event_shape(Shape out, const ClientEvent& event, const EventObject& 
 void webhook_shape(Shape out, const Webhook& webhook, const std::string& secret);
 void delivery_shape(Shape out, const WebhookDelivery& delivery);
 
-extern const char* const webhook_schemas;
 }  // namespace settled

@@ -2,8 +2,7 @@
 #include "api/webhooks.hpp"
 
 #include "http/call.hpp"
-#include "http/json/json_fields.hpp"
-#include "http/json/json_values.hpp"
+#include "http/json/body.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/webhooks/webhook_json.hpp"
 #include "http/tasks.hpp"
@@ -33,38 +32,40 @@ OwnWebhook webhook_in_path(Call& call) {
   return {id.value_or(WebhookId{}), call.client().only_owner()};
 }
 
-std::optional<std::vector<std::string>> read_event_types(JsonFields& fields, const JsonTree& tree) {
-  const auto list = read_array(fields, "types", false, known_event_types());
+std::optional<std::vector<std::string>> read_event_types(Body& in) {
+  const auto* list = in.array("types", false, known_event_types(),
+                              {.more = R"({"$ref":"#/components/schemas/EventTypes","items":null})"});
   if (!list) return std::nullopt;
   std::vector<std::string> types;
-  for (auto i = *list + 1; i < tree[*list].end; i = tree[i].end) {
-    if (!is_event_pattern(tree[i].text)) {
-      fields.refuse(
-          "types", {Errc::invalid_value, "", say("not_allowed", excerpt(tree[i].text)), known_event_types()});
+  for (const JsonValue& item : *list) {
+    if (!is_event_pattern(item.text)) {
+      in.refuse_word("types", item.text, known_event_types());
       return std::nullopt;
     }
-    if (std::ranges::count(types, tree[i].text) == 0) types.emplace_back(tree[i].text);
+    if (std::ranges::count(types, item.text) == 0) types.push_back(item.text);
   }
-  if (types.empty())
-    fields.refuse("types", {Errc::invalid_value, "", say_decision("empty_list"), known_event_types()});
+  if (types.empty()) in.refuse("types", Errc::invalid_value, say_decision("empty_list"), known_event_types());
   return types;
 }
 
-ChangeWebhook read_webhook(Call& call, const OwnWebhook& which, bool is_new) {
-  const auto read = [&](JsonFields& fields, const JsonTree& tree, auto&) {
-    ChangeWebhook change{.which = which,
-                         .participant = call.client().participant,
-                         .client = call.caller(),
-                         .url = fields.line("url", is_new, 1, 2'000),
-                         .description = fields.line("description", false, 0, 140),
-                         .types = read_event_types(fields, tree)};
-    if (const auto enabled = fields.boolean("enabled"))
-      change.state = *enabled ? WebhookState::enabled : WebhookState::disabled;
-    return change;
-  };
-  return body_of(call, parse_object<ChangeWebhook>(call.request.body,
-                                                   {"url", "types", "description", "enabled"}, read))
-      .value_or(ChangeWebhook{});
+template <bool is_new>
+ChangeWebhook webhook_body(Body& in) {
+  in.named(is_new ? "NewWebhook" : "WebhookChange", {is_new ? nullptr : "What is left out stays."});
+  ChangeWebhook change{.url = in.line("url", is_new, 1, 2'000, {.like = "https://shop.example/events"}),
+                       .types = read_event_types(in)};
+  change.description = in.line("description", false, 0, 140);
+  if (const auto enabled = in.boolean("enabled", {"While it is off, its events wait."}))
+    change.state = *enabled ? WebhookState::enabled : WebhookState::disabled;
+  return change;
+}
+
+template <bool is_new>
+ChangeWebhook read_webhook(Call& call, const OwnWebhook& which) {
+  auto change = read_body<webhook_body<is_new>>(call).value_or(ChangeWebhook{});
+  change.which = which;
+  change.participant = call.client().participant;
+  change.client = call.caller();
+  return change;
 }
 
 Task task_to_change(const Call& call, const char* event, const ChangeWebhook& change) {
@@ -83,21 +84,25 @@ Task by_manager(Call& call) {
   return may(call, cannot_change_webhooks(call.client())) ? read(call) : Task();
 }
 
-Task add_webhook(Call& call) { return task_to_change(call, "webhook.created", read_webhook(call, {}, true)); }
+Task add_webhook(Call& call) { return task_to_change(call, "webhook.created", read_webhook<true>(call, {})); }
 Task edit_webhook(Call& call) {
-  return task_to_change(call, "webhook.changed", read_webhook(call, webhook_in_path(call), false));
+  return task_to_change(call, "webhook.changed", read_webhook<false>(call, webhook_in_path(call)));
 }
 Task remove_webhook(Call& call) {
   return task_to_change(call, "webhook.removed",
                         {.which = webhook_in_path(call), .state = WebhookState::removed});
 }
 
+int secret_rotation_body(Body& in) {
+  in.named("SecretRotation");
+  return in.whole("overlap_hours", false, 0, 7 * 24, {"So long the old secret signs, too. Left out: 24."})
+      .value_or(24);
+}
+
 Task rotate_secret(Call& call) {
-  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
-    return read_whole(fields, "overlap_hours", false, 0, 7 * 24).value_or(24);
-  };
-  return task_to_change(call, "webhook.rotated",
-                        {.which = webhook_in_path(call), .overlap_hours = read_body<int>(call, read)});
+  return task_to_change(
+      call, "webhook.rotated",
+      {.which = webhook_in_path(call), .overlap_hours = read_body<secret_rotation_body>(call)});
 }
 
 /// Only who may change a webhook reads its whole address.
@@ -157,16 +162,18 @@ void resent_shape(Shape out, std::int64_t queued) {
   out.number("queued", queued);
 }
 
+std::int64_t resend_body(Body& in) {
+  in.named("Resend");
+  const auto digits =
+      in.digits("delivery", false,
+                {.says = "Its number. Left out: all that have failed.", .more = R"({"type":"integer"})"});
+  const auto number = whole_number_in<std::int64_t>(digits.value_or("")).value_or(0);
+  if (digits && number < 1) in.refuse_word("delivery", *digits, say_webhook("number_of_a_delivery"));
+  return number;
+}
+
 Task resend_deliveries(Call& call) {
-  const auto read = [](JsonFields& fields, const JsonTree&, auto&) {
-    const auto digits = fields.digits("delivery", false);
-    const auto number = whole_number_in<std::int64_t>(digits.value_or("")).value_or(0);
-    if (digits && number < 1)
-      fields.refuse("delivery", {Errc::invalid_value, "", say("not_allowed", excerpt(*digits)),
-                                 say_webhook("number_of_a_delivery")});
-    return number;
-  };
-  const ResendDeliveries question{webhook_in_path(call), read_body<std::int64_t>(call, read).value_or(0)};
+  const ResendDeliveries question{webhook_in_path(call), read_body<resend_body>(call).value_or(0)};
   return ask<DeliveryPage>(&FrontActors::webhooks, question,
                            [](PendingRequest& asker, const DeliveryPage& page) {
                              if (!refused(asker, page.refusal))
@@ -207,9 +214,10 @@ Task list_client_events(Call& call) {
 }  // namespace
 
 Resource webhook_resource() {
-  return {.schemas = webhook_schemas,
-          .shapes = {described<client_event_shape>, described<webhook_shape>, described<delivery_shape>,
-                     described<resent_shape>, described<client_events_shape>},
+  return {.shapes = {described<webhook_body<true>>, described<webhook_body<false>>,
+                     described<secret_rotation_body>, described<resend_body>, described<client_event_shape>,
+                     described<webhook_shape>, described<delivery_shape>, described<resent_shape>,
+                     described<client_events_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/webhooks",

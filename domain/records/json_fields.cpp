@@ -1,4 +1,4 @@
-#include "domain/records/record_fields.hpp"
+#include "domain/records/json_fields.hpp"
 
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/general.hpp"
@@ -12,68 +12,53 @@
 #include <charconv>
 
 namespace settled {
-namespace {
-Text words_of(JsonValue::Kind kind) {
-  switch (kind) {
-    case JsonValue::Kind::null:
-      return say_request("json_null");
-    case JsonValue::Kind::boolean:
-      return say_request("json_boolean");
-    case JsonValue::Kind::number:
-      return say_request("json_number");
-    case JsonValue::Kind::text:
-      return say_request("json_string");
-    case JsonValue::Kind::array:
-      return say_request("json_array");
-    case JsonValue::Kind::object:
-      return say_request("json_object");
-  }
-  return {};
-}
-}  // namespace
 
-RecordFields::RecordFields(const JsonValue& object, std::string pointer,
-                           const std::vector<std::string_view>& known, std::vector<Refusal>& problems)
+Refusal wrong_kind(JsonKind found, JsonKind wanted, Text allowed) {
+  return {Errc::wrong_type, "", say_request("wrong_type", name_of(found), name_of(wanted)),
+          std::move(allowed)};
+}
+
+JsonFields::JsonFields(const JsonValue& object, std::string pointer,
+                       const std::vector<std::string_view>& known, std::vector<Refusal>& problems)
     : object_(object), pointer_(std::move(pointer)), problems_(problems) {
   int unknown_left = 20;  // a body may have thousands
   for (const JsonValue& field : object.below) {
     if (std::find(known.begin(), known.end(), field.name) != known.end()) continue;
     if (unknown_left-- == 0) break;
     const auto close = closest_name(field.name, known);
-    refuse(field.name, Errc::unknown_field,
-           close.empty() ? say("unknown_field") : say("unknown_field_near", close), verbatim(listed(known)));
+    problems_.push_back({Errc::unknown_field, pointer_below(pointer_, field.name),
+                         close.empty() ? say("unknown_field") : say("unknown_field_near", close),
+                         verbatim(listed(known))});
   }
 }
 
-const JsonValue* RecordFields::find(std::string_view name, bool required) {
+const JsonValue* JsonFields::find(std::string_view name, bool required) {
   const JsonValue* found = object_.member(name);
   if (!found && required) refuse(name, Errc::missing_field, say("field_missing"), {});
-  return required || given(name) ? found : nullptr;
+  return found && (required || found->kind != JsonKind::null) ? found : nullptr;
 }
 
-const JsonValue* RecordFields::find(std::string_view name, bool required, JsonValue::Kind kind) {
+const JsonValue* JsonFields::find(std::string_view name, bool required, JsonValue::Kind kind) {
   const JsonValue* found = find(name, required);
   return found && is(*found, name, kind) ? found : nullptr;
 }
 
-bool RecordFields::is(const JsonValue& value, std::string_view place, JsonValue::Kind kind) {
-  if (value.kind != kind)
-    refuse(place, Errc::wrong_type, say_request("wrong_type", words_of(value.kind), words_of(kind)),
-           words_of(kind));
+bool JsonFields::is(const JsonValue& value, std::string_view place, JsonValue::Kind kind) {
+  if (value.kind != kind) refuse(place, wrong_kind(value.kind, kind, name_of(kind)));
   return value.kind == kind;
 }
 
-bool RecordFields::given(std::string_view name) const {
+bool JsonFields::given(std::string_view name) const {
   const JsonValue* found = object_.member(name);
   return found && found->kind != JsonValue::Kind::null;
 }
 
-std::optional<int> RecordFields::whole(std::string_view name, bool required, int least, int most) {
+std::optional<int> JsonFields::whole(std::string_view name, bool required, int least, int most) {
   const JsonValue* found = find(name, required);
   return found ? whole(*found, name, least, most) : std::nullopt;
 }
 
-std::optional<int> RecordFields::whole(const JsonValue& item, std::string_view place, int least, int most) {
+std::optional<int> JsonFields::whole(const JsonValue& item, std::string_view place, int least, int most) {
   if (!is(item, place, JsonValue::Kind::number)) return std::nullopt;
   int value = 0;
   const char* last = item.text.data() + item.text.size();
@@ -84,7 +69,7 @@ std::optional<int> RecordFields::whole(const JsonValue& item, std::string_view p
   return std::nullopt;
 }
 
-std::optional<Date> RecordFields::date(std::string_view name, bool required) {
+std::optional<Date> JsonFields::date(std::string_view name, bool required) {
   const JsonValue* found = find(name, required, JsonValue::Kind::text);
   if (!found) return std::nullopt;
   const auto day = date_from(found->text);
@@ -93,12 +78,12 @@ std::optional<Date> RecordFields::date(std::string_view name, bool required) {
   return day;
 }
 
-void RecordFields::expect_name(const std::string& name) {
+void JsonFields::expect_name(const std::string& name) {
   if (const JsonValue* own = find("name", false, JsonValue::Kind::text); own && own->text != name)
     refuse("name", Errc::invalid_value, say_window("not_the_name", excerpt(own->text)), verbatim(name));
 }
 
-std::string RecordFields::text(std::string_view name, bool required, std::size_t most) {
+std::string JsonFields::text(std::string_view name, bool required, std::size_t most) {
   const JsonValue* found = find(name, required, JsonValue::Kind::text);
   if (!found) return {};
   auto wrong = check_line(found->text, 1, most);
@@ -107,21 +92,21 @@ std::string RecordFields::text(std::string_view name, bool required, std::size_t
   return {};
 }
 
-bool RecordFields::flag(std::string_view name) {
+bool JsonFields::flag(std::string_view name) {
   const JsonValue* found = find(name, false, JsonValue::Kind::boolean);
   return found && found->text == "true";
 }
 
-void RecordFields::refuse(std::string_view name, Refusal refusal) {
+void JsonFields::refuse(std::string_view name, Refusal refusal) {
   refusal.field = pointer_ + '/' + std::string(name);
   problems_.push_back(std::move(refusal));
 }
 
-void RecordFields::refuse(std::string_view name, Errc code, Text detail, Text allowed) {
+void JsonFields::refuse(std::string_view name, Errc code, Text detail, Text allowed) {
   refuse(name, {code, "", std::move(detail), std::move(allowed)});
 }
 
-void RecordFields::refuse_word(std::string_view name, std::string_view word, Text allowed) {
+void JsonFields::refuse_word(std::string_view name, std::string_view word, Text allowed) {
   refuse(name, Errc::invalid_value, say("not_allowed", excerpt(word)), std::move(allowed));
 }
 }  // namespace settled

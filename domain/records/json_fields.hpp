@@ -1,4 +1,5 @@
-// Reads the value of a record field by field, and notes everything that is wrong with it.
+// Reads a JSON object, such as a record or a request, field by field, and notes everything that is wrong with
+// it.
 #pragma once
 #include "domain/calendars/calendar.hpp"
 #include "domain/records/record.hpp"
@@ -16,12 +17,14 @@ inline std::string text_of(const JsonValue& value, std::string_view name) {
   return found ? found->text : std::string();
 }
 
-class RecordFields {
+Refusal wrong_kind(JsonKind found, JsonKind wanted, Text allowed);
+
+class JsonFields {
  public:
   /// Refuses fields that are not `known`. `pointer` is that of the object: empty for the value itself,
   /// "/tiers/0" for an object in it.
-  RecordFields(const JsonValue& object, std::string pointer, const std::vector<std::string_view>& known,
-               std::vector<Refusal>& problems);
+  JsonFields(const JsonValue& object, std::string pointer, const std::vector<std::string_view>& known,
+             std::vector<Refusal>& problems);
 
   /// The field; null if it is absent, which is a problem if it is required.
   const JsonValue* find(std::string_view name, bool required);
@@ -56,7 +59,7 @@ class RecordFields {
   /// Notes that a word is not one of those that are allowed.
   void refuse_word(std::string_view name, std::string_view word, Text allowed);
 
- private:
+ protected:
   const JsonValue& object_;
   std::string pointer_;
   std::vector<Refusal>& problems_;
