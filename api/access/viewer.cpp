@@ -28,38 +28,19 @@ bool names_the_house(const Settlement& s) {
                      [&](Errc code) { return s.failure_code == to_string(code); });
 }
 
-void append_value(std::string& out, const JsonValue& value) {
-  if (value.kind == JsonValue::Kind::text)
-    append_json_string(out, value.text);
-  else
-    out += value.kind == JsonValue::Kind::null ? "null" : value.text;
-}
-
 /// The note of a receipt (ledger/operations/order_opener.cpp) without the detail of its reason to wait.
 std::string without_detail(const std::string& note) {
-  const auto object = json_value_from('{' + note + '}');
+  auto object = json_value_from('{' + note + '}');
   const JsonValue* waiting = object ? object->member("waiting") : nullptr;
   const JsonValue* what = waiting ? waiting->member("for") : nullptr;
   if (!what || !names_the_house(what->text)) return note;
-  std::string out;
-  for (const JsonValue& member : object->below) {
-    append_json_string(out += out.empty() ? "" : ",", member.name);
-    out += ':';
-    if (&member != waiting) {
-      append_value(out, member);
-      continue;
-    }
-    out += '{';
-    for (const JsonValue& part : waiting->below) {
-      append_json_name(out, part.name);
-      if (part.name == "detail")
-        out += "\"\"";
-      else
-        append_value(out, part);
-    }
-    out += '}';
+  JsonObject out;
+  for (JsonValue& member : object->below) {
+    for (JsonValue& part : member.below)
+      if (&member == waiting && part.name == "detail") part.text.clear();
+    out.raw(member.name, json_text(member));
   }
-  return out;
+  return std::string(out.members());
 }
 
 }  // namespace
@@ -92,23 +73,12 @@ EventView for_partner(EventView event) {
       "code",   "waiting", "waited_for",    "bank_reference", "reference", "netting", "journal",
       "bank",   "kind",    "balance",       "threshold",      "floor",     "account", "payout"};
   const auto payload = json_value_from(event.payload);
-  std::string out = "{";
+  JsonObject out;
   if (payload)
-    for (const JsonValue& member : payload->below) {
-      if (std::find(open.begin(), open.end(), member.name) == open.end()) continue;
-      append_json_name(out, member.name);
-      if (member.kind != JsonValue::Kind::array) {
-        append_value(out, member);
-        continue;
-      }
-      out += '[';
-      for (const JsonValue& item : member.below) {
-        if (out.back() != '[') out += ',';
-        append_value(out, item);
-      }
-      out += ']';
-    }
-  event.payload = out + '}';
+    for (const JsonValue& member : payload->below)
+      if (std::ranges::count(open, member.name) > 0 && member.kind != JsonKind::object)
+        out.raw(member.name, json_text(member));
+  event.payload = out.done();
   return event;
 }
 

@@ -144,7 +144,7 @@ std::string connector_types_json(const std::vector<ConnectorSchema>& types) {
       return JsonObject{}
           .text("name", key.name)
           .text("kind", to_string(key.kind))
-          .raw("required", key.required ? "true" : "false")
+          .flag("required", key.required)
           .raw("common", own ? "false" : "true")
           .raw("default", key.required ? "null" : json_of(key, defaults))
           .raw("choices", json_strings(key.choices))

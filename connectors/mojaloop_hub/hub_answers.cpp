@@ -126,26 +126,16 @@ std::string to_json(const HubStep& step) {
   for (const auto& one : step.accounts)
     if (std::find(participants.begin(), participants.end(), one.participant) == participants.end())
       participants.push_back(one.participant);
-  std::string out = R"({"participants":[)";
-  for (const auto participant : participants) {
-    if (out.back() != '[') out += ',';
-    out += '{';
-    append_json_number(out, "id", participant);
-    append_json_name(out, "accounts");
-    out += '[';
-    for (const auto& one : step.accounts) {
-      if (one.participant != participant) continue;
-      if (out.back() != '[') out += ',';
-      out += '{';
-      append_json_number(out, "id", one.id);
-      append_json_member(out, "state", to_string(step.to));
-      append_json_member(out, "reason",
-                         one.reference.empty() ? "nothing to settle" : "settled outside the hub");
-      if (!one.reference.empty()) append_json_member(out, "externalReference", one.reference);
-      out += '}';
-    }
-    out += "]}";
-  }
-  return out += "]}";
+  JsonObject out;
+  out.list("participants", participants, [&](std::int64_t participant) {
+    auto own = step.accounts;
+    std::erase_if(own, [&](const auto& one) { return one.participant != participant; });
+    out.number("id", participant).list("accounts", own, [&](const auto& one) {
+      out.number("id", one.id).text("state", to_string(step.to));
+      out.text("reason", one.reference.empty() ? "nothing to settle" : "settled outside the hub");
+      out.text_if_given("externalReference", one.reference);
+    });
+  });
+  return out.done();
 }
 }  // namespace settled

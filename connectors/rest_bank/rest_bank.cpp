@@ -95,18 +95,17 @@ auto inquiry_by_reference(const std::shared_ptr<const RestBankLine>& line, const
 }
 
 /// The payee as the order names it. `settlectl settle` keeps the creditor of a pain.001 in the metadata.
-void append_beneficiary(std::string& json, const SettlementOrder& order) {
+void append_beneficiary(JsonObject& json, const SettlementOrder& order) {
   if (collects(order) || reverses(order) || (order.metadata.empty() && !order.payee.id)) return;
   const auto metadata = json_value_from(order.metadata).value_or(JsonValue{});
   const auto name = order.payee.id ? order.payee.name : text_of(metadata, "creditor");
   const auto account = order.payee.id ? order.payee.id.id : text_of(metadata, "creditor_account");
   if (name.empty() && account.empty()) return;
-  append_json_name(json, "beneficiary");
-  json += '{';
-  if (!name.empty()) append_json_member(json, "name", name);
-  if (!account.empty()) append_json_member(json, "account", account);
-  if (needs_clearing_number(order)) append_json_member(json, "clearing_number", order.payout.clearing_number);
-  json += '}';
+  json.open("beneficiary", '{');
+  json.text_if_given("name", name);
+  json.text_if_given("account", account);
+  if (needs_clearing_number(order)) json.text("clearing_number", order.payout.clearing_number);
+  json.close('}');
 }
 }  // namespace
 
@@ -181,21 +180,19 @@ void RestBank::check(const SettlementPtr& settlement, Done done) {
 std::string RestBank::encode_order(const Settlement& settlement, bool with_beneficiary,
                                    const std::string& paying_bank) {
   const SettlementOrder& order = settlement.order;
-  std::string json;
-  json.reserve(256);
-  json += '{';
-  append_json_member(json, "reference", settlement.reference);
-  append_json_member(json, "amount", format_amount(order.amount.minor, order.amount.currency));
-  append_json_member(json, "currency", order.amount.currency.code());
-  append_json_member(json, "debtor_bank", from_treasury(order) ? paying_bank : order.payer.bank);
-  if (from_treasury(order)) append_json_member(json, "debtor_account", order.payer.id.id);
-  append_json_member(json, "creditor_bank", order.payee.bank);
-  append_json_member(json, "settlement_date", order.settlement_date);
-  append_json_member(json, "method", to_string(order.method));
-  if (!order.purpose.empty()) append_json_member(json, "purpose", order.purpose);
-  if (collects(order)) append_json_member(json, "direction", "COLLECT");
+  JsonObject json;
+  json.text("reference", settlement.reference);
+  json.text("amount", format_amount(order.amount.minor, order.amount.currency));
+  json.text("currency", order.amount.currency.code());
+  json.text("debtor_bank", from_treasury(order) ? paying_bank : order.payer.bank);
+  if (from_treasury(order)) json.text("debtor_account", order.payer.id.id);
+  json.text("creditor_bank", order.payee.bank);
+  json.text("settlement_date", order.settlement_date);
+  json.text("method", to_string(order.method));
+  json.text_if_given("purpose", order.purpose);
+  if (collects(order)) json.text("direction", "COLLECT");
   if (with_beneficiary || pays_beneficiary(order)) append_beneficiary(json, order);
-  return json.append(1, '}');
+  return std::move(json).done();
 }
 
 RailAnswer RestBank::read_send(const HttpResponse& response, const Settlement& settlement, int attempt) {

@@ -56,15 +56,10 @@ FileChoices file_choices_from(std::string_view json) {
 }
 
 std::string json_of(const FileLayout& layout) {
-  const auto as_string = [](const std::string& title) {
-    std::string json;
-    append_json_string(json, title);
-    return json;
-  };
   return JsonObject{}
-      .raw("sheet", layout.sheet.empty() ? "null" : as_string(layout.sheet))
+      .text_or_null("sheet", layout.sheet)
       .raw("columns", json_of_names(layout.titles))
-      .raw("columns_left_out", json_array(layout.columns_left_out, as_string))
+      .raw("columns_left_out", json_strings(layout.columns_left_out))
       .raw("rows_left_out",
            json_array(layout.rows_left_out, [](std::int64_t row) { return std::to_string(row); }))
       .done();

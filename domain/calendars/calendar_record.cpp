@@ -84,11 +84,10 @@ HolidayRule read_rule(const JsonValue& object, const std::string& pointer, std::
   return rule;
 }
 
-void append_rule(std::string& out, const HolidayRule& rule) {
-  out += '{';
-  append_json_member(out, "name", rule.name);
-  append_json_member(out, "kind", to_string(rule.kind));
-  const auto number = [&](std::string_view name, int value) { append_json_number(out, name, value); };
+void append_rule(JsonObject& out, const HolidayRule& rule) {
+  out.text("name", rule.name);
+  out.text("kind", to_string(rule.kind));
+  const auto number = [&](std::string_view name, int value) { out.number(name, value); };
   switch (rule.kind) {
     case HolidayKind::fixed:
       number("month", rule.month);
@@ -105,14 +104,13 @@ void append_rule(std::string& out, const HolidayRule& rule) {
       number("month", rule.month);
       break;
     case HolidayKind::single:
-      append_json_nullable(out, "date", rule.date ? to_string(*rule.date) : "");
+      out.text_or_null("date", rule.date ? to_string(*rule.date) : "");
       break;
   }
-  append_json_member(out, "observance", to_string(rule.observance));
+  out.text("observance", to_string(rule.observance));
   if (rule.first_year != 0) number("first_year", rule.first_year);
   if (rule.last_year != 0) number("last_year", rule.last_year);
-  append_json_bool(out, "provisional", rule.provisional);
-  out += '}';
+  out.flag("provisional", rule.provisional);
 }
 }  // namespace
 
@@ -135,14 +133,8 @@ Calendar read_calendar(const JsonValue& object, std::string name, std::vector<Re
 }
 
 std::string value_of(const Calendar& calendar) {
-  std::string out = "{";
-  append_json_member(out, "name", calendar.name);
-  append_json_name(out, "rules");
-  out += '[';
-  for (const HolidayRule& rule : calendar.rules) {
-    if (out.back() != '[') out += ',';
-    append_rule(out, rule);
-  }
-  return out + "]}";
+  JsonObject out;
+  out.text("name", calendar.name);
+  return out.list("rules", calendar.rules, [&](const HolidayRule& rule) { append_rule(out, rule); }).done();
 }
 }  // namespace settled

@@ -77,11 +77,11 @@ std::optional<Currency> read_currency(JsonFields& fields) {
 
 std::string two_digits(int number) { return (number < 10 ? "0" : "") + std::to_string(number); }
 
-void append_time(std::string& out, std::string_view name, int minutes) {
+void append_time(JsonObject& out, std::string_view name, int minutes) {
   const int day = minutes < 0 ? -1 : minutes / minutes_of_day;
   const int of_day = minutes - day * minutes_of_day;
-  append_json_member(out, name, two_digits(of_day / 60) + ':' + two_digits(of_day % 60));
-  append_json_number(out, std::string(name) + "_day", day);
+  out.text(name, two_digits(of_day / 60) + ':' + two_digits(of_day % 60));
+  out.number(std::string(name) + "_day", day);
 }
 }  // namespace
 
@@ -105,27 +105,20 @@ WindowDefinition read_window(const JsonValue& object, std::string name, std::vec
 }
 
 std::string value_of(const WindowDefinition& window) {
-  std::string out = "{";
-  append_json_member(out, "name", window.name);
-  append_json_nullable(out, "currency", window.currency ? window.currency->code() : std::string_view());
-  append_json_nullable(out, "method", window.method ? to_string(*window.method) : std::string_view());
-  append_json_member(out, "zone", window.zone);
-  append_json_name(out, "weekdays");
-  out += '[';
-  for (const int day : window.weekdays) out += (out.back() == '[' ? "" : ",") + std::to_string(day);
-  out += ']';
-  append_json_nullable(out, "calendar", window.calendar);
-  append_json_nullable(out, "effective_from", window.effective_from ? to_string(*window.effective_from) : "");
-  append_json_nullable(out, "effective_to", window.effective_to ? to_string(*window.effective_to) : "");
-  append_json_name(out, "sessions");
-  out += '[';
-  for (const Session& session : window.sessions) {
-    out += out.back() == '[' ? "{" : ",{";
+  JsonObject out;
+  out.text("name", window.name);
+  out.text_or_null("currency", window.currency ? window.currency->code() : std::string_view());
+  out.text_or_null("method", window.method ? to_string(*window.method) : std::string_view());
+  out.text("zone", window.zone);
+  out.raw("weekdays", json_array(window.weekdays, [](int day) { return std::to_string(day); }));
+  out.text_or_null("calendar", window.calendar);
+  out.text_or_null("effective_from", window.effective_from ? to_string(*window.effective_from) : "");
+  out.text_or_null("effective_to", window.effective_to ? to_string(*window.effective_to) : "");
+  out.list("sessions", window.sessions, [&](const Session& session) {
     append_time(out, "opens", session.opens);
     append_time(out, "closes", session.closes);
     append_time(out, "cut_off", session.cut_off);
-    out += '}';
-  }
-  return out + "]}";
+  });
+  return out.done();
 }
 }  // namespace settled

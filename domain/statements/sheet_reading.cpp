@@ -14,21 +14,18 @@ std::span<const JsonValue> items_of(const JsonValue& object, std::string_view na
 }
 }  // namespace
 
-void append_reading_members(std::string& out, const SheetReading& reading) {
+void append_reading_members(JsonObject& out, const SheetReading& reading) {
   const auto row_json = [](const auto& row) {
     return JsonObject{}
         .number("row", static_cast<std::int64_t>(row.first))
         .text("kind", to_string(row.second))
         .done();
   };
-  append_json_name(out, "columns_left_out");
-  out += json_strings(reading.columns_left_out);
-  append_json_name(out, "rows_left_out");
-  out += json_array(reading.rows_left_out, row_json);
-  append_json_number(out, "rows_left_out_count", static_cast<std::int64_t>(reading.rows_left_out_count));
-  append_json_nullable(out, "known_export", reading.known_export);
-  append_json_name(out, "mapping");
-  out += reading.columns.empty() ? "null" : json_of(reading.mapping);
+  out.raw("columns_left_out", json_strings(reading.columns_left_out));
+  out.raw("rows_left_out", json_array(reading.rows_left_out, row_json));
+  out.number("rows_left_out_count", static_cast<std::int64_t>(reading.rows_left_out_count));
+  out.text_or_null("known_export", reading.known_export);
+  out.raw("mapping", reading.columns.empty() ? "null" : json_of(reading.mapping));
 }
 
 SheetReading sheet_reading_from(const JsonValue& object) {

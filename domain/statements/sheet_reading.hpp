@@ -1,6 +1,7 @@
 // The account that the reader of a sheet gives: what it has read as what, and what it has left out.
 #pragma once
 #include "domain/statements/sheet_mapping.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 
@@ -16,7 +17,7 @@ struct SheetReading {
 };
 
 /// The members that the API and the database have, but for `columns`.
-void append_reading_members(std::string& out, const SheetReading& reading);
+void append_reading_members(JsonObject& out, const SheetReading& reading);
 /// Of an object with those members and `columns`. What it lacks stays empty.
 SheetReading sheet_reading_from(const JsonValue& object);
 

@@ -79,7 +79,7 @@ std::string json_of(const PaymentRoute& way, Currency currency) {
   if (way.after_cut_off) json.raw("after_cut_off", "true");
   JsonObject terms;
   for (std::size_t i = 0; i < route_terms.size(); ++i) terms.number(route_terms[i], way.terms[i]);
-  return json.raw("working", way.working ? "true" : "false")
+  return json.flag("working", way.working)
       .number("number", way.number)
       .number("success", way.success)
       .number("answer_ms", way.answer_ms)

@@ -120,26 +120,20 @@ Shape Shape::only_if(bool present) const {
   return part;
 }
 
-std::string& Shape::next_item() const {
-  if (json_->back() != '{' && json_->back() != '[') *json_ += ',';
-  return *json_;
-}
-
 bool Shape::row(Name name, const char* type, bool or_null, const About& about) const {
   if (schema_)
     schema_->add_member(name, SchemaBuilder::of_value(type, or_null, about), about.says, required_);
-  if (json_) (next_item() += '"').append(name).append("\":");
   return json_ != nullptr;
 }
 
 bool Shape::begin(Name name, char bracket) const {
   if (schema_) schema_->open();
-  if (json_ && row(name, "", false, {})) *json_ += bracket;
+  if (json_) json_->open(name, bracket);
   return static_cast<bool>(*this);
 }
 
 void Shape::end(Name name, Nested what, const About& about) const {
-  if (json_) *json_ += what == Nested::list || what == Nested::texts ? ']' : '}';
+  if (json_) json_->close(what == Nested::texts ? ']' : '}');
   if (!schema_) return;
   auto schema = schema_->close();
   if (what == Nested::base) return schema_->add_base(std::move(schema));
@@ -152,37 +146,35 @@ void Shape::end(Name name, Nested what, const About& about) const {
 }
 
 void Shape::text(Name name, std::string_view value, const About& about) const {
-  if (row(name, "string", false, about)) append_json_string(*json_, value);
+  if (row(name, "string", false, about)) json_->text(name, value);
 }
 
 void Shape::text_or_null(Name name, std::string_view value, const About& about) const {
-  if (!row(name, "string", true, about)) return;
-  if (!value.empty()) return append_json_string(*json_, value);
-  *json_ += "null";
+  if (row(name, "string", true, about)) json_->text_or_null(name, value);
 }
 
 void Shape::number(Name name, std::int64_t value, const About& about) const {
-  if (row(name, "integer", false, about)) *json_ += std::to_string(value);
+  if (row(name, "integer", false, about)) json_->number(name, value);
 }
 
 void Shape::number_or_null(Name name, bool known, std::int64_t value, const About& about) const {
-  if (row(name, "integer", true, about)) *json_ += known ? std::to_string(value) : "null";
+  if (row(name, "integer", true, about)) json_->raw(name, known ? std::to_string(value) : "null");
 }
 
 void Shape::flag(Name name, bool value, const About& about) const {
-  if (row(name, "boolean", false, about)) *json_ += value ? "true" : "false";
+  if (row(name, "boolean", false, about)) json_->flag(name, value);
 }
 
 void Shape::flag_or_null(Name name, bool known, bool value, const About& about) const {
-  if (row(name, "boolean", true, about)) *json_ += !known ? "null" : value ? "true" : "false";
+  if (row(name, "boolean", true, about)) json_->raw(name, !known ? "null" : value ? "true" : "false");
 }
 
 void Shape::time(Name name, Micros value, const About& about) const {
-  if (row(name, "Time", false, about)) append_json_time(*json_, value);
+  if (row(name, "Time", false, about)) json_->time(name, value);
 }
 
 void Shape::amount(Name name, std::int64_t minor, Currency in, const About& about) const {
-  if (row(name, "AmountText", false, about)) append_json_string(*json_, format_amount(minor, in));
+  if (row(name, "AmountText", false, about)) json_->text(name, format_amount(minor, in));
 }
 
 void Shape::money(Money value, const About& about) const {
@@ -192,15 +184,15 @@ void Shape::money(Money value, const About& about) const {
 
 void Shape::json(Name name, std::string_view value, const About& about) const {
   if (!row(name, "object", false, about)) return;
-  const auto start = std::ssize(*json_);
-  *json_ += value.empty() ? "{}" : value;
   // A foreign writer may have put line ends between the values. They would break a stream of events.
-  std::replace_if(
-      json_->begin() + start, json_->end(), [](char c) { return c == '\n' || c == '\r'; }, ' ');
+  std::string line(value.empty() ? "{}" : value);
+  std::ranges::replace_if(
+      line, [](char c) { return c == '\n' || c == '\r'; }, ' ');
+  json_->raw(name, line);
 }
 
 void Shape::stored_members(std::string_view members) const {
-  if (json_ && !members.empty()) next_item() += members;
+  if (json_ && !members.empty()) json_->next(members);
 }
 
 }  // namespace settled

@@ -39,11 +39,10 @@ class SchemaBuilder;
 
 class Shape {
  public:
-  using Name = std::string_view;  // needs no escapes
+  using Name = std::string_view;
 
   Shape() = default;  // its rows do nothing
-  /// The rows go into the object that is open at the end of `json`.
-  explicit Shape(std::string& json) : json_(&json) {}
+  explicit Shape(JsonObject& json) : json_(&json) {}
   explicit Shape(SchemaBuilder& schema) : schema_(&schema) {}
 
   /// Gives the object a schema of its own. Shapes of one name share it. The first name of an object counts.
@@ -87,23 +86,19 @@ class Shape {
   }
   template <class Items>
   void list(Name name, Items&& items, const auto& rows, const About& about = {}) const {
-    if (!begin(name, '[')) return;
-    if (schema_) run(rows, blank<std::ranges::range_value_t<Items>>());
-    if (json_)
-      for (const auto& item : items) {
-        next_item() += '{';
-        run(rows, item);
-        *json_ += '}';
-      }
+    if (json_) json_->list(name, items, [&](const auto& item) { this->run(rows, item); });
+    if (!schema_) return;
+    begin(name, '[');
+    run(rows, blank<std::ranges::range_value_t<Items>>());
     end(name, Nested::list, about);
   }
   void texts(Name name, auto&& items, const About& about = {}) const {
     if (begin(name, '[') && json_)
       for (const auto& item : items) {
         if constexpr (requires { item.text(); })
-          append_json_string(next_item(), item.text());
+          json_->next(json_string(item.text()));
         else
-          append_json_string(next_item(), item);
+          json_->next(json_string(item));
       }
     end(name, Nested::texts, about);
   }
@@ -118,11 +113,10 @@ class Shape {
   friend class Body;
   enum class Nested : std::uint8_t { object, object_or_null, list, texts, base };
 
-  /// True: the name is written, and the value must follow. `type` is one of JSON Schema, or a schema's name.
+  /// True: the value must be written. `type` is one of JSON Schema, or a schema's name.
   bool row(Name name, const char* type, bool or_null, const About& about) const;
   bool begin(Name name, char bracket) const;
   void end(Name name, Nested what, const About& about) const;
-  std::string& next_item() const;
   void run(const auto& rows, const auto&... item) const {
     if constexpr (std::is_invocable_v<decltype(rows), Shape, decltype(item)...>)
       rows(schema_ ? Shape(*schema_) : *this, item...);
@@ -130,7 +124,7 @@ class Shape {
       rows(item...);
   }
 
-  std::string* json_ = nullptr;
+  JsonObject* json_ = nullptr;
   SchemaBuilder* schema_ = nullptr;
   bool required_ = true;
 };
@@ -141,11 +135,9 @@ auto with(const auto& shape, const auto&... last) {
 }
 
 std::string shaped(const auto& shape, const auto&... values) {
-  std::string json;
-  json.reserve(1'000);
-  shape(Shape(json += '{'), values...);
-  json += '}';
-  return json;
+  JsonObject json(1'000);
+  shape(Shape(json), values...);
+  return std::move(json).done();
 }
 
 template <class... Values>

@@ -9,11 +9,11 @@ namespace settled {
 namespace {
 /// Adds `client` and `key` to a JSON object.
 void name_cause(std::string& payload, const Caller* cause) {
-  payload.pop_back();
+  auto json = JsonObject::reopened(std::move(payload));
   const bool known = cause && !cause->client.empty();
-  append_json_member(payload, "client", known ? cause->client : runtime_client);
-  if (known && !cause->key.empty()) append_json_member(payload, "key", cause->key);
-  payload += '}';
+  json.text("client", known ? cause->client : runtime_client);
+  if (known) json.text_if_given("key", cause->key);
+  payload = std::move(json).done();
 }
 }  // namespace
 

@@ -91,12 +91,10 @@ ConnectorDocument run_certification(const CertifierSettings& settings, const Cer
       .text("currency", order->amount.currency.code());
   const auto report = json.text("by", request.caller.client).text("at", rfc3339(wall_time())).done();
   if (settings.keep_going()) keep_certification(settings.database, request.name, report);
-  caf::anon_send(
-      settings.ledger,
-      NoteEvent{
-          .kind = "connector.certification_ran",
-          .payload = JsonObject{}.text("name", request.name).raw("passed", passed ? "true" : "false").done(),
-          .caller = request.caller});
+  caf::anon_send(settings.ledger,
+                 NoteEvent{.kind = "connector.certification_ran",
+                           .payload = JsonObject{}.text("name", request.name).flag("passed", passed).done(),
+                           .caller = request.caller});
   return {report};
 }
 

@@ -152,13 +152,13 @@ class PgFileWriter final : public StatementWriter {
                  pqxx::binarystring(content.read(at, statement_piece_bytes)));
     JsonObject columns;
     for (const auto& [field, title] : file.reading.columns) columns.text(field, title);
-    std::string reading = "{";
+    JsonObject reading;
     append_reading_members(reading, file.reading);
     work_->run("insert into bank_statements_raw values ($1, $2, $3, $4, $5, $6, " + time_param(7) +
                    ", $8, $9, $10, $11, $12)",
                to_string(file_.uuid), hash, file.name, file.size, file.fetched_from, file.imported_by,
                file.imported_at, file.object, file.object_version, columns.done(),
-               std::string(to_string(file.standing)), reading + '}');
+               std::string(to_string(file.standing)), reading.done());
     constexpr std::int64_t lines_that_change_plans = 20'000;
     if (next_line_ - first_line_ > lines_that_change_plans)
       work_->run("analyze bank_statement_lines (id, statement_id, minor)");

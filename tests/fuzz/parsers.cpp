@@ -148,14 +148,12 @@ void statements(const std::string& bytes) {
   BankAmount booked;
   const auto entry = [&booked](const BankEntry& one) {
     if (one.status == EntryStatus::booked) booked += one.amount;
-    std::string json;
-    append_entry_json(json, one);
-    ensure(json_value_from(json).has_value(), "an entry is JSON");
+    ensure(json_value_from(entry_json(one)).has_value(), "an entry is JSON");
     ignore(clues_of(one), account_named_in(one.details.text));
   };
   const auto statement = [&booked](const BankStatement& one) {
     ensure(std::exchange(booked, {}) == one.credits - one.debits, "a statement has the sum of its entries");
-    std::string json = "{";
+    JsonObject json;
     append_statement_members(json, one, Lang::fr);
   };
   ignore(read_statements(FileBytes(bytes), {}, {entry, statement}), read_bank_report(FileBytes(bytes)));

@@ -47,49 +47,46 @@ void append_json_time(std::string& out, std::int64_t micros) {
   ((out += '"') += rfc3339(micros)) += '"';
 }
 
-void append_json_name(std::string& out, std::string_view name) {
-  if (!out.empty() && out.back() != '{' && out.back() != '[') out += ',';
-  append_json_string(out, name);
-  out += ':';
+JsonObject::JsonObject(std::size_t expected_bytes) {
+  out_.reserve(expected_bytes);
+  out_ += '{';
 }
 
-void append_json_nullable(std::string& out, std::string_view name, std::string_view text) {
-  append_json_name(out, name);
-  if (text.empty()) {
-    out += "null";
-  } else {
-    append_json_string(out, text);
-  }
+JsonObject JsonObject::reopened(std::string object) {
+  JsonObject again(0);
+  again.out_ = std::move(object);
+  again.out_.pop_back();
+  return again;
 }
 
-void append_json_bool(std::string& out, std::string_view name, bool value) {
-  append_json_name(out, name);
-  out += value ? "true" : "false";
-}
-
-void append_json_number(std::string& out, std::string_view name, std::int64_t value) {
-  append_json_name(out, name);
-  out += std::to_string(value);
-}
-
-void append_json_time(std::string& out, std::string_view name, std::int64_t micros) {
-  append_json_name(out, name);
-  append_json_time(out, micros);
-}
-
-JsonObject& JsonObject::text(std::string_view name, std::string_view value) {
-  append_json_member(out_, name, value);
-  return *this;
-}
-
-JsonObject& JsonObject::number(std::string_view name, std::int64_t value) {
-  append_json_number(out_, name, value);
-  return *this;
-}
-
-JsonObject& JsonObject::raw(std::string_view name, std::string_view json) {
-  append_json_name(out_, name);
+JsonObject& JsonObject::next(std::string_view json) {
+  if (out_.back() != '{' && out_.back() != '[') out_ += ',';
   out_ += json;
+  return *this;
+}
+
+std::string& JsonObject::begin_member(Name name) {
+  append_json_string(next({}).out_, name);
+  return out_ += ':';
+}
+
+JsonObject& JsonObject::text(Name name, std::string_view value) {
+  append_json_string(begin_member(name), value);
+  return *this;
+}
+
+JsonObject& JsonObject::time(Name name, Micros value) {
+  append_json_time(begin_member(name), value);
+  return *this;
+}
+
+JsonObject& JsonObject::raw(Name name, std::string_view json) {
+  begin_member(name) += json;
+  return *this;
+}
+
+JsonObject& JsonObject::close(char bracket) {
+  out_ += bracket;
   return *this;
 }
 

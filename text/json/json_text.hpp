@@ -18,20 +18,6 @@ void append_json_escaped(std::string& out, std::string_view text);
 /// Appends a quoted RFC 3339 time in UTC with microseconds, or null for 0.
 void append_json_time(std::string& out, Micros at);
 
-/// Appends `,"name":`. There is no comma after an opening brace or bracket.
-void append_json_name(std::string& out, std::string_view name);
-
-/// Each function appends one member: a text, or null if it is empty; a boolean; a number; a time as above.
-void append_json_nullable(std::string& out, std::string_view name, std::string_view text);
-void append_json_bool(std::string& out, std::string_view name, bool value);
-void append_json_number(std::string& out, std::string_view name, std::int64_t value);
-void append_json_time(std::string& out, std::string_view name, Micros at);
-
-inline void append_json_member(std::string& out, std::string_view name, std::string_view text) {
-  append_json_name(out, name);
-  append_json_string(out, text);
-}
-
 /// `write(item)` returns the JSON of one item.
 template <class Items, class Write>
 std::string json_array(const Items& items, Write write) {
@@ -45,20 +31,51 @@ inline std::string json_strings(const std::vector<std::string>& texts) {
   return json_array(texts, json_string);
 }
 
-/// Writes one JSON object, member by member.
+/// Writes one JSON object, member by member. A member goes into the innermost object that is open.
 class JsonObject {
  public:
-  JsonObject& text(std::string_view name, std::string_view value);
-  JsonObject& number(std::string_view name, std::int64_t value);
-  JsonObject& raw(std::string_view name, std::string_view json);
-  std::string done() { return out_ + '}'; }
+  using Name = std::string_view;
+
+  JsonObject() : JsonObject(400) {}
+  explicit JsonObject(std::size_t expected_bytes);
+  /// Goes on with an object that was done.
+  static JsonObject reopened(std::string object);
+
+  JsonObject& text(Name name, std::string_view value);
+  JsonObject& text_if_given(Name name, std::string_view value) {
+    return value.empty() ? *this : text(name, value);
+  }
+  JsonObject& text_or_null(Name name, std::string_view value) {
+    return value.empty() ? raw(name, "null") : text(name, value);
+  }
+  JsonObject& number(Name name, std::int64_t value) { return raw(name, std::to_string(value)); }
+  JsonObject& flag(Name name, bool value) { return raw(name, value ? "true" : "false"); }
+  JsonObject& time(Name name, Micros value);
+  JsonObject& raw(Name name, std::string_view json);
+  /// `members(item)` writes those of one object.
+  JsonObject& list(Name name, auto&& items, const auto& members) {
+    open(name, '[');
+    for (const auto& item : items) {
+      next("{");
+      members(item);
+      close('}');
+    }
+    return close(']');
+  }
+
+  JsonObject& open(Name name, char bracket) { return raw(name, {&bracket, 1}); }
+  /// Members, or an item of the open array, that are JSON already.
+  JsonObject& next(std::string_view json);
+  JsonObject& close(char bracket);
+
+  std::string_view members() const { return std::string_view(out_).substr(1); }
+  std::string done() const& { return out_ + '}'; }
+  std::string done() && { return std::move(out_) + '}'; }
 
  private:
-  std::string out_ = [] {
-    std::string text;
-    text.reserve(400);
-    return text += '{';
-  }();
+  std::string& begin_member(Name name);
+
+  std::string out_;
 };
 
 }  // namespace settled

@@ -42,7 +42,7 @@ Answer said(std::string_view code, std::string_view message, const std::string& 
                                      .text("code", "200")
                                      .text("message", message)
                                      .text("response_code", code)
-                                     .raw("success", good ? "true" : "false")
+                                     .flag("success", good)
                                      .done())
                    .done()};
 }

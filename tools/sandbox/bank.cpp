@@ -105,8 +105,8 @@ void Bank::write(const Line& line) {
       .text("ccy", p ? p->amount.currency.code() : "")
       .text("creditor", p ? std::string_view{p->creditor_bank} : "")
       .text("biz_sha", p ? std::string_view{p->digest} : "")
-      .raw("sig_ok", line.signature_ok ? "true" : "false")
-      .raw("effect", line.effect ? "true" : "false")
+      .flag("sig_ok", line.signature_ok)
+      .flag("effect", line.effect)
       .text("answer", line.answer);
   if (p && line.changes) {
     out.text("id", p->id).text("status", to_string(p->standing));

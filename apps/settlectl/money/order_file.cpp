@@ -57,20 +57,20 @@ std::optional<Refusal> check_metadata(const std::string& metadata) {
 
 /// Metadata is sent exactly as it was written. A JSON library would write it differently.
 std::string body_of(const SettlementOrder& order, const std::string& key, bool past_goes_today) {
-  std::string body = "{";
-  append_json_member(body, "idempotency_key", key);
+  JsonObject body;
+  body.text("idempotency_key", key);
   for (const OrderField& field : order_fields()) {
     const auto value = field.text(order);
     if (value.empty()) continue;
     if (field.form == OrderField::Form::object || field.form == OrderField::Form::flag)
-      append_json_name(body, field.name), body += value;
+      body.raw(field.name, value);
     else
-      append_json_member(body, field.name, value);
+      body.text(field.name, value);
   }
-  if (past_goes_today) append_json_member(body, "past_date", "today");
-  body += '}';
-  body.shrink_to_fit();  // a file has up to 250,000
-  return body;
+  if (past_goes_today) body.text("past_date", "today");
+  auto json = std::move(body).done();
+  json.shrink_to_fit();  // a file has up to 250,000
+  return json;
 }
 
 class Rows {
@@ -111,9 +111,7 @@ class Rows {
   std::vector<Row> take() && {
     for (const auto& [place, key] : former_keys_) {
       std::string& body = rows_[place].body;
-      body.pop_back();
-      append_json_member(body, "former_key", key);
-      body += '}';
+      body = JsonObject::reopened(body).text("former_key", key).done();
     }
     return std::move(rows_);
   }

@@ -28,7 +28,7 @@ class StatementsAsJson {
   void take(const BankEntry& entry) {
     if (has_entries_) entries_ += ',';
     has_entries_ = true;
-    append_entry_json(entries_, entry);
+    entries_ += entry_json(entry);
     if (entries_.size() < held_bytes_max) return;
     // The balances of a long statement come after its entries, as in the file.
     if (!std::exchange(is_long_, true)) write(next_statement() + R"("entries":[)");
@@ -37,8 +37,9 @@ class StatementsAsJson {
   }
 
   void take(const BankStatement& statement) {
-    auto text = is_long_ ? entries_ + ']' : next_statement();
-    append_statement_members(text, statement, own_lang());
+    JsonObject own;
+    append_statement_members(own, statement, own_lang());
+    auto text = (is_long_ ? entries_ + "]," : next_statement()).append(own.members());
     if (!is_long_) text.append(R"(,"entries":[)").append(entries_).append(1, ']');
     write(text + '}');
     entries_.clear();
@@ -46,17 +47,15 @@ class StatementsAsJson {
   }
 
   void finish(const StatementFile& file, bool ok) const {
-    std::string text = statements_ == 0 ? R"({"statements":[])" : "]";
-    append_json_name(text, "columns");
-    text += '{';
-    for (const auto& [field, title] : file.reading.columns) append_json_member(text, field, title);
-    text += '}';
+    JsonObject text;
+    text.open("columns", '{');
+    for (const auto& [field, title] : file.reading.columns) text.text(field, title);
+    text.close('}');
     append_reading_members(text, file.reading);
-    append_json_nullable(
-        text, "refusal",
-        file.refusal ? sentences(file.refusal->detail, file.refusal->allowed, own_lang()) : "");
-    append_json_bool(text, "ok", ok);
-    write(text + "}\n");
+    text.text_or_null("refusal",
+                      file.refusal ? sentences(file.refusal->detail, file.refusal->allowed, own_lang()) : "");
+    text.flag("ok", ok);
+    write((statements_ == 0 ? R"({"statements":[],)" : "],") + std::string(text.members()) + "}\n");
   }
 
  private:

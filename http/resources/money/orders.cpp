@@ -123,10 +123,9 @@ void answer_batch(PendingRequest& asker, const std::vector<Submission>& submissi
     results.push_back({std::ssize(results), s.kind, s.settlement});
     if (s.kind == Submission::Kind::refused) results.back().problem = problem_in_batch(s, i);
   }
-  std::string json = "{";
-  json.reserve(200 + results.size() * 900);
+  JsonObject json(200 + results.size() * 900);
   batch_shape(Shape(json), results, asker.viewer);
-  answer_json(asker, 200, std::move(json) + '}');
+  answer_json(asker, 200, std::move(json).done());
 }
 
 Task retry(Call& call) {

@@ -73,9 +73,9 @@ void file_shape(Shape out, const ImportedFile& file, Lang lang) {
   JsonObject columns;
   for (const auto& [field, title] : file.reading.columns) columns.text(field, title);
   out.json("columns", columns.done());
-  std::string reading;
+  JsonObject reading;
   append_reading_members(reading, file.reading);
-  out.stored_members(reading);
+  out.stored_members(reading.members());
   out.number("statement_count", file.statement_count);
   out.number("lines", file.lines);
   out.number("repeated", file.repeated);
@@ -84,16 +84,14 @@ void file_shape(Shape out, const ImportedFile& file, Lang lang) {
   out.list("statements", file.statements, [&](const ImportedStatement& one) {
     out.text("our_account", one.account.text());
     out.number("repeated", one.repeated);
-    std::string members;
-    append_statement_members(members, one.statement, lang);
-    out.stored_members(members);
+    JsonObject own;
+    append_statement_members(own, one.statement, lang);
+    out.stored_members(own.members());
   });
 }
 
 void line_shape(Shape out, const LineView& line) {
-  std::string entry;
-  append_entry_json(entry, line.entry);
-  stored_shape(out, entry);
+  stored_shape(out, entry_json(line.entry));
   out.number("id", line.id);
   out.text("our_account", line.account.text());
   out.number_or_null("repeats", line.repeats != 0, line.repeats);
