@@ -1,6 +1,7 @@
 #include "actors/scheduler.hpp"
 
 #include "text/catalogue/accounts.hpp"
+#include "text/catalogue/jobs.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -29,14 +30,15 @@ JobsReport report_of(const SchedulerState& state, const std::string& only = "") 
   return report;
 }
 
-void ended(SchedulerSelf self, const std::string& name, bool ok, std::string result) {
+void ended(SchedulerSelf self, const std::string& name, bool ok, const Text& result) {
   auto& state = self->state;
   auto& job = state.jobs.at(name);
   auto& view = job.view;
   view.running = false;
   view.last_ended = state.settings.clock();
   view.last_ok = ok;
-  view.last_result = std::move(result);
+  view.last_result = result.in(Lang::en);
+  view.last_phrase = result.stored();
   ++view.runs;
   for (auto& promise : job.waiting) promise.deliver(report_of(state, name));
   job.waiting.clear();
@@ -58,17 +60,15 @@ void ask(SchedulerSelf self, const std::string& name, const Whom& whom, Question
       std::is_same_v<Whom, BooksCheckerActor> ? settings.books_checker_max : settings.answer_max;
   self->request(whom, most, std::move(question))
       .then([=](const Answer& answer) { ended(self, name, true, words(answer)); },
-            [=](const caf::error& why) { ended(self, name, false, self->system().render(why)); });
+            [=](const caf::error& why) { ended(self, name, false, verbatim(self->system().render(why))); });
 }
 
 void watch_ended(SchedulerSelf self, WatchEnded over, std::int64_t parked) {
   const auto& settings = self->state.settings;
   EscalateUnknowns for_people{.without_verdict = std::move(over.overdue), .debts = std::move(over.debts)};
   const auto ask_banks = [=] {
-    ask<Count>(self, "retry", self->state.settings.intake, over, [=](const Count& asked) {
-      return std::to_string(parked) + " parked settlements taken up, " + std::to_string(asked.value) +
-             " ended ones asked about";
-    });
+    ask<Count>(self, "retry", self->state.settings.intake, over,
+               [=](const Count& asked) { return say_job("job_retried", parked, asked.value); });
   };
   if (for_people.without_verdict.empty() && for_people.debts.empty()) return ask_banks();
   // If this is lost, the next run finds them again.
@@ -83,11 +83,12 @@ void retry(SchedulerSelf self) {
           [=](const Count& parked) {
             const auto& s = self->state.settings;
             self->request(s.books_checker, s.books_checker_max, ReadEnded{s.clock() - micros(s.watch_ended)})
-                .then(
-                    [=](WatchEnded& over) { watch_ended(self, std::move(over), parked.value); },
-                    [=](const caf::error& why) { ended(self, "retry", false, self->system().render(why)); });
+                .then([=](WatchEnded& over) { watch_ended(self, std::move(over), parked.value); },
+                      [=](const caf::error& why) {
+                        ended(self, "retry", false, verbatim(self->system().render(why)));
+                      });
           },
-          [=](const caf::error& why) { ended(self, "retry", false, self->system().render(why)); });
+          [=](const caf::error& why) { ended(self, "retry", false, verbatim(self->system().render(why))); });
 }
 
 void reconcile(SchedulerSelf self) {
@@ -96,10 +97,12 @@ void reconcile(SchedulerSelf self) {
       .then(
           [=](const ReportsFound& found) {
             ended(self, "reconcile", found.trouble.empty(),
-                  std::to_string(found.reports.size()) + " accounts compared" +
-                      (found.trouble.empty() ? "" : "; " + found.trouble));
+                  found.trouble.empty() ? say_job("job_compared", found.reports.size())
+                                        : say_job("job_compared_but", found.reports.size(), found.trouble));
           },
-          [=](const caf::error& why) { ended(self, "reconcile", false, self->system().render(why)); });
+          [=](const caf::error& why) {
+            ended(self, "reconcile", false, verbatim(self->system().render(why)));
+          });
 }
 
 /// The export of a large month takes hours.
@@ -107,7 +110,7 @@ template <class Question>
 void ask_archivist(SchedulerSelf self, const std::string& name, const ArchivistActor& archivist) {
   self->request(archivist, std::chrono::seconds(86'400), Question{self->state.settings.believed()})
       .then([=](const HistoryDone& done) { ended(self, name, done.ok, done.result); },
-            [=](const caf::error& why) { ended(self, name, false, self->system().render(why)); });
+            [=](const caf::error& why) { ended(self, name, false, verbatim(self->system().render(why))); });
 }
 
 /// True if three more checks should have run since the last one.
@@ -147,12 +150,12 @@ void check(SchedulerSelf self) {
             std::int64_t wrong = 0;
             for (const auto& one : report.invariants) wrong += one.violations;
             ended(self, check_invariants, true,
-                  report.ok ? "the books are right" : std::to_string(wrong) + " violations");
+                  report.ok ? say_job("job_books_right") : say_job("job_violations", wrong));
           },
           [=](const caf::error& error) {
             const auto why = self->system().render(error);
             check_failed(self->state, error, why);
-            ended(self, check_invariants, false, why);
+            ended(self, check_invariants, false, verbatim(why));
           });
 }
 
@@ -185,6 +188,7 @@ void plan(SchedulerSelf self) {
               view.last_started = k.last_started;
               view.last_ended = k.last_ended;
               view.last_result = k.last_result;
+              view.last_phrase = k.last_phrase;
               view.last_ok = k.last_ok;
               view.runs = k.runs;
               if (!view.last_ok) state.settings.on_job(view);
@@ -220,7 +224,7 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
   add(self, "cleanup", "move ended fund locks to the archive", s.cleanup_every, [=] {
     const auto& at = self->state.settings;
     ask<Count>(self, "cleanup", at.books_checker, ArchiveFinished{at.clock() - micros(at.archive_after)},
-               [](const Count& moved) { return std::to_string(moved.value) + " locks archived"; });
+               [](const Count& moved) { return say_job("job_locks", moved.value); });
   });
   add(self, "escalate_unknowns",
       "open a break for every doubt, every order in process at a bank and all money in transit that is older "
@@ -229,20 +233,20 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
         const auto& at = self->state.settings;
         ask<Count>(self, "escalate_unknowns", at.ledger,
                    EscalateUnknowns{at.clock() - micros(at.unknown_limit)},
-                   [](const Count& opened) { return std::to_string(opened.value) + " breaks opened"; });
+                   [](const Count& opened) { return say_job("job_breaks", opened.value); });
       });
   add(self, "lock_expiry", "let holds expire whose order has not left in time and that nobody looks after",
       s.lock_expiry_every, [=] {
         const auto& at = self->state.settings;
-        ask<Count>(
-            self, "lock_expiry", at.intake, LookAfterLocks{at.clock() - micros(at.transaction_timeout)},
-            [](const Count& taken) { return std::to_string(taken.value) + " overdue holds taken up"; });
+        ask<Count>(self, "lock_expiry", at.intake,
+                   LookAfterLocks{at.clock() - micros(at.transaction_timeout)},
+                   [](const Count& taken) { return say_job("job_holds", taken.value); });
       });
   add(self, "daily_report", "keep the report of each day that has ended", s.report_every, [=] {
     const auto& at = self->state.settings;
     ask<Count>(self, "daily_report", at.books_checker,
                KeepDays{at.report_zones, at.believed() - micros(at.report_after)},
-               [](const Count& kept) { return std::to_string(kept.value) + " reports kept"; });
+               [](const Count& kept) { return say_job("job_reports", kept.value); });
   });
   if (s.reconciler)
     add(self, "reconcile", "fetch the banks' statements, and compare the books with them", s.reconcile_every,

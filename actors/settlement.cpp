@@ -411,9 +411,7 @@ void call_rail(SettlementSelf self, Attempt::Kind kind, std::chrono::millisecond
   self->request(state.context->rail, limit, std::move(call))
       .then([=](RailAnswer& answer) { answered(std::move(answer)); },
             [=](const caf::error&) {
-              answered({.outcome = Outcome::unknown,
-                        .code = "no_answer",
-                        .detail = "the connector did not answer in time"});
+              answered(own_answer(Outcome::unknown, "no_answer", say_rail("connector_late")));
             });
 }
 

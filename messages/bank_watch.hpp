@@ -20,7 +20,7 @@ struct RailStatus {
   BreakerState breaker = BreakerState::CLOSED;
   Micros since = 0;  // the breaker has this state; of OPEN: the begin of the outage. 0: since its start
   Micros last_answer_at = 0, failed_at = 0, next_check_at = 0;
-  std::string failure;            // what went wrong at `failed_at`
+  Text failure;                   // what went wrong at `failed_at`
   std::int64_t in_progress = 0;   // payments
   std::int64_t failed_calls = 0;  // of the last minute
   /// Half of the payments of the last minutes were answered within p50_ms, 95 of 100 within p95_ms.

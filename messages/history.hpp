@@ -1,6 +1,7 @@
 // What actors/scheduler asks storage/history/pg_archivist to do.
 #pragma once
 #include "messages/actors.hpp"
+#include "text/text.hpp"
 
 namespace settled {
 
@@ -14,7 +15,7 @@ struct MoveToArchive {
 };
 struct HistoryDone {
   bool ok = false;
-  std::string result;
+  Text result;
 };
 
 using ArchivistActor = caf::typed_actor<caf::replies_to<LookAfterHistory>::with<HistoryDone>,

@@ -312,6 +312,7 @@ struct JobView {
   bool last_ok = true;
   std::int64_t runs = 0;
   bool running = false;
+  std::string last_phrase = {};  // the result as a stored Text
 };
 struct JobsReport {
   std::vector<JobView> jobs;

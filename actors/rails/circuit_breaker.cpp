@@ -2,6 +2,7 @@
 
 #include "actors/rails/rail_condition.hpp"
 #include "telemetry/mutant.hpp"
+#include "text/catalogue/banks/rails.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -114,7 +115,7 @@ void note(CircuitBreakerState& state, const RailAnswer& answer, CallKind kind, M
     if (state.answered.size() > answers_max) state.answered.pop_front();
   } else if (answer.reached != Reached::held_back) {
     state.status.failed_at = at;
-    state.status.failure = answer.detail.empty() ? answer.code : answer.detail;
+    state.status.failure = cause_of(answer);
     state.check_failed = state.checked_at != 0;
     state.failures.push_back(at);
     while (state.failures.front() < at - failures_count_for.count()) state.failures.pop_front();
@@ -176,11 +177,10 @@ RailStatus status_of(const CircuitBreakerState& state) {
   return status;
 }
 
-RailAnswer held_back(std::string code, std::string detail) {
-  return {.outcome = Outcome::not_sent,
-          .code = std::move(code),
-          .detail = std::move(detail),
-          .reached = Reached::held_back};
+RailAnswer held_back(std::string code, Text why) {
+  RailAnswer answer = own_answer(Outcome::not_sent, std::move(code), std::move(why));
+  answer.reached = Reached::held_back;
+  return answer;
 }
 
 std::string seconds_since(const CircuitBreakerState& state) {
@@ -192,12 +192,13 @@ RailAnswer paused(const CircuitBreakerState& state, const Settlement& payment) {
   // These words are recorded and shown later, so they name no duration.
   const auto& connector = state.settings.connector;
   if (locked_out_since(state, state.settings.wall()) != 0)
-    return held_back("breaker_open", "our access to " + connector + " failed: " + state.status.lock_out);
+    return held_back("breaker_open", say_rail("held_back_locked_out", connector, state.status.lock_out));
   const bool answers = state.breaker.state() != BreakerState::OPEN || state.breaker.takes_no_payment();
   if (answers && state.suspects.stalled(payment))
-    return held_back("breaker_open", connector + " took no payment for " + far_bank(payment.order));
-  return held_back("breaker_open",
-                   connector + (state.breaker.takes_no_payment() ? " took no payment" : " did not answer"));
+    return held_back("breaker_open", say_rail("held_back_unpaid_for", connector, far_bank(payment.order)));
+  return held_back("breaker_open", state.breaker.takes_no_payment()
+                                       ? say_rail("held_back_unpaid", connector)
+                                       : say_rail("held_back_silent", connector));
 }
 
 void go_on(BreakerSelf self);
@@ -303,8 +304,7 @@ void pass_on(BreakerSelf self, BreakerTicket ticket, const Call& call, CircuitBr
             // The connector also answers when its bank does not. So this error says nothing about the bank.
             --in_progress(self->state, ticket.kind);
             self->state.breaker.abandoned(ticket);
-            promise.deliver(RailAnswer{
-                .outcome = Outcome::unknown, .code = "no_answer", .detail = "the connector did not answer"});
+            promise.deliver(own_answer(Outcome::unknown, "no_answer", say_rail("connector_mute")));
             go_on(self);
           });
 }
@@ -319,7 +319,7 @@ void begin_sends(BreakerSelf self) {
   if (state.sends.empty()) return;
   if (const auto why = state.settings.sends_stopped(); !why.empty() && !mutant("send_without_lease")) {
     for (auto& [payment, promise] : std::exchange(state.sends, {}))
-      promise.deliver(held_back("sends_stopped", why));
+      promise.deliver(held_back("sends_stopped", verbatim(why)));
     return;
   }
   while (!state.sends.empty()) {
@@ -327,7 +327,7 @@ void begin_sends(BreakerSelf self) {
     // The last check before the connector gets the payment. After `not_after`, another process may own the
     // ledger.
     if (state.settings.clock() > payment.not_after) {
-      promise.deliver(held_back("rail_busy", state.settings.connector + " has as many payments as it takes"));
+      promise.deliver(held_back("rail_busy", say_rail("held_back_busy", state.settings.connector)));
     } else if (const auto ticket = free_places(state) > 0
                                        ? state.breaker.may_call(now(state), CallKind::payment)
                                        : std::nullopt) {
@@ -499,7 +499,7 @@ BreakerActor::behavior_type circuit_breaker(BreakerSelf self, ConnectorActor con
   state.breaker.resume(state.told, now(state));
   if (state.told != BreakerState::CLOSED) {
     state.status.since = state.settings.wall();
-    state.status.failure = "it failed before the restart";
+    state.status.failure = say_rail("failed_before_restart");
   }
   return {
       [=](ChangeBreaker& change) {

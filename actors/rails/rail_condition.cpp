@@ -28,8 +28,7 @@ RailCondition condition_of(const RailStatus& rail) {
     return {silent, rail.since, say_rail("cause_silent", rail.failure),
             say_decision("bank_silent", clock_time(rail.since), clock_time(rail.next_check_at))};
   if (rail.unreached_since != 0) {
-    const auto failure =
-        rail.failed_at >= rail.unreached_since ? verbatim(rail.failure) : say_rail("still_waiting");
+    const auto failure = rail.failed_at >= rail.unreached_since ? rail.failure : say_rail("still_waiting");
     return {silent,
             rail.unreached_since,
             {},

@@ -1,6 +1,7 @@
 #include "domain/rails/rail.hpp"
 
 #include "text/card_numbers.hpp"
+#include "text/catalogue/banks/rails.hpp"
 
 #include <array>
 
@@ -38,5 +39,18 @@ void hide_numbers(RailAnswer& answer, const SettlementOrder& order) {
          at += national.size())
       answer.detail.replace(at, national.size(), phone.masked().substr(country));
   }
+}
+
+RailAnswer own_answer(Outcome outcome, std::string code, Text why) {
+  return {.outcome = outcome, .code = std::move(code), .detail = why.in(Lang::en), .said = std::move(why)};
+}
+
+Text cause_of(const RailAnswer& answer) {
+  if (!answer.said.empty()) return answer.said;
+  const std::string& words = answer.detail.empty() ? answer.code : answer.detail;
+  if (answer.code == "timeout" || answer.code == "connect_timeout") return say_rail("call_timed_out", words);
+  if (answer.code == "connection_refused") return say_rail("call_unreachable", words);
+  if (answer.code == "dns") return say_rail("call_unknown_host", words);
+  return answer.code == "connection_lost" ? say_rail("call_cut_off", words) : verbatim(words);
 }
 }  // namespace settled

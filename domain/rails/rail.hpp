@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/money.hpp"
 #include "domain/settlements/settlement.hpp"
+#include "text/text.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -64,7 +65,12 @@ struct RailAnswer {
   bool not_asked() const { return reached == Reached::held_back && pause_s > 0; }
   /// The bank asks us to come back later.
   bool busy() const { return pause_s > 0 || code == "http_429"; }
+  Text said = {};  // `detail` in each language, if the words are ours
 };
+/// An answer of our own, in place of the connector's.
+RailAnswer own_answer(Outcome outcome, std::string code, Text why);
+/// Its detail, or else its code, for people.
+Text cause_of(const RailAnswer& answer);
 /// A payment that no bank has. An inquiry about it shows whether the bank answers at all.
 Settlement no_payment();
 /// The payments of a certification are in no ledger. Their references begin with this, and ours with "ST".

@@ -24,7 +24,7 @@ void wait_no_more(Settlement& s) {
 void take_back_send(Settlement& s, const RailAnswer& answer) {
   s.waiting = Waiting::bank;
   set_waiting_detail(s, answer.detail.empty() ? say_order("not_taken_yet", s.connector)
-                                              : say_order("not_sent_yet", answer.detail));
+                                              : say_order("not_sent_yet", cause_of(answer)));
   if (answer.reached > Reached::nowhere) return;
   --s.attempts;
   if (s.sent_at == s.last_sent_at) s.sent_at = s.last_sent_at = 0;

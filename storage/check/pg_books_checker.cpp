@@ -111,12 +111,14 @@ WatchEnded answer(pqxx::connection_base& db, const ReadEnded& q) {
 Count answer(pqxx::connection_base& db, const KeepJob& q) {
   pqxx::work tx(db);
   const auto& j = q.job;
-  tx.exec_params("insert into jobs(name, last_started, last_ended, last_result, last_ok, runs) values ($1, " +
-                     time_of(j.last_started) + ", " + time_of(j.last_ended) + R"(, $2, $3, $4)
+  tx.exec_params(
+      "insert into jobs(name, last_started, last_ended, last_result, last_ok, runs, last_phrase) values "
+      "($1, " +
+          time_of(j.last_started) + ", " + time_of(j.last_ended) + R"(, $2, $3, $4, $5)
         on conflict (name) do update
         set last_started = excluded.last_started, last_ended = excluded.last_ended,
-            last_result = excluded.last_result, last_ok = excluded.last_ok, runs = excluded.runs)",
-                 j.name, j.last_result, j.last_ok, j.runs);
+            last_result = excluded.last_result, last_ok = excluded.last_ok, runs = excluded.runs, last_phrase = $5)",
+      j.name, j.last_result, j.last_ok, j.runs, j.last_phrase);
   tx.commit();
   return {1};
 }
@@ -126,14 +128,15 @@ JobsReport answer(pqxx::connection_base& db, const ReadKeptJobs&) {
   JobsReport report;
   for (const auto& row : tx.exec(R"(
          select name, coalesce((extract(epoch from last_started) * 1000000)::bigint, 0),
-                coalesce((extract(epoch from last_ended) * 1000000)::bigint, 0), last_result, last_ok, runs
+                coalesce((extract(epoch from last_ended) * 1000000)::bigint, 0), last_result, last_ok, runs, last_phrase
          from jobs)"))
     report.jobs.push_back({.name = row[0].c_str(),
                            .last_started = row[1].as<std::int64_t>(),
                            .last_ended = row[2].as<std::int64_t>(),
                            .last_result = row[3].c_str(),
                            .last_ok = row[4].as<bool>(),
-                           .runs = row[5].as<std::int64_t>()});
+                           .runs = row[5].as<std::int64_t>(),
+                           .last_phrase = row[6].c_str()});
   tx.commit();
   return report;
 }

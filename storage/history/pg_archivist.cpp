@@ -2,6 +2,7 @@
 
 #include "storage/history/pg_archive.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "text/catalogue/jobs.hpp"
 #include "text/json/json_text.hpp"
 
 #include <fmt/format.h>
@@ -47,7 +48,7 @@ void try_archive(PgConnection& db, const ArchivistSettings& settings) {
   if (!settings.folder.empty()) expect_mounted(db, settings.folder);
 }
 
-std::string look_after(const ArchivistSettings& settings, Micros now) {
+Text look_after(const ArchivistSettings& settings, Micros now) {
   const auto db = connect_for_history(settings.database_url);
   const auto watch = cancel_unless(*db, settings.archive.keep_going);
   pqxx::nontransaction(*db).exec_params0(
@@ -67,7 +68,7 @@ std::string look_after(const ArchivistSettings& settings, Micros now) {
   tx.commit();
   if (settings.statements) settings.statements->probe();
   try_archive(*db, settings);
-  return fmt::format("{} seals, {} partitions", seals, partitions);
+  return say_job("job_seals", seals, partitions);
 }
 
 void expect_no_month_held_up(pqxx::transaction_base& tx, const ArchiveRules& rules, Micros now) {
@@ -81,9 +82,9 @@ void expect_no_month_held_up(pqxx::transaction_base& tx, const ArchiveRules& rul
         ahead[0][0].c_str()));
 }
 
-std::string move_to_archive(const ArchivistSettings& settings, Micros now) {
-  if (!settings.archive.store) return "no archive is set up";
-  if (settings.quarantined()) return "it waits for the end of the quarantine";
+Text move_to_archive(const ArchivistSettings& settings, Micros now) {
+  if (!settings.archive.store) return say_job("job_no_archive");
+  if (settings.quarantined()) return say_job("job_in_quarantine");
   // An export has files that belong to no archive yet. Another process must not take them for leftovers.
   const auto turn = pg_connect(settings.database_url);
   try_archive(*turn, settings);
@@ -103,16 +104,15 @@ std::string move_to_archive(const ArchivistSettings& settings, Micros now) {
   }
   expect_no_month_held_up(session, settings.archive, now);
   const auto strays = files.count_strays();
-  return fmt::format("{} settlements archived, {} files read again, {} purged{}", settlements, read,
-                     purged.size(),
-                     strays == 0 ? "" : fmt::format("; {} files are unknown to this database", strays));
+  const auto result = say_job("job_archived", settlements, read, purged.size());
+  return strays == 0 ? result : say_job("job_strays", result, strays);
 }
 
-HistoryDone outcome_of_work(const std::function<std::string()>& work) {
+HistoryDone outcome_of_work(const std::function<Text()>& work) {
   try {
     return {true, work()};
   } catch (const std::exception& e) {
-    return {false, e.what()};
+    return {false, verbatim(e.what())};
   }
 }
 }  // namespace

@@ -47,7 +47,7 @@ struct Fixture : tests::ActorFixture {
 
   ConnectorView view() { return world.ask<ConnectorsFound>(watch, ReadConnectors{"bank"}).connectors.at(0); }
   void falls_silent() {
-    status = {.breaker = BreakerState::OPEN, .since = world.wall()(), .failure = "timeout"};
+    status = {.breaker = BreakerState::OPEN, .since = world.wall()(), .failure = verbatim("timeout")};
   }
   void answers() { status = {.since = world.wall()(), .last_answer_at = world.wall()(), .failure = {}}; }
   std::vector<std::string> events() const {

@@ -22,6 +22,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/install.hpp"
+#include "text/catalogue/jobs.hpp"
 #include "text/catalogue/levels.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/catalogue/order_files.hpp"
@@ -49,7 +50,8 @@ std::span<const std::span<const Phrase>> catalogues() {
        proof_catalogue,   secret_catalogue,    beneficiary_catalogue, connector_catalogue,
        payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
        webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
-       sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue});
+       sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue,
+       job_catalogue});
   return all;
 }
 

@@ -3,7 +3,6 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Account, Page, Connector, Refusal, Settlement, Sums } from "../api";
 import { at, grouped, lasting } from "../format";
-import { recorded } from "../recorded";
 import { Link, to } from "../route";
 import { type Asked, may, now, useAsked } from "../store";
 import { known, lang, t } from "../text";
@@ -103,7 +102,7 @@ export function usePayerNames(): (bic: string) => string {
 /** The work lists have the reason as it was recorded, in English. The payment itself has it in each language. */
 export function WhyItWaits({ settlement, why }: { settlement: string; why: string }) {
   const { data, refusal } = useAsked<Settlement>(lang.value === "en" ? null : `/api/v1/settlements/${settlement}`, 0);
-  return <>{lang.value === "en" || refusal ? why : data && (recorded(data.waiting?.detail) || known(`status_${data.status}`, why))}</>;
+  return <>{lang.value === "en" || refusal ? why : data && (data.waiting?.detail || known(`status_${data.status}`, why))}</>;
 }
 export function PaymentLink({ id, children }: { id: string; children?: ComponentChildren }) {
   return (

@@ -4,7 +4,6 @@ import { answers, type Break, type Connector, type Incident, isDispute, isDown, 
 import { MoneyInDoubt, Night, Times } from "../kit/charts";
 import { at, count, countdown, listed, milliseconds } from "../format";
 import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, Trouble, When } from "../kit/parts";
-import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
 import { banks, banksOffered, lookAgain, may, now, recentSamples, useAsked } from "../store";
 import { t } from "../text";
@@ -206,7 +205,7 @@ function Bank({ bank }: { bank: Connector }) {
             bank.last_error && [
               t("last_error"),
               <>
-                {at(bank.last_error.at, true)} {recorded(bank.last_error.text)}
+                {at(bank.last_error.at, true)} {bank.last_error.words}
               </>,
             ],
             bank.next_check_at && [t("next_check"), nextCheck(bank)],
@@ -345,7 +344,7 @@ export function Outage({ incident, again }: { incident: Incident; again: () => v
           <Facts
             rows={[
               (bank?.state === "working" || bank?.state === "recovering") && [t("state"), t("outage_ends_soon")],
-              incident.cause && [t("why"), recorded(incident.cause)],
+              incident.cause && [t("why"), incident.cause],
               [t("most_in_doubt"), t("payments", { count: Math.max(incident.most_in_doubt, bank?.in_doubt.count ?? 0) })],
               [t("failed_in_it"), incident.failed.count ? t("payments", { count: incident.failed.count }) : t("none")],
               ["", <Link href={to("failed", "", { outage: incident.id })}>{t("unpaid_of_outage")}</Link>],

@@ -5,7 +5,6 @@ import { countdown, grouped, lasting, listed, sums } from "../format";
 import { accountName } from "../kit/fields";
 import { Grid } from "../kit/grid";
 import { Answer, Loaded, Mark, Section, Since } from "../kit/parts";
-import { recorded } from "../recorded";
 import { Link, place, to } from "../route";
 import { banks, now, useAsked } from "../store";
 import { known, t } from "../text";
@@ -94,7 +93,7 @@ export function Books() {
                   <Mark tone={job.last_ok === false ? "act" : job.last_ok ? "good" : "quiet"} /> {known(`job_${job.name}`, job.name)}
                 </span>,
                 known(`purpose_${job.name}`, job.purpose),
-                recorded(job.last_result),
+                job.last_result_words,
                 <Since when={job.last_ended} />,
               ])}
             />

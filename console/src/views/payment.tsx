@@ -16,7 +16,6 @@ import {
 } from "../api";
 import { at, lasting, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../kit/parts";
-import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
@@ -192,7 +191,7 @@ function next(payment: Settlement, bank?: Connector): string {
     const why =
       cause === "bank" && bank?.state === "silent"
         ? t("bank_silent", { name: bank.name })
-        : recorded(detail).replace(/^./, (first) => first.toUpperCase());
+        : detail.replace(/^./, (first) => first.toUpperCase());
     const when = release_at ? t("next_goes_at", { at: at(release_at) }) : until ? t("next_fails_at", { at: at(until) }) : "";
     return `${t("next_not_sent")} ${why.replace(/\.$/, "")}. ${when}`;
   }

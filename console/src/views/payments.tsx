@@ -4,7 +4,6 @@ import { type Settlement, type Status, query, type Shown } from "../api";
 import { Flow, type Stage } from "../kit/charts";
 import { add, count, ungrouped } from "../format";
 import { Answer, Money, Parties, StatusWord, Trouble, When } from "../kit/parts";
-import { recorded } from "../recorded";
 import { filter, Link, place, to } from "../route";
 import { useAsked, useList } from "../store";
 import { Table } from "../kit/table";
@@ -110,7 +109,7 @@ export function SettlementTable({
           cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
         },
         { head: t("state"), width: "minmax(9rem, 12rem)", phone: "b", cell: (row) => <StatusWord {...row} /> },
-        { head: t("why"), width: "minmax(8rem, 1.4fr)", cell: (row) => row.failure?.detail ?? recorded(row.waiting?.detail) },
+        { head: t("why"), width: "minmax(8rem, 1.4fr)", cell: (row) => row.failure?.detail ?? row.waiting?.detail },
         {
           head: t("obligation"),
           width: "minmax(6rem, 10rem)",

@@ -18,10 +18,9 @@ import { accountName } from "../kit/fields";
 import { Grid } from "../kit/grid";
 import { Named } from "../kit/page";
 import { Answer, Dialog, Field, Loaded, Mark, Section, type Tone, Trouble } from "../kit/parts";
-import { recorded } from "../recorded";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked } from "../store";
-import { known, t } from "../text";
+import { known, lang, t } from "../text";
 import { Outage } from "./banks";
 import { recordId, recordTitle, useProposals } from "./proposal";
 import { amounts } from "./signatures";
@@ -162,7 +161,8 @@ function told(event: TimelineEvent): string {
     name: text("connector", "name", "bank"),
     by: text("rejected_by", "approved_by", "by", "requested_by", "caller", "client"),
     first: text("requested_by"),
-    text: kind === "incident.opened" ? recorded(words) : words,
+    // The event has the cause in English alone. The incident has it in each language.
+    text: kind === "incident.opened" && lang.value !== "en" ? "" : words,
     job: known(`job_${text("job")}`, text("job")),
     record: recordTitle(recordId(event)),
     what: known(decision, "")

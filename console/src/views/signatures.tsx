@@ -3,7 +3,6 @@ import { useEffect, useState } from "preact/hooks";
 import { type Action, type Outcome, type Page, paymentsOf, type RecordStory, type Shown, session, signedOut } from "../api";
 import { at, listed } from "../format";
 import { Answer, Copied, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../kit/parts";
-import { recorded } from "../recorded";
 import { go, Link, place, to } from "../route";
 import { lookAgain, may, useAsked } from "../store";
 import { known, lang, t } from "../text";
@@ -106,9 +105,11 @@ const title = (action: Action): string =>
     : t(`action_${action.kind}${verdict(action) && "_" + verdict(action)}` as "action_compensate", { count: number(action) });
 export const titleWithSum = (action: Action): string => [title(action), listed(amounts(action.shown))].filter(Boolean).join(" · ");
 
-/** The sums in the text that is approved: "58 425 175 XOF in 209 payments", or "150000 XOF from ABIDCIAB …". */
+const sumLine = /^([\d\p{Zs}]*\d(?:\.\d+)?) ([A-Z]{3}) .*\n/gmu;
+const firstSumLines = new RegExp(`(?:${sumLine.source})+`, "mu");
+/** The sums come from the very text that is signed. They begin its first lines that begin with money. */
 export const amounts = (shown: string) =>
-  [...shown.matchAll(/^([\d\p{Zs}]*\d(?:\.\d+)?) ([A-Z]{3}) (?:in \d|from )/gmu)].map(([, amount = "", currency = ""]) => ({
+  [...(firstSumLines.exec(shown)?.[0] ?? "").matchAll(sumLine)].map(([, amount = "", currency = ""]) => ({
     amount: amount.replace(/\s/g, ""),
     currency,
   }));
@@ -146,6 +147,7 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
             </>,
           ],
           [t("reason"), action.reason],
+          action.bank_reference && [t("bank_reference"), action.bank_reference],
           action.approved_by && [
             t(action.state === "rejected" ? "rejected_by_head" : "approved_by_head"),
             <>
@@ -165,7 +167,6 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
           one && [t("payment"), <PaymentLink id={one} />],
         ]}
       />
-      {lang.value === "fr" && <pre tabIndex={0}>{recorded(action.shown).replace(/.*/, title(action))}</pre>}
       <SignedText {...action} folded={lang.value === "fr"} />
       {results.length > 0 && (
         <Section title={t("what_became")}>

@@ -3,7 +3,6 @@ import { type Account, type Connector, type DailyReport, type Page, query, type 
 import { Balance, Times } from "../kit/charts";
 import { compact, grouped, listed, type Sum, sums } from "../format";
 import { Answer, Mark, Money, Parties, Section, type Tone, toneOfBank, Trouble, When } from "../kit/parts";
-import { recorded } from "../recorded";
 import { filter, Link, place, to } from "../route";
 import { banks, useAsked, useList } from "../store";
 import { Table } from "../kit/table";
@@ -88,7 +87,7 @@ function All() {
           {
             head: t("why"),
             width: "minmax(6rem, 1fr)",
-            cell: (row) => <small class="why">{row.failure?.detail ?? recorded(row.waiting)}</small>,
+            cell: (row) => <small class="why">{row.failure?.detail ?? row.waiting}</small>,
           },
           { head: t("your_reference"), width: "minmax(5rem, 7rem)", cell: (row) => row.reference ?? "" },
           { head: t("came"), width: "8.75rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },

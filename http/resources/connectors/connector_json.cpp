@@ -67,7 +67,8 @@ void connector_shape(Shape out, const ConnectorView& c, Lang lang) {
   out.time("last_answer_at", c.rail.last_answer_at);
   out.object_or_null("last_error", c.rail.failed_at != 0, [&] {
     out.time("at", c.rail.failed_at);
-    out.text("text", c.rail.failure);
+    out.text("text", c.rail.failure.in(Lang::en));
+    out.text("words", c.rail.failure.in(lang), {"The same in the language of the request."});
   });
   out.time("next_check_at", c.rail.next_check_at);
   out.number("in_progress", c.rail.in_progress, {"Payments at the bank now."});

@@ -12,7 +12,7 @@
 
 namespace settled {
 namespace {
-void job_shape(Shape out, const JobView& job) {
+void job_shape(Shape out, const JobView& job, Lang lang) {
   out.named("Job");
   out.text("name", job.name);
   out.text("purpose", job.purpose);
@@ -23,6 +23,9 @@ void job_shape(Shape out, const JobView& job) {
   out.time("last_ended", job.last_ended);
   out.flag_or_null("last_ok", job.last_ended != 0, job.last_ok);
   out.text_or_null("last_result", job.last_result);
+  out.text_or_null("last_result_words",
+                   Text::from_stored(job.last_phrase).value_or(verbatim(job.last_result)).in(lang),
+                   {"The same in the language of the request."});
 }
 
 Task list_jobs(Call& call) {
@@ -30,7 +33,7 @@ Task list_jobs(Call& call) {
   return ask<JobsReport>(&FrontActors::scheduler, ReadJobs{},
                          [](PendingRequest& asker, const JobsReport& report) {
                            if (refused(asker, report.refusal)) return;
-                           answer_list(asker, "jobs", report.jobs, job_shape);
+                           answer_list(asker, "jobs", report.jobs, with(job_shape, asker.lang));
                          });
 }
 
@@ -45,7 +48,7 @@ Task run(Call& call) {
       refused(asker, {Errc::not_found, "path:id", say_account("no_job", name), say_account("a_job")});
       return;
     }
-    answer_with(asker, 200, job_shape, *job);
+    answer_with(asker, 200, job_shape, *job, asker.lang);
   };
   return ask<JobsReport>(&FrontActors::scheduler, RunJob{call.acting(), name}, show, &FrontLimits::job_max);
 }

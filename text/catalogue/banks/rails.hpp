@@ -12,6 +12,23 @@ inline constexpr auto rail_catalogue = std::to_array<Phrase>({
     {"turned_away_too_often", "{connector} turned the payment away {times} times.",
      "{connector} a renvoyé le paiement {times} fois."},
 
+    // Why a call has failed. `words` are those of the HTTP library.
+    {"connector_mute", "the connector did not answer", "le connecteur n'a pas répondu"},
+    {"connector_late", "the connector did not answer in time", "le connecteur n'a pas répondu à temps"},
+    {"held_back_locked_out", "our access to {connector} failed: {why}",
+     "notre accès à {connector} a échoué : {why}"},
+    {"held_back_silent", "{connector} did not answer", "{connector} n'a pas répondu"},
+    {"held_back_unpaid", "{connector} took no payment", "{connector} n'a pris aucun paiement"},
+    {"held_back_unpaid_for", "{connector} took no payment for {bank}",
+     "{connector} n'a pris aucun paiement pour {bank}"},
+    {"held_back_busy", "{connector} has as many payments as it takes",
+     "{connector} a autant de paiements qu'il en accepte"},
+    {"failed_before_restart", "it failed before the restart", "l'échec date d'avant le redémarrage"},
+    {"call_timed_out", "{words}", "délai dépassé ({words})"},
+    {"call_unreachable", "{words}", "serveur injoignable ({words})"},
+    {"call_unknown_host", "{words}", "nom inconnu ({words})"},
+    {"call_cut_off", "{words}", "connexion perdue ({words})"},
+
     // What is wrong with a connection.
     {"cause_silent", "No answer from the bank: {failure}.", "Pas de réponse de la banque : {failure}."},
     {"cause_locked_out", "Our access to the bank has failed since {time}: {failure}.",

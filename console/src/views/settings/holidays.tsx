@@ -5,12 +5,14 @@ import { bodyOf, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Card, Opens, PageHead, StateLabel } from "../../kit/page";
 import { Trouble } from "../../kit/parts";
-import { recorded } from "../../recorded";
 import { may, useAsked } from "../../store";
-import { t } from "../../text";
+import { lang, t } from "../../text";
+import { frenchHolidays } from "../../texts/holidays";
 import { useRecords } from "./kinds";
 import { followProposal, RecordForm } from "./record_form";
 import { AddRecord, Proposed, Replaces } from "./records";
+
+const nameOf = (name: string): string => (lang.value === "fr" && Object.hasOwn(frenchHolidays, name) && frenchHolidays[name]) || name;
 
 const holiday: Spec[] = [
   { name: "name", label: "f_name", needed: true },
@@ -49,14 +51,14 @@ export function Holidays() {
       <Proposed kinds={["calendar"]} />
       <div class="cards">
         {data?.data.map(({ name, next }) => (
-          <Card key={name} title={recorded(name)} aside={records && may("settings:write") && verbs(name)}>
+          <Card key={name} title={nameOf(name)} aside={records && may("settings:write") && verbs(name)}>
             <ul class="lines">
               {next
                 .filter(({ date }) => Date.parse(date) > Date.now() - 86_400_000)
                 .slice(0, 8)
                 .map((day) => (
                   <li key={day.date + day.name}>
-                    <div>{recorded(day.name)}</div>
+                    <div>{nameOf(day.name)}</div>
                     {day.provisional && <StateLabel tone="wait">{t("provisional")}</StateLabel>}
                     <small>{fullDay(day.date)}</small>
                   </li>
