@@ -69,7 +69,7 @@ Refusal Decider::ordered_before(const BookNetting& request) {
   return {};
 }
 
-void Decider::find_netted_orders(const std::vector<const OpenSettlements*>& requests) {
+void OrderDecider::find_netted_orders(const std::vector<const OpenSettlements*>& requests) {
   std::vector<const SettlementOrder*> orders;
   std::vector<Obligation> owed;
   for (const OpenSettlements* request : requests)
@@ -82,7 +82,7 @@ void Decider::find_netted_orders(const std::vector<const OpenSettlements*>& requ
     netted_.emplace(orders.at(found.place), found.journal);
 }
 
-std::optional<Refusal> Decider::netted_before(const SettlementOrder& order) const {
+std::optional<Refusal> OrderDecider::netted_before(const SettlementOrder& order) const {
   if (!pays_obligation(order) || order.allow_repeat) return std::nullopt;
   const auto stored = netted_.find(&order);
   JournalId netting = stored == netted_.end() ? JournalId{} : stored->second;

@@ -31,69 +31,9 @@ Submission paid_before(const SettlementPtr& first) {
               say_order("or_allow_repeat")}};
 }
 
-bool ended_unpaid(const Settlement& s) {
-  return s.status == Status::FAILED || s.status == Status::ROLLED_BACK;
-}
 }  // namespace
 
-bool Decider::matters_later(const Settlement& s) {
-  if (s.archived || (collects(s.order) && s.status == Status::COMPLETED)) return false;
-  return s.sent_at != 0 || s.order.first_try || is_slice(s.order) || failed_for_compliance(s) ||
-         s.stopped == Stop::recalled;
-}
-
-std::vector<Try> Decider::tries_of(SettlementId first) {
-  std::map<SettlementId, SettlementPtr> rows;
-  for (SettlementPtr& s : store_.tries_of(first)) rows.emplace(s->id, std::move(s));
-  each_pending([&](const RequestBatch& pending) {
-    for (const OpenedRow& row : pending.rows.opened)
-      if (first_try_of(row.settlement) == first) rows.emplace(row.settlement->id, row.settlement);
-  });
-  each_pending([&](const RequestBatch& pending) {
-    for (const ChangedRow& row : pending.rows.changed)
-      if (final_status(row.settlement->status) && rows.contains(row.settlement->id))
-        rows[row.settlement->id] = row.settlement;
-  });
-  std::vector<Try> all;
-  for (const auto& [id, s] : rows) {
-    const SettlementPtr* open = book_.open_orders().find(id);
-    all.push_back(open ? Try{*open} : Try{s, store_.history_of(id)});
-  }
-  return all;
-}
-
-std::vector<Try> Decider::rivals_now(const Try& ended) {
-  const Settlement& s = ended.settlement;
-  auto all = store_.tries_over_legs(s);
-  if (has_tries(s.order)) std::ranges::move(tries_of(first_try_of(s)), std::back_inserter(all));
-  if (s.order.flow == Flow::bank_payout && !s.order.allow_repeat)
-    each_pending([&](const RequestBatch& pending) {
-      if (const auto* row = pending.payment_for(obligation_of(s.order));
-          row && !row->settlement->order.allow_repeat)
-        all.push_back({row->settlement});
-    });
-  return rivals_of(ended, std::move(all));
-}
-
-PastPayment Decider::past_of(const SettlementPtr& s, bool with_rivals) {
-  if (!final_status(s->status)) return {{s}};
-  PastPayment past{{s, store_.history_of(s->id)}};
-  each_pending([&](const RequestBatch& pending) {
-    for (const FactRow& row : pending.rows.facts)
-      if (row.settlement == s->id && std::ranges::count(past.history.facts, row.fact) == 0)
-        past.history.facts.push_back(row.fact);
-  });
-  if (with_rivals && ended_unpaid(s)) past.rivals = rivals_now(past);
-  return past;
-}
-
-WasTold Decider::was_told(SettlementId id) {
-  return [this, id](const std::string& kind, const std::string& detail) {
-    return store_.break_was_told(kind, id, detail);
-  };
-}
-
-KnownPayment Decider::earlier_payment(const NewSettlement& fresh) const {
+KnownPayment OrderDecider::earlier_payment(const NewSettlement& fresh) const {
   const SettlementOrder& order = fresh.order;
   KnownPayment found;
   const auto take = [&found](const KnownPayment& one) {
@@ -117,7 +57,7 @@ KnownPayment Decider::earlier_payment(const NewSettlement& fresh) const {
   return found;
 }
 
-bool Decider::may_open_tries(const OpenSettlements& request) {
+bool OrderDecider::may_open_tries(const OpenSettlements& request) {
   bool has_news = false;
   each_pending([&](const RequestBatch& pending) {
     has_news = has_news || !pending.rows.facts.empty() || !pending.rows.stopped.empty() ||
@@ -130,8 +70,8 @@ bool Decider::may_open_tries(const OpenSettlements& request) {
   });
 }
 
-std::optional<Submission> Decider::refuse_repeat(const SettlementOrder& order,
-                                                 const SettlementPtr& paying) const {
+std::optional<Submission> OrderDecider::refuse_repeat(const SettlementOrder& order,
+                                                      const SettlementPtr& paying) const {
   if (order.job && is_slice(paying->order)) return std::nullopt;  // the approval of its file has decided that
   if (pays_obligation(order) && (paying->archived || pays_obligation(paying->order)))
     return paid_before(paying);
@@ -146,8 +86,8 @@ std::optional<Submission> Decider::refuse_repeat(const SettlementOrder& order,
                                 say_try("say_again")}};
 }
 
-Submission Decider::open_cleared(const Caller& caller, OpenSettlements::Item item, SettlementId first,
-                                 const Clearance& clearance, const SettlementPtr& original) {
+Submission OrderDecider::open_cleared(const Caller& caller, OpenSettlements::Item item, SettlementId first,
+                                      const Clearance& clearance, const SettlementPtr& original) {
   if (clearance.next == Clearance::Next::refuse) return {.refusal = clearance.why};
   item.order.order.first_try = first;
   if (clearance.next == Clearance::Next::review && item.admission.waiting != Waiting::compliance) {
@@ -157,8 +97,8 @@ Submission Decider::open_cleared(const Caller& caller, OpenSettlements::Item ite
   return record(caller, item, original);
 }
 
-Submission Decider::open_try(const Caller& caller, const OpenSettlements::Item& asked,
-                             const SettlementPtr& original) {
+Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::Item& asked,
+                                  const SettlementPtr& original) {
   const SettlementOrder& order = asked.order.order;
   const KnownPayment known = earlier_payment(asked.order);
   // An order that was netted in its window says itself whether it still pays.
@@ -198,8 +138,8 @@ Submission Decider::open_try(const Caller& caller, const OpenSettlements::Item& 
   return open_cleared(caller, std::move(item), first, clearance, original);
 }
 
-Submission Decider::replay(const Caller& caller, const OpenSettlements::Item& item,
-                           const SettlementPtr& dead) {
+Submission OrderDecider::replay(const Caller& caller, const OpenSettlements::Item& item,
+                                const SettlementPtr& dead) {
   const auto key = successor_key(dead);
   const std::string_view keys[] = {key};
   if (const auto known = store_.find_keys(dead->caller, keys); !known.empty()) {

@@ -165,7 +165,7 @@ bool write_orders(Self self, OpenSettlements& request, bool refused, Submissions
     auto batch = std::make_unique<RequestBatch>();
     const auto failure = write_now(self, batch, [&](RequestBatch& empty) {
       Decider decider = decider_for(self->state, empty);
-      decider.find_known_keys({&part});
+      decider.orders().find_known_keys({&part});
       empty.rows.cause = &request.caller;
       opened = *decider.open_settlements(part);
     });

@@ -1,13 +1,12 @@
 #include "storage/write/pg_ledger_store.hpp"
 
-#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
-#include "storage/statements/pg_undecided.hpp"
 #include "storage/write/pg_batch_writer.hpp"
 #include "storage/write/pg_decision_reader.hpp"
 #include "storage/write/pg_known_orders.hpp"
 #include "storage/write/pg_lease.hpp"
+#include "storage/write/pg_look_ups.hpp"
 #include "storage/write/pg_name_filter.hpp"
 #include "storage/write/pg_risk.hpp"
 #include "storage/write/pg_session.hpp"
@@ -68,7 +67,7 @@ void read_books(pqxx::transaction_base& tx, const PgConnection& session, LedgerS
 /// The session for look-ups holds the lease (storage/write/pg_lease.hpp). This session never has an open
 /// transaction, so the server never ends it for being idle. Each commit proves the epoch, also after the
 /// lease has ended. But without the lease, another process may take over the ledger.
-class PgLedgerStore final : public LedgerStore {
+class PgLedgerStore final : public PgLookUps {
  public:
   explicit PgLedgerStore(PgLedgerSettings settings)
       : settings_(std::move(settings)),
@@ -134,68 +133,10 @@ class PgLedgerStore final : public LedgerStore {
     });
   }
 
-  std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_payout_since(tx, dead, corrected); });
-  }
-
-  std::vector<SettlementPtr> tries_of(SettlementId first) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_tries(tx, first); });
-  }
-
-  std::vector<Try> tries_over_legs(const Settlement& s) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_tries_over_legs(tx, s); });
-  }
-
-  std::optional<SuspenseItem> suspense_item(BreakId closed) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_suspense_item(tx, closed); });
-  }
-
-  std::vector<UnnamedCredit> unnamed_credits(const Settlement& s) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_unnamed_credits(tx, s); });
-  }
-
-  std::optional<Refusal> doubled_credit(BreakId id, AccountId owner) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_doubled_credit(tx, id, owner); });
-  }
-
-  std::optional<Refusal> undecided_about(AccountId ours, BreakId id) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_undecided(tx, ours, id); });
-  }
-
-  bool returned_since_comparison(AccountId ours, std::int64_t amount) override {
-    return look_up([&](pqxx::transaction_base& tx) { return has_return_since_comparison(tx, ours, amount); });
-  }
-
-  void bring_up_to_date(AfterRestore& known) override {
-    look_up([&](pqxx::transaction_base& tx) { return read_after_restore(tx, known), true; });
-  }
-
   std::vector<KnownPayment> find_payments(std::span<const ObligationKey> obligations) override {
     return look_up([&](pqxx::transaction_base& tx) {
       return read_known_payments(tx, names_.for_look_ups(obligations.size()).get(), obligations);
     });
-  }
-
-  std::vector<RiskPair> find_new_pairs(std::span<const RiskPair> pairs) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_new_pairs(tx, pairs); });
-  }
-
-  std::optional<KnownFunding> find_funding(const std::string& caller, const std::string& key) override {
-    return look_up([&](pqxx::transaction_base& tx) -> std::optional<KnownFunding> {
-      const auto rows = tx.exec_params(
-          "select id, request_digest from journal_entries where caller = $1 and idem_key = $2", caller, key);
-      if (rows.empty()) return std::nullopt;
-      KnownFunding known;
-      known.journal = {uuid_from(rows[0][0].c_str()).value()};
-      const pqxx::binarystring digest(rows[0][1]);
-      std::copy_n(digest.begin(), std::min(digest.size(), known.request_digest.size()),
-                  known.request_digest.begin());
-      return known;
-    });
-  }
-
-  std::optional<KnownFunding> find_funding(AccountId account, const std::string& reference) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_funding(tx, account, reference); });
   }
 
   std::vector<SettlementPtr> find_transfers(std::span<const std::string_view> ids) override {
@@ -212,36 +153,7 @@ class PgLedgerStore final : public LedgerStore {
     });
   }
 
-  std::optional<KnownNetting> find_netting(const std::string& caller, const std::string& key) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_netting(tx, caller, key); });
-  }
-
-  std::vector<NettedBefore> find_netted(const std::vector<Obligation>& obligations) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_netted(tx, obligations); });
-  }
-
   bool may_have_nettings() const override { return has_nettings_; }
-
-  bool is_archived(SettlementId id) override {
-    return look_up([&](pqxx::transaction_base& tx) { return is_archived_id(tx, id.uuid); });
-  }
-
-  bool break_was_told(const std::string& kind, SettlementId settlement, const std::string& detail) override {
-    return look_up([&](pqxx::transaction_base& tx) {
-      return !tx.exec_params("select 1 from breaks where settlement_id = $1 and kind = $2 and detail = $3",
-                             to_string(settlement.uuid), kind, detail)
-                  .empty();
-    });
-  }
-
-  std::optional<SettlementPtr> find(SettlementId id) override {
-    return look_up([&](pqxx::transaction_base& tx) -> std::optional<SettlementPtr> {
-      const auto rows = tx.exec_params(
-          "select " + settlement_columns + " from settlement_transactions where id = $1", to_string(id.uuid));
-      if (rows.empty()) return std::nullopt;
-      return settlement_from_row(rows[0]);
-    });
-  }
 
   bool end_with(std::int64_t batch) override {
     return persistently(lanes_[0], [&] {
@@ -343,15 +255,14 @@ class PgLedgerStore final : public LedgerStore {
     });
   }
 
-  /// Reads in the session for look-ups. Each statement is a transaction of its own.
-  template <class Read>
-  auto look_up(Read read) -> decltype(read(std::declval<pqxx::transaction_base&>())) {
-    return persistently(lookups_, [&] {
+  void in_look_up_session(const std::function<void(pqxx::transaction_base&)>& read) override {
+    persistently(lookups_, [&] {
       const std::lock_guard mine(lookups_.busy);
       if (!lookups_.db || lookups_.db->outdated()) open_lookups();
       lease_.expect_all_commits(*lookups_.db);
       pqxx::nontransaction tx(*lookups_.db);
-      return read(tx);
+      read(tx);
+      return true;
     });
   }
 
