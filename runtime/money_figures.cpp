@@ -26,8 +26,9 @@ void MoneyFigures::at_banks(const std::vector<std::string>& connectors, const Mo
   for (const std::string& connector : connectors) {
     const MoneyAtBank* found = money.find(connector);
     const Sums in_doubt = found ? found->in_doubt : Sums{};
-    metrics_.unknown(connector, static_cast<std::size_t>(in_doubt.count()));
-    metrics_.waits_for_rail(connector, found ? static_cast<std::size_t>(found->waiting.count()) : 0);
+    metrics_.set(LabelledGauge::unknown, connector, static_cast<std::size_t>(in_doubt.count()));
+    metrics_.set(LabelledGauge::waits_for_rail, connector,
+                 found ? static_cast<std::size_t>(found->waiting.count()) : 0);
     auto& amounts = in_doubt_[connector];
     for (auto& [currency, amount] : amounts) amount = 0;
     for (const Sum& sum : in_doubt.amounts)
@@ -36,7 +37,7 @@ void MoneyFigures::at_banks(const std::vector<std::string>& connectors, const Mo
     if (found && found->oldest_at != 0 && (oldest == 0 || found->oldest_at < oldest))
       oldest = found->oldest_at;
   }
-  metrics_.unknown_oldest(oldest == 0 ? 0 : static_cast<double>(clock_() - oldest) / 1e6);
+  metrics_.set(Gauge::unknown_oldest, oldest == 0 ? 0 : static_cast<double>(clock_() - oldest) / 1e6);
 }
 
 void MoneyFigures::liquidity(const std::vector<LiquidityOutlook>& all) {

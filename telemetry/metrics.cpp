@@ -163,7 +163,6 @@ struct Metrics::Impl {
 
   prometheus::Family<prometheus::Gauge>& build_info =
       gauges("settled_build_info", "Version, commit and schema; always 1");
-  prometheus::Gauge& ready = gauges("settled_ready", "1 while requests are taken").Add({});
 
   Counters<3> payments{counters("settled_payments_total", "Payments over operators of wallets that ended"),
                        {"operator", "type", "state"}};
@@ -186,8 +185,6 @@ struct Metrics::Impl {
   Gauges<2> unknown_amount{
       gauges("settled_unknown_amount", "Money in doubt, in major units, for display only"),
       {"rail", "currency"}};
-  prometheus::Gauge& unknown_oldest =
-      gauges("settled_unknown_oldest_seconds", "Age of the oldest payment in doubt").Add({});
   Gauges<1> waits_for_rail{
       gauges("settled_waiting_for_rail", "Payments that hold their money and wait for the rail"), {"rail"}};
   Gauges<1> held{gauges("settled_held", "1 while people hold the rail"), {"rail"}};
@@ -195,9 +192,6 @@ struct Metrics::Impl {
   Gauges<1> in_flight{gauges("settled_in_flight", "Settlements on their way, by rail"), {"rail"}};
   Gauges<1> room{gauges("settled_room", "Settlements that the rail still takes; 0: its orders are refused"),
                  {"rail"}};
-  prometheus::Gauge& waiting =
-      gauges("settled_waiting", "Orders that hold no funds yet: for a window, for funds, for a person")
-          .Add({});
   Counters<1> failures_ahead{
       counters("settled_failures_ahead_total", "Orders that will fail unless their bank takes them soon"),
       {"rail"}};
@@ -223,18 +217,12 @@ struct Metrics::Impl {
                            {"currency"}};
   Gauges<1> invariants{gauges("settled_invariant_violations", "What the last check of the books found"),
                        {"name"}};
-  prometheus::Gauge& sends_stopped =
-      gauges("settled_sends_stopped", "1 while nothing is sent because the books are not right").Add({});
   prometheus::Gauge& books_checked_at =
       gauges("settled_books_checked_timestamp_seconds", "End of the last check of the books").Add({});
   prometheus::Gauge& books_check_seconds =
       gauges("settled_books_check_seconds", "How long the last check of the books took").Add({});
-  prometheus::Gauge& database_up = gauges("settled_database_up", "1 while the database answers").Add({});
   prometheus::Family<prometheus::Gauge>& certificate_ends =
       gauges("settled_certificate_expiry_timestamp_seconds", "When the certificate of the port ends");
-  prometheus::Gauge& secrets_readable =
-      gauges("settled_secrets_readable", "0 while Vault or a file does not give a secret that is in use")
-          .Add({});
   prometheus::Family<prometheus::Gauge>& job_failing =
       gauges("settled_job_failing", "1 if the last run of this job has failed");
   prometheus::Family<prometheus::Gauge>& concerns =
@@ -269,10 +257,6 @@ struct Metrics::Impl {
       gauges("settled_disk_size_bytes", "Size of the disk that has the data folder").Add({});
   prometheus::Gauge& started_at =
       gauges("process_start_time_seconds", "Start of the process, in seconds since 1970").Add({});
-  prometheus::Gauge& queue_depth =
-      gauges("settled_queue_depth", "HTTP requests that wait for an answer").Add({});
-  prometheus::Gauge& queue_limit =
-      gauges("settled_queue_limit", "Beyond this many requests are refused").Add({});
   prometheus::Counter& shed =
       counters("settled_shed_total", "Requests refused because a queue was full").Add({});
   Counters<1> restarts{counters("settled_restarts_total", "Restarts by supervision"), {"actor"}};
@@ -285,8 +269,6 @@ struct Metrics::Impl {
 
   Gauges<1> reader_lag{
       gauges("settled_event_reader_lag", "Events of the log that a reader does not have yet"), {"reader"}};
-  prometheus::Gauge& nats_failing =
-      gauges("settled_nats_failing", "1 while events cannot be published to NATS").Add({});
   prometheus::Family<prometheus::Gauge>& cluster_owner =
       gauges("settled_cluster_owner", "1 on the node that owns the ledger");
   prometheus::Family<prometheus::Gauge>& cluster_reaches_owner =
@@ -329,6 +311,32 @@ struct Metrics::Impl {
   Gauges<1> breaker{gauges("settled_breaker_state", "0 closed, 1 half open, 2 open"), {"connector"}};
   Counters<1> breaker_trips{counters("settled_breaker_trips_total", "How often the breaker has opened"),
                             {"connector"}};
+
+  const std::map<Gauge, prometheus::Gauge*> plain{
+      {Gauge::ready, &gauges("settled_ready", "1 while requests are taken").Add({})},
+      {Gauge::unknown_oldest,
+       &gauges("settled_unknown_oldest_seconds", "Age of the oldest payment in doubt").Add({})},
+      {Gauge::waiting,
+       &gauges("settled_waiting", "Orders that hold no funds yet: for a window, for funds, for a person")
+            .Add({})},
+      {Gauge::sends_stopped,
+       &gauges("settled_sends_stopped", "1 while nothing is sent because the books are not right").Add({})},
+      {Gauge::database_up, &gauges("settled_database_up", "1 while the database answers").Add({})},
+      {Gauge::secrets_readable,
+       &gauges("settled_secrets_readable", "0 while Vault or a file does not give a secret that is in use")
+            .Add({})},
+      {Gauge::queue_depth, &gauges("settled_queue_depth", "HTTP requests that wait for an answer").Add({})},
+      {Gauge::queue_limit, &gauges("settled_queue_limit", "Beyond this many requests are refused").Add({})},
+      {Gauge::nats_failing,
+       &gauges("settled_nats_failing", "1 while events cannot be published to NATS").Add({})},
+  };
+  const std::map<LabelledGauge, Gauges<1>*> labelled{{LabelledGauge::unknown, &unknown},
+                                                     {LabelledGauge::waits_for_rail, &waits_for_rail},
+                                                     {LabelledGauge::held, &held},
+                                                     {LabelledGauge::open_breaks, &open_breaks},
+                                                     {LabelledGauge::slices_pending, &slices_pending},
+                                                     {LabelledGauge::invariant, &invariants},
+                                                     {LabelledGauge::reader_lag, &reader_lag}};
 };
 
 Metrics::Metrics() : impl_(std::make_unique<Impl>()) { impl_->started_at.SetToCurrentTime(); }
@@ -350,6 +358,11 @@ std::string Metrics::expose_as_standby() const {
   return prometheus::TextSerializer().Serialize(families);
 }
 
+void Metrics::set(Gauge gauge, Figure now) { impl_->plain.at(gauge)->Set(now.value); }
+void Metrics::set(LabelledGauge gauge, std::string_view label, Figure now) {
+  (*impl_->labelled.at(gauge))({label}).Set(now.value);
+}
+
 void Metrics::cluster(const Cluster& now) {
   impl_->cluster_owner.Add({}).Set(now.owns ? 1 : 0);
   impl_->cluster_reaches_owner.Add({}).Set(now.reaches_owner ? 1 : 0);
@@ -367,9 +380,6 @@ void Metrics::build(std::string_view version, std::string_view commit, int schem
             {"schema", std::to_string(schema)}})
       .Set(1);
 }
-
-void Metrics::sends_stopped(bool is) { impl_->sends_stopped.Set(is ? 1 : 0); }
-void Metrics::ready(bool is) { impl_->ready.Set(is ? 1 : 0); }
 
 void Metrics::settlement_ended(std::string_view status, std::string_view currency, double amount_major,
                                double seconds) {
@@ -398,36 +408,17 @@ void Metrics::vostro_balance(std::string_view bank, std::string_view currency, d
   impl_->vostro.set(bank, currency, major);
 }
 
-void Metrics::unknown(std::string_view rail, std::size_t count) {
-  impl_->unknown({rail}).Set(static_cast<double>(count));
-}
 void Metrics::unknown_amount(std::string_view rail, std::string_view currency, double major) {
   impl_->unknown_amount({rail, currency}).Set(major);
 }
 void Metrics::liquidity_to_add(std::string_view bank, std::string_view currency, double major) {
   impl_->liquidity_to_add({bank, currency}).Set(major);
 }
-void Metrics::unknown_oldest(double seconds) { impl_->unknown_oldest.Set(seconds); }
-void Metrics::waits_for_rail(std::string_view rail, std::size_t count) {
-  impl_->waits_for_rail({rail}).Set(static_cast<double>(count));
-}
-void Metrics::held(std::string_view rail, bool is) { impl_->held({rail}).Set(is ? 1 : 0); }
 
-void Metrics::open_breaks(std::string_view kind, std::size_t count) {
-  impl_->open_breaks({kind}).Set(static_cast<double>(count));
-}
-void Metrics::slices_pending(std::string_view currency, std::int64_t count) {
-  impl_->slices_pending({currency}).Set(static_cast<double>(count));
-}
-void Metrics::invariant(std::string_view name, std::int64_t violations) {
-  impl_->invariants({name}).Set(static_cast<double>(violations));
-}
 void Metrics::books_checked(double at, double seconds) {
   impl_->books_checked_at.Set(at);
   impl_->books_check_seconds.Set(seconds);
 }
-void Metrics::database_up(bool is) { impl_->database_up.Set(is ? 1 : 0); }
-void Metrics::secrets_readable(bool are) { impl_->secrets_readable.Set(are ? 1 : 0); }
 void Metrics::concerns(std::string_view kind, std::string_view severity, std::int64_t count) {
   impl_->concerns.Add({{"kind", std::string(kind)}, {"severity", std::string(severity)}})
       .Set(static_cast<double>(count));
@@ -455,7 +446,6 @@ void Metrics::rail_load(std::string_view rail, std::size_t in_flight, std::size_
   impl_->in_flight({rail}).Set(static_cast<double>(in_flight));
   impl_->room({rail}).Set(static_cast<double>(room));
 }
-void Metrics::waiting(std::size_t orders) { impl_->waiting.Set(static_cast<double>(orders)); }
 void Metrics::failure_ahead(std::string_view rail) { impl_->failures_ahead({rail}).Increment(); }
 
 void Metrics::committed(std::size_t orders, double seconds, double oldest_waited, std::size_t waiting) {
@@ -464,8 +454,6 @@ void Metrics::committed(std::size_t orders, double seconds, double oldest_waited
   impl_->oldest_waited.Observe(oldest_waited);
   impl_->waiting_requests.Observe(static_cast<double>(waiting));
 }
-void Metrics::queue_depth(std::size_t waiting) { impl_->queue_depth.Set(static_cast<double>(waiting)); }
-void Metrics::queue_limit(std::size_t limit) { impl_->queue_limit.Set(static_cast<double>(limit)); }
 void Metrics::shed() { impl_->shed.Increment(); }
 void Metrics::restarted(std::string_view actor) { impl_->restarts({actor}).Increment(); }
 void Metrics::supervised(std::string_view actor) { impl_->restarts({actor}); }
@@ -489,12 +477,6 @@ void Metrics::connector_failed(std::string_view connector, std::string_view erro
 }
 
 void Metrics::webhook_call(std::string_view state) { impl_->webhook_calls({state}).Increment(); }
-
-void Metrics::reader_lag(std::string_view reader, std::int64_t events) {
-  impl_->reader_lag({reader}).Set(static_cast<double>(events));
-}
-
-void Metrics::nats_failing(bool is) { impl_->nats_failing.Set(is ? 1 : 0); }
 
 void Metrics::hub_event(std::string_view kind) { impl_->hub_events({kind}).Increment(); }
 void Metrics::hub_reachable(bool is) { impl_->hub_reachable({"mojaloop"}).Set(is ? 1 : 0); }

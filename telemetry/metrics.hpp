@@ -6,12 +6,35 @@
 // these accounts.
 #pragma once
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace settled {
+
+// Gauges without a label, and with one. metrics.cpp says what each one means.
+enum class Gauge : std::uint8_t {
+  ready,
+  sends_stopped,
+  unknown_oldest,
+  database_up,
+  secrets_readable,
+  waiting,
+  queue_depth,
+  queue_limit,
+  nats_failing
+};
+enum class LabelledGauge : std::uint8_t {
+  unknown,
+  waits_for_rail,
+  held,
+  open_breaks,
+  slices_pending,
+  invariant,
+  reader_lag
+};
 
 class Metrics {
  public:
@@ -27,8 +50,16 @@ class Metrics {
   /// Only what is about this process and its cluster. The figures of the ledger are the owner's.
   std::string expose_as_standby() const;
 
+  /// A count, a flag or seconds.
+  struct Figure {
+    template <class Number>
+    requires std::is_arithmetic_v<Number> Figure(Number number) : value(static_cast<double>(number)) {}
+    double value;
+  };
+  void set(Gauge gauge, Figure now);
+  void set(LabelledGauge gauge, std::string_view label, Figure now);
+
   void build(std::string_view version, std::string_view commit, int schema);
-  void ready(bool is);
 
   /// A settlement became final, `seconds` after it was received. The sum of amounts is a double in major
   /// units, for display only. The exact amounts are in the ledger.
@@ -44,32 +75,17 @@ class Metrics {
   void nostro_balance(std::string_view bank, std::string_view currency, double major);
   void vostro_balance(std::string_view bank, std::string_view currency, double major);
 
-  /// Payments in doubt at a rail, their sum in major units for display only, and the age of the oldest one at
-  /// any rail.
-  void unknown(std::string_view rail, std::size_t count);
+  /// In major units, for display only.
   void unknown_amount(std::string_view rail, std::string_view currency, double major);
-  void unknown_oldest(double seconds);
   void liquidity_to_add(std::string_view bank, std::string_view currency, double major);
-  /// Payments that hold their money and wait for this rail.
-  void waits_for_rail(std::string_view rail, std::size_t count);
-  /// People hold this rail: nothing is sent over it.
-  void held(std::string_view rail, bool is);
-  /// Settlements in flight on a rail, and how many more it takes. `waiting` counts orders without a hold.
+  /// Settlements in flight on a rail, and how many more it takes.
   void rail_load(std::string_view rail, std::size_t in_flight, std::size_t room);
-  void waiting(std::size_t orders);
   /// An order that waits for its bank will fail if the bank does not take it soon.
   void failure_ahead(std::string_view rail);
 
-  /// How many violations of one ledger rule there are, and whether sends are stopped because of them.
-  void open_breaks(std::string_view kind, std::size_t count);
-  void slices_pending(std::string_view currency, std::int64_t count);
-  void invariant(std::string_view name, std::int64_t violations);
-  void sends_stopped(bool is);
   /// A check of the books has ended at `at` (seconds since 1970). It took `seconds`.
   void books_checked(double at, double seconds);
 
-  void database_up(bool is);
-  void secrets_readable(bool are);
   void job_failing(const std::string& name, bool is);
   void concerns(std::string_view kind, std::string_view severity, std::int64_t count);
   /// Of the disk that has the data folder.
@@ -80,8 +96,6 @@ class Metrics {
   /// One group commit of the ledger writer. `oldest_waited`: how many seconds its oldest request had waited.
   /// `waiting`: requests that wait for the next commit.
   void committed(std::size_t orders, double seconds, double oldest_waited, std::size_t waiting);
-  void queue_depth(std::size_t waiting);
-  void queue_limit(std::size_t limit);
   /// A request was refused because a queue is full.
   void shed();
   void restarted(std::string_view actor);
@@ -112,8 +126,6 @@ class Metrics {
 
   /// One call to a receiver. `state` is that of its delivery afterwards.
   void webhook_call(std::string_view state);
-  void reader_lag(std::string_view reader, std::int64_t events);
-  void nats_failing(bool is);
 
   struct Cluster {
     bool owns = false, reaches_owner = false, has_trouble = false;

@@ -57,7 +57,7 @@ void start_ledger(PartContext& context) {
                          .owner = context.owner,
                          .on_database =
                              [&context](bool up, const std::string& why) {
-                               context.metrics.database_up(up);
+                               context.metrics.set(Gauge::database_up, up);
                                context.ledger_trouble.set(up ? "" : "the database is away: " + why);
                                if (!up) log_warning("ledger_waits", {{"why", why}});
                                if (up) log_info("ledger_writes_again");
@@ -68,7 +68,7 @@ void start_ledger(PartContext& context) {
                          .keep_waiting = [&context] { return context.goes_on(); },
                          // Another process writes to the ledger now, so our state in memory may be wrong.
                          .on_fenced = [&context](const std::string& why) { context.books.lose(why); }};
-  context.metrics.slices_pending(Currency().code(), 0);
+  context.metrics.set(LabelledGauge::slices_pending, Currency().code(), 0);
   const bool production = has_production_rules(context.config.environment);
   LedgerWriterSettings settings{
       .make_store = [store] { return make_pg_ledger_store(store); },
@@ -119,10 +119,13 @@ void start_ledger(PartContext& context) {
             context.books.saw(all);
             context.records.set(all);
           },
-      .on_breaks = [&context](std::string_view kind,
-                              std::size_t open) { context.metrics.open_breaks(kind, open); },
-      .on_slices = [&context](Currency currency,
-                              std::int64_t open) { context.metrics.slices_pending(currency.code(), open); },
+      .on_breaks = [&context](
+                       std::string_view kind,
+                       std::size_t open) { context.metrics.set(LabelledGauge::open_breaks, kind, open); },
+      .on_slices =
+          [&context](Currency currency, std::int64_t open) {
+            context.metrics.set(LabelledGauge::slices_pending, currency.code(), open);
+          },
       .on_refused =
           [](const std::string& why) {
             log_warning("request_refused_by_database", {{"why", why}});
@@ -198,7 +201,7 @@ void start_figures(PartContext& context) {
       .on_money = [=](const MoneyAtBanks& money) { money_figures->at_banks(connectors(), money); },
       .on_load =
           [&context](const HealthReport& intake) {
-            context.metrics.waiting(static_cast<std::size_t>(intake.waiting));
+            context.metrics.set(Gauge::waiting, static_cast<std::size_t>(intake.waiting));
             for (const RailLoad& rail : intake.rails)
               context.metrics.rail_load(rail.connector, static_cast<std::size_t>(rail.in_flight),
                                         static_cast<std::size_t>(rail.room));
@@ -206,8 +209,9 @@ void start_figures(PartContext& context) {
       .on_look =
           [&context, connectors] {
             for (const auto& connector : connectors())
-              context.metrics.held(connector, context.connectors.registry.find(connector) &&
-                                                  !context.connectors.holds.why_held(connector).empty());
+              context.metrics.set(LabelledGauge::held, connector,
+                                  context.connectors.registry.find(connector) &&
+                                      !context.connectors.holds.why_held(connector).empty());
             show_setups_in_metrics(context);
             if (context.process.certificate && !context.node) context.process.certificate->look();
             std::error_code unreadable;

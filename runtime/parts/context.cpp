@@ -8,11 +8,12 @@ PartContext::PartContext(Process& in, std::string as_owner, Node* of_node)
     : process(in),
       node(of_node),
       owner(std::move(as_owner)),
-      books(process.books_seen, {.on_sends_stopped = [this](bool stopped) { metrics.sends_stopped(stopped); },
-                                 .on_lost =
-                                     [this] {
-                                       if (!node) process.end_process(EX_UNAVAILABLE);
-                                     }}),
+      books(process.books_seen,
+            {.on_sends_stopped = [this](bool stopped) { metrics.set(Gauge::sends_stopped, stopped); },
+             .on_lost =
+                 [this] {
+                   if (!node) process.end_process(EX_UNAVAILABLE);
+                 }}),
       // A process that has lost the ledger must not take it over again while it ends.
       supervision(process, {.may_restart = [this] { return !books.lost(); },
                             .on_restart =

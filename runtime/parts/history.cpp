@@ -117,7 +117,8 @@ void start_scheduler(PartContext& context) {
   settings.believed = [&context] { return context.believed.now(); };
   settings.on_unchecked = [&context](const std::string& why) { context.books.unchecked(why); };
   settings.on_invariants = [&context](const InvariantReport& report) {
-    for (const auto& one : report.invariants) context.metrics.invariant(one.name, one.violations);
+    for (const auto& one : report.invariants)
+      context.metrics.set(LabelledGauge::invariant, one.name, one.violations);
     context.metrics.books_checked(static_cast<double>(report.at) / 1e6, report.seconds);
     context.books.checked(report);
   };

@@ -59,11 +59,11 @@ std::vector<ApiKey> configured_keys(const std::string& api_key, const std::strin
 
 /// Runs on a thread of the port, so it must not wait. FIGURES has read the values of the database before.
 std::string exposition(PartContext& context) {
-  context.metrics.queue_depth(context.front->pending());
+  context.metrics.set(Gauge::queue_depth, context.front->pending());
   for (std::size_t i = 0; i < LogReaders::names.size(); ++i)
-    context.metrics.reader_lag(LogReaders::names.at(i),
-                               context.log_readers.lag_of(context.log_readers.get(i)));
-  context.metrics.nats_failing(!context.log_readers.get(LogReaders::nats).trouble.empty());
+    context.metrics.set(LabelledGauge::reader_lag, LogReaders::names.at(i),
+                        context.log_readers.lag_of(context.log_readers.get(i)));
+  context.metrics.set(Gauge::nats_failing, !context.log_readers.get(LogReaders::nats).trouble.empty());
   if (context.process.certificate)
     context.metrics.certificate_ends(
         static_cast<double>(context.process.certificate->now().certificate.ends_at) / 1e6);
@@ -165,7 +165,7 @@ void make_front(PartContext& context) {
     settings.pass_on = std::bind_front(&Node::pass_on, context.node);
     settings.knows_all_keys = std::bind_front(&Node::knows_all_keys, context.node);
   }
-  context.metrics.queue_limit(settings.front_limits.pending_max);
+  context.metrics.set(Gauge::queue_limit, settings.front_limits.pending_max);
   context.front = std::make_shared<Front>(context.supervision.system(), std::move(settings));
 }
 

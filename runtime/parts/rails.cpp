@@ -228,7 +228,7 @@ void start_intake(PartContext& context) {
             log_error("settlement_parked", {{"settlement", id.text()}, {"why", why}});
           },
       .on_ended = [&context](const Settlement& s) { tell_end(context, s); },
-      .on_ready = [&context] { context.metrics.ready(true); },
+      .on_ready = [&context] { context.metrics.set(Gauge::ready, true); },
       .on_recovered =
           [](const RecoveryReport& report) {
             log_info("recovered", {{"in_flight_at_start", report.taken_up},

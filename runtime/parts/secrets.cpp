@@ -62,7 +62,7 @@ void start_secret_watch(PartContext& context) {
                                         {context.process.replica_url, context.config.cluster.replica}},
                           .current_url = std::bind_front(&Process::current_url_of, &context.process),
                           .on_trouble = [&context](const std::string& why) {
-                            context.metrics.secrets_readable(why.empty());
+                            context.metrics.set(Gauge::secrets_readable, why.empty());
                             if (why == context.process.secrets_trouble.get()) return;
                             context.process.secrets_trouble.set(why);
                             if (why.empty()) return log_info("secrets_read_again");

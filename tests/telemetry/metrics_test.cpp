@@ -19,7 +19,7 @@ void check_line(const Metrics& metrics, const std::string& line) {
 BOOST_AUTO_TEST_CASE(every_event_appears_under_its_name) {
   Metrics m;
   m.build("0.1.0", "abc", 40);
-  m.ready(true);
+  m.set(Gauge::ready, true);
   m.settlement_ended("COMPLETED", "XOF", 50000, 0.5);
   m.settlement_ended("ROLLED_BACK", "XOF", 7, 0.1);
   m.payment_ended("MTN-GH", "collection", "CONFIRMED");
@@ -27,19 +27,19 @@ BOOST_AUTO_TEST_CASE(every_event_appears_under_its_name) {
   m.reconciliation_discrepancy();
   m.nostro_balance("BKOAGHAC", "GHS", 12.5);
   m.vostro_balance("BKOACIAB", "XOF", 100);
-  m.unknown("b1", 3);
+  m.set(LabelledGauge::unknown, "b1", 3);
   m.unknown_amount("b1", "XOF", 5000);
-  m.unknown_oldest(41);
-  m.waits_for_rail("b1", 5);
-  m.held("b1", true);
+  m.set(Gauge::unknown_oldest, 41);
+  m.set(LabelledGauge::waits_for_rail, "b1", 5);
+  m.set(LabelledGauge::held, "b1", true);
   m.books_checked(1800000000, 0.25);
-  m.database_up(true);
+  m.set(Gauge::database_up, true);
   m.disk(1e9, 4e9);
   m.supervised("intake");
   m.spans_dropped(6);
   m.committed(100, 0.004, 0.002, 3);
-  m.queue_depth(7);
-  m.queue_limit(4096);
+  m.set(Gauge::queue_depth, 7);
+  m.set(Gauge::queue_limit, 4096);
   m.shed();
   m.restarted("connector");
   m.http_request("/api/v1/settlements/{id}", "GET", 200, 0.002);
