@@ -1,4 +1,5 @@
 // settlectl connector certify.
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/connectors/connector_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/banks/connectors.hpp"
@@ -26,16 +27,21 @@ std::string calls_of(const json& one) {
 }
 
 void print_certification(const json& report) {
-  Table cases({say_connector("head_case"), say_connector("head_result"), say_connector("head_believed"),
-               say_connector("head_true"), say_connector("head_sent")});
-  for (const json& one : report.at("cases"))
-    cases.add({text(one, "name"),
-               one.contains("finding") ? coloured("failed: " + text(one, "finding"), Colour::red)
-                                       : text(one, "result"),
-               text(one, "believed"),
-               one.contains("executions") ? in_own(say_connector("paid_times", text(one, "executions"))) : "",
-               calls_of(one)});
-  cases.print();
+  print_table(report.at("cases"),
+              {{say_connector("head_case"), "name"},
+               {say_connector("head_result"),
+                [](const json& one) {
+                  return one.contains("finding") ? coloured("failed: " + text(one, "finding"), Colour::red)
+                                                 : text(one, "result");
+                }},
+               {say_connector("head_believed"), "believed"},
+               {say_connector("head_true"),
+                [](const json& one) {
+                  return one.contains("executions")
+                             ? in_own(say_connector("paid_times", text(one, "executions")))
+                             : "";
+                }},
+               {say_connector("head_sent"), calls_of}});
   std::puts("");
   for (const json& one : report.at("capabilities")) {
     const auto declared = text(one, "name") + " = " + text(one, "declared");

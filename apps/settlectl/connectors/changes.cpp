@@ -1,4 +1,5 @@
 // settlectl connector types, add, set, remove, profile. Each change waits for a second person.
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/connectors/connector_commands.hpp"
 #include "apps/settlectl/operating/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -95,14 +96,15 @@ void list_types(const Context& context, ApiClient& client, const ChangeFlags& o)
     for (const json& type : types) print(verbatim(context.json ? dumped(type) : text(type, "type")));
     return;
   }
-  Table table({say_connector("head_setting"), say_connector("head_default"), say_connector("head_allowed")});
-  for (const json& key : one->at("settings"))
-    table.add({text(key, "name"),
-               key.at("required") == true ? in_own(say_connector("setting_needed"))
-                                          : setting_text(key.at("default")),
-               text(key, "allowed")});
   if (context.json) return print(verbatim(dumped(*one)));
-  table.print();
+  print_table(one->at("settings"), {{say_connector("head_setting"), "name"},
+                                    {say_connector("head_default"),
+                                     [](const json& key) {
+                                       return key.at("required") == true
+                                                  ? in_own(say_connector("setting_needed"))
+                                                  : setting_text(key.at("default"));
+                                     }},
+                                    {say_connector("head_allowed"), "allowed"}});
 }
 
 void bank_profile(const Context& context, ApiClient& client, const ChangeFlags& o) {
@@ -118,14 +120,14 @@ void bank_profile(const Context& context, ApiClient& client, const ChangeFlags& 
   }
   const std::vector<json> all =
       o.name.empty() ? fetch(client, "/api/v1/bank-profiles").at("data") : json::array({fetch(client, path)});
-  Table table({"BIC", heading("col_name"), say_connector("head_status"), "supported_rails", "currencies",
-               "connectors"});
-  for (const json& one : all)
-    table.add({text(one, "bic"), text(one, "name"), text(one, "status"),
-               setting_text(one.at("supported_rails")), setting_text(one.at("currencies")),
-               setting_text(one.at("connectors"))});
   if (context.json) return print_json(all);
-  table.print();
+  print_table(all,
+              {{"BIC", "bic"},
+               {heading("col_name"), "name"},
+               {say_connector("head_status"), "status"},
+               {"supported_rails", [](const json& one) { return setting_text(one.at("supported_rails")); }},
+               {"currencies", [](const json& one) { return setting_text(one.at("currencies")); }},
+               {"connectors", [](const json& one) { return setting_text(one.at("connectors")); }}});
 }
 }  // namespace
 

@@ -93,17 +93,18 @@ int show_logs(const Context& context, const ConnectorFlags& o) {
 int show_stats(const Context& context, const ConnectorFlags& o) {
   ApiClient client(context);
   const auto stats = fetch(client, connector_path(o.name) + "/stats");
-  Table table({say_connector("head_operation"), heading("col_since"), right(say_connector("head_calls")),
-               right(say_connector("head_failures")), right("p50 ms"), right("p95 ms"),
-               heading("col_state")});
-  for (const json& one : stats.at("operations"))
-    table.add({text(one, "operation"), moment(one, "since"), text(one, "calls"), text(one, "failures"),
-               text(one, "p50_ms"), text(one, "p95_ms"),
-               text(stats.at("breakers"), text(one, "operation").c_str())});
   if (context.json)
     print(verbatim(dumped(stats)));
   else
-    table.print();
+    print_table(stats.at("operations"), {{say_connector("head_operation"), "operation"},
+                                         {heading("col_since"), "since", moment},
+                                         {right(say_connector("head_calls")), "calls"},
+                                         {right(say_connector("head_failures")), "failures"},
+                                         {right("p50 ms"), "p50_ms"},
+                                         {right("p95 ms"), "p95_ms"},
+                                         {heading("col_state"), [&](const json& one) {
+                                            return text(stats.at("breakers"), text(one, "operation").c_str());
+                                          }}});
   return exit_ok;
 }
 }  // namespace

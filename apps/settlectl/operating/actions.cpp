@@ -154,18 +154,22 @@ int list_held(const Context& context) {
     print(say_ctl("ctl_none_held"));
     return exit_ok;
   }
-  Table table({heading("col_settlement"), right(heading("col_amount")), heading("col_from"),
-               heading("col_to"), heading("col_since"), heading("col_until"), heading("col_asked_for"),
-               heading("col_why")});
   // Of a payment the number says more than its operator.
   const auto party = [](const json& h, const char* number, const char* bank) {
     return text(h, text(h, number).empty() ? bank : number);
   };
-  for (const auto& h : held)
-    table.add({text(h, "settlement"), money(h), party(h, "payer_msisdn", "from_bank"),
-               party(h, text(h, "beneficiary").empty() ? "payee_msisdn" : "beneficiary", "to_bank"),
-               moment(h, "created_at"), moment(h, "expires_at"), text(h, "action"), text(h, "why")});
-  table.print();
+  print_table(held,
+              {{heading("col_settlement"), "settlement"},
+               {right(heading("col_amount")), money},
+               {heading("col_from"), [&](const json& h) { return party(h, "payer_msisdn", "from_bank"); }},
+               {heading("col_to"),
+                [&](const json& h) {
+                  return party(h, text(h, "beneficiary").empty() ? "payee_msisdn" : "beneficiary", "to_bank");
+                }},
+               {heading("col_since"), "created_at", moment},
+               {heading("col_until"), "expires_at", moment},
+               {heading("col_asked_for"), "action"},
+               {heading("col_why"), "why"}});
   print_err(say_ctl("ctl_how_to_decide"));
   return exit_ok;
 }

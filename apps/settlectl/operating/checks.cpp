@@ -1,5 +1,6 @@
 // settlectl invariants, jobs, recovery: the service's own checks and jobs.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -29,13 +30,14 @@ int invariants(const Context& context) {
     print(failure.empty() ? say_ctl("ctl_not_checked") : say_ctl("ctl_could_not_check", failure));
     return code;
   }
-  Table table({heading("col_invariant"), right("violations"), heading("col_example")});
-  for (const auto& each : report.value("invariants", json::array())) {
-    const bool holds = text(each, "violations") == "0";
-    table.add({coloured(text(each, "name"), holds ? Colour::plain : Colour::red), text(each, "violations"),
-               text(each, "example")});
-  }
-  table.print();
+  print_table(report.value("invariants", json::array()),
+              {{heading("col_invariant"),
+                [](const json& each) {
+                  return coloured(text(each, "name"),
+                                  text(each, "violations") == "0" ? Colour::plain : Colour::red);
+                }},
+               {right("violations"), "violations"},
+               {heading("col_example"), "example"}});
   const auto verdict = !ok->get<bool>() ? coloured(say_ctl("ctl_rules_broken"), Colour::red)
                        : now            ? coloured(say_ctl("ctl_rules_hold"), Colour::green)
                                         : coloured(say_ctl("ctl_rules_held"), Colour::yellow);
@@ -48,19 +50,24 @@ int invariants(const Context& context) {
 }
 
 void print_jobs(const json& jobs) {
-  Table table({heading("col_job"), right(heading("col_every")), heading("col_last_run"), "",
-               right(heading("col_runs")), heading("col_result"), heading("col_purpose")});
-  for (const auto& job : jobs) {
-    const auto ok = job.find("last_ok");
-    const bool failed = ok != job.end() && ok->is_boolean() && !ok->get<bool>();
-    table.add({text(job, "name"), age(job.value("every_seconds", json())),
-               job.value("running", false)         ? in_own(say_ctl("ctl_job_running"))
-               : moment(job, "last_ended").empty() ? in_own(say_ctl("ctl_never"))
-                                                   : moment(job, "last_ended"),
-               failed ? coloured(say_ctl("ctl_job_failed"), Colour::red) : "", text(job, "runs"),
-               text(job, "last_result"), text(job, "purpose")});
-  }
-  table.print();
+  print_table(
+      jobs,
+      {{heading("col_job"), "name"},
+       {right(heading("col_every")), [](const json& job) { return age(job.value("every_seconds", json())); }},
+       {heading("col_last_run"),
+        [](const json& job) {
+          return job.value("running", false)         ? in_own(say_ctl("ctl_job_running"))
+                 : moment(job, "last_ended").empty() ? in_own(say_ctl("ctl_never"))
+                                                     : moment(job, "last_ended");
+        }},
+       {"",
+        [](const json& job) {
+          return job.value("last_ok", json()) == false ? coloured(say_ctl("ctl_job_failed"), Colour::red)
+                                                       : "";
+        }},
+       {right(heading("col_runs")), "runs"},
+       {heading("col_result"), "last_result"},
+       {heading("col_purpose"), "purpose"}});
 }
 
 int list_jobs(const Context& context) {

@@ -2,6 +2,7 @@
 #include "text/catalogue/office.hpp"
 
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/history.hpp"
@@ -30,14 +31,12 @@ std::vector<json> first_page(const Context& context, const std::string& path, co
   return fetch(client, path + query_from(given)).at("data");
 }
 
-int print_items(const Context& context, const std::vector<json>& items, const std::vector<Column>& columns,
-                std::vector<std::string> (*cells)(const json&)) {
-  Table table(columns);
-  for (const json& item : items) table.add(cells(item));
+int print_items(const Context& context, const std::vector<json>& items,
+                const std::vector<ListColumn>& columns) {
   if (context.json)
     print_json(items);
   else
-    table.print();
+    print_table(items, columns);
   return exit_ok;
 }
 
@@ -49,17 +48,13 @@ int show_activity(const Context& context, Parameters& given) {
   if (given["format"].empty())
     return print_items(
         context, first_page(context, "/api/v1/activity", given),
-        {say_office("export_time"), say_office("export_type"), say_office("export_payer"),
-         say_office("export_payee"), right(say_office("export_amount")), say_office("export_outcome"), "ID"},
-        [](const json& one) {
-          return std::vector{moment(one, "created_at"),
-                             text(one, "type"),
-                             name_or(one.at("payer"), "id"),
-                             name_or(one.at("payee"), "id"),
-                             money(one),
-                             text(one, "outcome"),
-                             text(one, "id")};
-        });
+        {{say_office("export_time"), "created_at", moment},
+         {say_office("export_type"), "type"},
+         {say_office("export_payer"), [](const json& one) { return name_or(one.at("payer"), "id"); }},
+         {say_office("export_payee"), [](const json& one) { return name_or(one.at("payee"), "id"); }},
+         {right(say_office("export_amount")), money},
+         {say_office("export_outcome"), "outcome"},
+         {"ID", "id"}});
   ApiClient client(context);
   const auto answer =
       client.stream("/api/v1/activity/export" + query_from(given), "", [](std::string_view bytes) {
@@ -72,42 +67,39 @@ int show_activity(const Context& context, Parameters& given) {
 
 int show_overview(const Context& context, Parameters& given) {
   return print_items(context, first_page(context, "/api/v1/overview", given),
-                     {right(say_office("export_amount")), right(say_office("export_fee")),
-                      right(say_office("activity_succeeded")), right(say_office("activity_failed")),
-                      right(say_office("activity_pending"))},
-                     [](const json& one) {
-                       return std::vector{money(one), grouped(text(one, "fees")), text(one, "succeeded"),
-                                          text(one, "failed"), text(one, "open")};
-                     });
+                     {{right(say_office("export_amount")), money},
+                      {right(say_office("export_fee")), "fees", figure},
+                      {right(say_office("activity_succeeded")), "succeeded"},
+                      {right(say_office("activity_failed")), "failed"},
+                      {right(say_office("activity_pending")), "open"}});
 }
 
 int show_liquidity(const Context& context, Parameters&) {
   ApiClient client(context);
   const auto all = all_pages(client, "/api/v1/liquidity?limit=200");
-  print_items(context, all,
-              {say_office("outlook_account"), right(say_office("outlook_available")),
-               right(say_office("outlook_queued")), right(say_office("outlook_scheduled")),
-               say_office("outlook_dry"), right(say_office("outlook_add")), say_office("outlook_by")},
-              [](const json& one) {
-                const json& account = one.at("account");
-                return std::vector{name_or(account, "bank"),
-                                   grouped(text(account, "available")) + ' ' + text(account, "currency"),
-                                   grouped(text(one, "queued")),
-                                   grouped(text(one, "scheduled")),
-                                   moment(one, "runs_dry_at"),
-                                   grouped(text(one, "to_add")),
-                                   coloured(moment(one, "add_by"),
-                                            one.at("state") == "urgent" ? Colour::red : Colour::plain)};
-              });
+  print_items(
+      context, all,
+      {{say_office("outlook_account"), [](const json& one) { return name_or(one.at("account"), "bank"); }},
+       {right(say_office("outlook_available")),
+        [](const json& one) {
+          const json& account = one.at("account");
+          return grouped(text(account, "available")) + ' ' + text(account, "currency");
+        }},
+       {right(say_office("outlook_queued")), "queued", figure},
+       {right(say_office("outlook_scheduled")), "scheduled", figure},
+       {say_office("outlook_dry"), "runs_dry_at", moment},
+       {right(say_office("outlook_add")), "to_add", figure},
+       {say_office("outlook_by"), [](const json& one) {
+          return coloured(moment(one, "add_by"), one.at("state") == "urgent" ? Colour::red : Colour::plain);
+        }}});
   return !all.empty() && all.front().at("state") == "urgent" ? exit_failed : exit_ok;
 }
 
 int show_balances(const Context& context, Parameters& given) {
   const auto path = "/api/v1/accounts/" + percent_encoded(given.extract("ACCOUNT").mapped()) + "/balances";
-  return print_items(context, first_page(context, path, given),
-                     {say_office("export_time"), right(say_office("export_amount"))}, [](const json& one) {
-                       return std::vector{moment(one, "at"), grouped(text(one, "balance"))};
-                     });
+  return print_items(
+      context, first_page(context, path, given),
+      {{say_office("export_time"), "at", moment}, {right(say_office("export_amount")), "balance", figure}});
 }
 
 int show_audit(const Context& context, Parameters& given) {
@@ -125,11 +117,11 @@ int show_preview(const Context& context, Parameters&) {
   ApiClient client(context);
   const auto found = parsed(
       client.post(is_payout ? "/api/v1/payouts/preview" : "/api/v1/payments/preview", order), client.url());
-  return print_items(context, found.at("route"),
-                     {say_office("preview_route"), right(say_office("export_amount"))}, [](const json& one) {
-                       return std::vector{text(one, "bank") + " (" + text(one, "connector") + ')',
-                                          grouped(text(one, "amount"))};
-                     });
+  return print_items(
+      context, found.at("route"),
+      {{say_office("preview_route"),
+        [](const json& one) { return text(one, "bank") + " (" + text(one, "connector") + ')'; }},
+       {right(say_office("export_amount")), "amount", figure}});
 }
 
 /// An option in capitals is a required word.

@@ -1,5 +1,6 @@
 // settlectl status without an id, find, report: what people at the desk ask first.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/operating/signatures.hpp"
@@ -266,11 +267,13 @@ int find(const Context& context, const StatusFlags& o) {
   }
   if (things.empty()) print_line(say_ctl("ctl_nothing_found", wanted));
   if (!things.empty()) {
-    Table table({"id", say_ctl("ctl_status"), say_ctl("ctl_when"), say_ctl("ctl_what")});
-    for (const auto& thing : things)
-      table.add({text(thing, "id"), shown_status(text(thing, "status")), local(text(thing, "at")),
-                 text(thing, "title") + " (" + text(thing, "matched") + ')'});
-    table.print();
+    print_table(
+        things,
+        {{"id", "id"},
+         {say_ctl("ctl_status"), [](const json& thing) { return shown_status(text(thing, "status")); }},
+         {say_ctl("ctl_when"), [](const json& thing) { return local(text(thing, "at")); }},
+         {say_ctl("ctl_what"),
+          [](const json& thing) { return text(thing, "title") + " (" + text(thing, "matched") + ')'; }}});
   }
   if (found.value("more", false)) print_line(say_ctl("ctl_find_more"));
   return things.empty() ? exit_failed : exit_ok;

@@ -104,21 +104,26 @@ int cancel_payout(const Context& context, ApiClient& client, const PayoutFlags& 
   return text(payout, "status") == "CANCELLED" ? exit_ok : exit_failed;
 }
 
-int print_list(const Context& context, const std::vector<json>& items,
+int print_with(const Context& context, const std::vector<json>& items,
                void (*print_all)(const std::vector<json>&)) {
-  context.json ? print_json(items) : items.empty() ? print(say_ctl("ctl_empty_list")) : print_all(items);
+  if (context.json)
+    print_json(items);
+  else if (items.empty())
+    print(say_ctl("ctl_empty_list"));
+  else
+    print_all(items);
   return exit_ok;
 }
 
 int payout_timeline(const Context& context, ApiClient& client, const PayoutFlags& o) {
-  return print_list(context, all_pages(client, o.path() + "/timeline?limit=200"),
+  return print_with(context, all_pages(client, o.path() + "/timeline?limit=200"),
                     [](const std::vector<json>& events) { std::ranges::for_each(events, print_event); });
 }
 
 int list_payouts(const Context& context, ApiClient& client, const PayoutFlags& o) {
   std::string path = "/api/v1/payouts?limit=200";
   for (const auto& [name, value] : o.fields) path += filter(name, value);
-  return print_list(context, all_pages(client, path, o.limit), [](const std::vector<json>& payouts) {
+  return print_with(context, all_pages(client, path, o.limit), [](const std::vector<json>& payouts) {
     print_table(payouts,
                 {{"id", "id"},
                  {right(heading("col_amount")), money},
@@ -130,7 +135,7 @@ int list_payouts(const Context& context, ApiClient& client, const PayoutFlags& o
 }
 
 int list_dead_letters(const Context& context, ApiClient& client, const PayoutFlags& o) {
-  return print_list(context, all_pages(client, "/api/v1/dead-letters?limit=200", o.limit), print_slices);
+  return print_with(context, all_pages(client, "/api/v1/dead-letters?limit=200", o.limit), print_slices);
 }
 
 CLI::Option* add_field(CLI::App* c, const char* flag, std::map<std::string, std::string>& into,

@@ -84,12 +84,11 @@ int list(const Context& context, const std::string& kind) {
 
 int list_participants(const Context& context) {
   if (context.json) return list(context, "participant");
-  Table table({"participant", heading("col_kind"), "BIC", heading("col_name")});
-  for (const json& one : records(context, "participant")) {
-    const auto& value = one.at("value");
-    table.add({text(one, "name"), text(value, "kind"), text(value, "bic"), text(value, "name")});
-  }
-  table.print();
+  print_table(records(context, "participant"),
+              {{"participant", "name"},
+               {heading("col_kind"), [](const json& one) { return text(one.at("value"), "kind"); }},
+               {"BIC", [](const json& one) { return text(one.at("value"), "bic"); }},
+               {heading("col_name"), [](const json& one) { return text(one.at("value"), "name"); }}});
   return exit_ok;
 }
 

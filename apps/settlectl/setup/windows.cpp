@@ -1,5 +1,6 @@
 // settlectl windows, calendars, banks: the rules that operators change while the service runs.
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -238,12 +239,13 @@ int drop_holiday(const Context& context, const WindowFlags& o) {
 }
 
 void print_banks(const std::vector<json>& banks) {
-  Table table({heading("col_bank"), heading("col_status"), heading("col_name")});
-  for (const auto& b : banks) {
-    const auto status = text(b, "status");
-    table.add({text(b, "bic"), status == "active" ? status : coloured(status, Colour::red), text(b, "name")});
-  }
-  table.print();
+  print_table(banks, {{heading("col_bank"), "bic"},
+                      {heading("col_status"),
+                       [](const json& b) {
+                         return coloured(text(b, "status"),
+                                         text(b, "status") == "active" ? Colour::plain : Colour::red);
+                       }},
+                      {heading("col_name"), "name"}});
 }
 
 int list_banks(const Context& context) {

@@ -1,4 +1,5 @@
 // settlectl statement: brings the files of banks to the server, and shows what it has.
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/statements/sheet_terminal.hpp"
 #include "apps/settlectl/statements/statement_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -29,19 +30,21 @@ struct FileFlags {
 std::string path_of_file(const FileFlags& o) { return std::string(files_path) + '/' + percent_encoded(o.id); }
 
 void print_statements_of(const json& file) {
-  Table table({say_proof("col_our_account"), "format", say_proof("col_number"), say_proof("item_date"),
-               right(say_proof("col_opening")), right(say_proof("col_lines")),
-               right(say_proof("col_closing")), heading("col_currency"), right(say_statement("head_credits")),
-               right(say_statement("head_debits"))});
   const auto sum = [](const json& one, const char* amount, const char* count) {
     return grouped(text(one, amount)) + (one.contains(count) ? " (" + grouped(text(one, count)) + ')' : "");
   };
-  for (const json& one : file.at("statements"))
-    table.add({text(one, "our_account"), text(one, "format"), text(one, "number"), text(one, "closing_date"),
-               grouped(text(one, "opening")), grouped(text(one, "entry_count")),
-               grouped(text(one, "closing")), text(one, "currency"), sum(one, "credits", "credit_count"),
-               sum(one, "debits", "debit_count")});
-  table.print();
+  print_table(file.at("statements"), {{say_proof("col_our_account"), "our_account"},
+                                      {"format", "format"},
+                                      {say_proof("col_number"), "number"},
+                                      {say_proof("item_date"), "closing_date"},
+                                      {right(say_proof("col_opening")), "opening", figure},
+                                      {right(say_proof("col_lines")), "entry_count", figure},
+                                      {right(say_proof("col_closing")), "closing", figure},
+                                      {heading("col_currency"), "currency"},
+                                      {right(say_statement("head_credits")),
+                                       [&](const json& one) { return sum(one, "credits", "credit_count"); }},
+                                      {right(say_statement("head_debits")),
+                                       [&](const json& one) { return sum(one, "debits", "debit_count"); }}});
   for (const json& one : file.at("statements"))
     for (const json& problem : one.at("problems")) {
       const auto tag = text(problem, "tag"), message = text(problem, "message");
@@ -59,17 +62,19 @@ Text standing_in_words(const json& file) {
 }
 
 void print_first_lines(ApiClient& client, const json& file) {
-  Table table({right(say_statement("head_file_line")), say_statement("head_entry_date"),
-               right(say_statement("head_entry_amount")), heading("col_state"),
-               say_statement("head_counterparty"), say_statement("head_entry_text")});
   const auto page =
       fetch(client, std::string(files_path) + '/' + text(file, "id") + "/transactions?limit=10");
-  for (const json& line : page.at("data"))
-    table.add({text(line, "line"),
-               text(line, line.at("booking_date").is_null() ? "value_date" : "booking_date"),
-               grouped(text(line, "amount")), text(line, "status"), text(line.at("counterparty"), "name"),
-               text(line, "text")});
-  table.print();
+  print_table(page.at("data"),
+              {{right(say_statement("head_file_line")), "line"},
+               {say_statement("head_entry_date"),
+                [](const json& line) {
+                  return text(line, line.at("booking_date").is_null() ? "value_date" : "booking_date");
+                }},
+               {right(say_statement("head_entry_amount")), "amount", figure},
+               {heading("col_state"), "status"},
+               {say_statement("head_counterparty"),
+                [](const json& line) { return text(line.at("counterparty"), "name"); }},
+               {say_statement("head_entry_text"), "text"}});
 }
 
 int show_file(const Context& context, ApiClient& client, const json& file) {
@@ -141,21 +146,14 @@ int list_files(const Context& context, const FileFlags& o) {
   ApiClient client(context);
   const auto files =
       all_pages(client, std::string(files_path) + "?limit=50" + filter("account", o.account), files_max);
-  if (context.json) {
-    print_json(files);
-    return exit_ok;
-  }
-  Table table({say_proof("col_file"), heading("col_name"), heading("col_state"),
-               right(say_proof("col_lines")), right(say_proof("col_errors")), heading("col_at"),
-               heading("col_by")});
-  for (const json& file : files)
-    table.add({text(file, "id"), text(file, "file_name"), text(file, "standing"),
-               grouped(text(file, "lines")), text(file, "errors"), moment(file, "imported_at"),
-               text(file, "imported_by")});
-  if (files.empty())
-    print(say_proof("no_files"));
-  else
-    table.print();
+  print_list(context, files, say_proof("no_files"),
+             {{say_proof("col_file"), "id"},
+              {heading("col_name"), "file_name"},
+              {heading("col_state"), "standing"},
+              {right(say_proof("col_lines")), "lines", figure},
+              {right(say_proof("col_errors")), "errors"},
+              {heading("col_at"), "imported_at", moment},
+              {heading("col_by"), "imported_by"}});
   return exit_ok;
 }
 

@@ -28,13 +28,16 @@ struct WebhookFlags {
 void print_webhooks(const Context& context, const std::vector<json>& all) {
   if (context.json) return print_json(all);
   if (all.empty()) return print(say_ctl("ctl_empty_list"));
-  Table table({"id", "participant", "URL", "types", heading("col_state"), say_webhook("col_failing_since")});
-  for (const json& one : all) {
-    const std::vector<std::string> types = one.at("types");
-    table.add({text(one, "id"), text(one, "participant"), text(one, "url"),
-               fmt::format("{}", fmt::join(types, ",")), text(one, "state"), moment(one, "failing_since")});
-  }
-  table.print();
+  print_table(all, {{"id", "id"},
+                    {"participant", "participant"},
+                    {"URL", "url"},
+                    {"types",
+                     [](const json& one) {
+                       return fmt::format("{}",
+                                          fmt::join(one.at("types").get<std::vector<std::string>>(), ","));
+                     }},
+                    {heading("col_state"), "state"},
+                    {say_webhook("col_failing_since"), "failing_since", moment}});
   if (all.front().contains("secret"))
     print_line(say_webhook("ctl_webhook_secret", text(all.front(), "secret")));
 }
