@@ -99,6 +99,14 @@ struct Leftovers {
   bool doubts_go_to_suspense = false;  // a credit whose account may have it already
 };
 
+std::int64_t sum_of(const OpenItems& side, ItemGroups::Places places);
+/// With their names, amounts and days alone. `of_the_hub`: the lines that notices explain, in rising order.
+Leftovers leftovers_of(const MatchInput& in, const Matching& matching,
+                       const std::vector<std::int64_t>& of_the_hub);
+/// The payment has ended unpaid, so its return follows a debit. An advice of it waits for the statement with
+/// both.
+bool returns_an_unseen_debit(const LeftItem& line);
+
 /// A booked line that shows a payment as made.
 struct PaidAtBank {
   SettlementId settlement;

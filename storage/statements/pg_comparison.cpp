@@ -46,7 +46,7 @@ class Comparison {
     work_.run("update bank_statements set stage = 'compared' where account_id = $1 and stage = 'new'", id_);
     failpoint("in_statement_matching");
 
-    Leftovers left = leftovers(matching, match_hub_lines(work_, account_.id));
+    Leftovers left = leftovers_of(in_, matching, match_hub_lines(work_, account_.id));
     describe_leftovers(work_, account_, rule_, left);
     add_gap(left);
     end_wait_after_restore();
@@ -348,13 +348,6 @@ class Comparison {
     return array_text(ids);
   }
 
-  std::int64_t sum_of(const OpenItems& side, ItemGroups::Places places) const {
-    std::int64_t sum = 0;
-    for (const std::uint32_t place : places)
-      if (const auto more = checked_add(sum, side.items[place].amount)) sum = *more;
-    return sum;
-  }
-
   void write_match(CopyIn& rows, const ItemGroups::Group& group, MatchState state) const {
     auto first = std::numeric_limits<DayNumber>::max(), last = std::numeric_limits<DayNumber>::min();
     for (const auto& [side, places] : {std::pair(&in_.lines, group.lines), {&in_.entries, group.entries}})
@@ -408,50 +401,6 @@ class Comparison {
         "delete from reconciliation_open_items where account_id = $1 and is_line = $2 "
         "and id in (select unnest($3::bigint[]))",
         id_, lines, array_text(matched));
-  }
-
-  Leftovers leftovers(const Matching& matching, const Ids& of_the_hub) const {
-    std::unordered_map<std::uint32_t, std::int64_t> differences;  // by the first line
-    for (std::size_t n = 0; n < matching.differences.size(); ++n) {
-      const auto group = matching.differences[n];
-      differences.emplace(group.lines.front(),
-                          sum_of(in_.lines, group.lines) - sum_of(in_.entries, group.entries));
-    }
-    Leftovers left{.items = {},
-                   .first_day = in_.first_day,
-                   .last_due = in_.last_day - in_.due_days,
-                   .doubts_go_to_suspense = in_.distrusts_uploads};
-    for (std::uint32_t place = 0; place < matching.lines.size() && left.items.size() < Leftovers::items_max;
-         ++place) {
-      const OpenItem& line = in_.lines.items[place];
-      const auto standing = matching.lines[place];
-      const auto differs = differences.find(place);
-      if ((standing > ItemStanding::parted && differs == differences.end()) ||
-          std::binary_search(of_the_hub.begin(), of_the_hub.end(), line.id))
-        continue;
-      left.items.push_back({.name = {ItemName::Of::line, line.id},
-                            .amount = differs == differences.end() ? line.amount : differs->second,
-                            .day = line.day,
-                            .standing = standing});
-    }
-    // At level 2, a suggestion that people leave alone does not hide its entry for good.
-    const auto may_be_missing = [this](ItemStanding entry) {
-      return entry == ItemStanding::alone || (entry == ItemStanding::suggested && in_.distrusts_uploads);
-    };
-    const auto most = left.items.size() + Leftovers::items_max;
-    for (std::size_t place = 0; place < matching.entries.size() && left.items.size() < most; ++place)
-      if (const OpenItem& entry = in_.entries.items[place];
-          may_be_missing(matching.entries[place]) && (entry.day >= in_.first_day || entry.taken_back) &&
-          in_.overdue(entry))
-        left.items.push_back({.name = {ItemName::Of::entry, entry.id},
-                              .amount = -entry.amount,
-                              .day = entry.day,
-                              .lacks_line = entry.lacks_line,
-                              .taken_back = entry.taken_back});
-    if (matching.opening_difference != 0)
-      left.items.push_back(
-          {.name = {ItemName::Of::opening, 0}, .amount = matching.opening_difference, .day = in_.first_day});
-    return left;
   }
 
   StatementWork& work_;

@@ -294,14 +294,6 @@ void read_left_payments(StatementWork& work, const Account& account, Leftovers& 
     left.returned_in_flight.push_back({uuid_in(row[0])});
 }
 
-/// The payment has ended unpaid, so its return follows a debit. An advice of it waits for the statement with
-/// both.
-bool returns_an_unseen_debit(const LeftItem& line) {
-  const PaymentOfLine& payment = line.payment;
-  return line.amount > 0 && payment.posting < 0 && payment.status == Status::ROLLED_BACK &&
-         payment.late_break == PaymentOfLine::LateBreak::never;
-}
-
 void describe_lines(StatementWork& work, const Account& account, const ReconciliationRule& rule,
                     Leftovers& left, const std::string& ids) {
   const auto id = to_string(account.id.uuid);
