@@ -100,10 +100,8 @@ struct BulkItem {
   std::string payee_fee = {};            // what the payee's house has kept, such as "0.25"; empty: not known
   BulkItemStatus status() const { return item_status(row, payment ? &**payment : nullptr); }
 };
-struct BulkItemPage {
+struct BulkItemPage : Page<BulkItem, std::int64_t> {
   std::optional<BulkJob> job;  // nothing: there is no such job
-  std::vector<BulkItem> items;
-  std::int64_t next = 0;  // 0 on the last page
 };
 
 /// Tells a reader about a job, now and after each change. `tell` is called with null if there was nothing new

@@ -10,14 +10,12 @@ namespace settled {
 struct ListActivity {  // answer: ActivityPage
   ListSettlements filters;
 };
-struct ActivityPage {
-  struct Item {
-    Settlement first;
-    PaymentOutcome outcome = PaymentOutcome::pending;
-    std::int64_t fee = 0;  // of all its legs that have not failed
-  };
-  std::vector<Item> items;
-  Uuid next;
+struct ActivityItem {
+  Settlement first;
+  PaymentOutcome outcome = PaymentOutcome::pending;
+  std::int64_t fee = 0;  // of all its legs that have not failed
+};
+struct ActivityPage : Page<ActivityItem> {
   std::map<AccountId, Account> accounts;  // the wallets and vostros that they move
 };
 

@@ -15,8 +15,8 @@ bool may_be_followed(const Settlement& s) {
          (into_transit(s.order) || outcome_of(s) != PaymentOutcome::succeeded);
 }
 
-ActivityPage::Item activity_of(Legs legs) {
-  ActivityPage::Item item{legs.front(), outcome_of_order(legs)};
+ActivityItem activity_of(Legs legs) {
+  ActivityItem item{legs.front(), outcome_of_order(legs)};
   if (is_slice(item.first.order))
     item.first.order.payee = legs.back().order.payee;  // a replay may have corrected it
   for (const Settlement& leg : legs)
@@ -26,13 +26,12 @@ ActivityPage::Item activity_of(Legs legs) {
   return item;
 }
 
-std::vector<ActivityPage::Item> with_outcomes(pqxx::transaction_base& tx,
-                                              const std::vector<Settlement>& ordered) {
+std::vector<ActivityItem> with_outcomes(pqxx::transaction_base& tx, const std::vector<Settlement>& ordered) {
   std::vector<Uuid> followed;
   for (const Settlement& s : ordered)
     if (may_be_followed(s)) followed.push_back(s.id.uuid);
   const auto chains = followed.empty() ? std::vector<PaymentView>() : whole_payments(tx, followed);
-  std::vector<ActivityPage::Item> items;
+  std::vector<ActivityItem> items;
   items.reserve(ordered.size());
   for (auto chain = chains.begin(); const Settlement& s : ordered)
     items.push_back(activity_of(may_be_followed(s) ? Legs(chain++->legs) : Legs(&s, 1)));

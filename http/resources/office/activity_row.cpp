@@ -47,8 +47,7 @@ void activity_side_shape(Shape out, const ActivitySide& side) {
 }
 }  // namespace
 
-void activity_shape(Shape out, const ActivityPage::Item& item, const ActivityPage& page,
-                    const Viewer& viewer) {
+void activity_shape(Shape out, const ActivityItem& item, const ActivityPage& page, const Viewer& viewer) {
   const Settlement& s = item.first;
   const Currency currency = s.order.amount.currency;
   out.named("Activity");
