@@ -22,7 +22,7 @@ function(settled_tests folder)
   if(arg_ONE_THREAD AND SETTLED_SANITIZE STREQUAL "thread")
     return()
   endif()
-  file(GLOB sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)
   add_executable(${folder}_tests ${sources})
   target_link_libraries(${folder}_tests PRIVATE settled_test_main ${arg_LINK} Boost::unit_test_framework
                         settled_test_options)
@@ -139,7 +139,7 @@ target_link_libraries(settled-next PRIVATE settled_next_migrations settled_runti
 # What an operator does with an installation, in shell. The name of the program is that of the target which builds what
 # it needs (./dev).
 add_custom_target(install_tests DEPENDS settled settled-sandbox settlectl settled-next settled-cluster)
-file(GLOB install_suites CONFIGURE_DEPENDS install/*_test.sh)
+file(GLOB_RECURSE install_suites CONFIGURE_DEPENDS install/*_test.sh)
 foreach(suite ${install_suites})
   string(REGEX REPLACE ".*/(.*)_test.sh" "\\1" name ${suite})
   add_test(NAME install_${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/install_tests ${name})

@@ -13,7 +13,7 @@ ROOT = Path(__file__).resolve().parent.parent
 PRODUCT = ("actors api apps cluster config connectors delivery domain formats http ledger messages port postgres rpc runtime "
            "security storage telemetry text tools").split()
 USE = re.compile(r'^#include "(.+)"|^# shellcheck source=(\S+)', re.MULTILINE)
-SUITE = re.compile(r"tests/(\w+)/(\w+)_test\.(?:cpp|sh)")
+SUITE = re.compile(r"tests/(\w+)/(?:\w+/)?(\w+)_test\.(?:cpp|sh)")
 BUILD = re.compile(r"(.*/)?CMake\w+\.\w+|cmake/.*|dev|tests/main\.cpp")
 
 # What neither an include nor a name shows. The first line that has the path counts.

@@ -15,7 +15,7 @@ const door = new Door(await freePort());
 const nats = new Nats(await freePort());
 // They need an identity provider and a browser: browsers.test.mjs has both.
 const testedElsewhere = ["POST /api/v1/session/provider", "POST /api/v1/session/code"];
-// It needs a cluster: tests/install/cluster_test.sh has one.
+// It needs a cluster: tests/install/deployment/cluster_test.sh has one.
 testedElsewhere.push("POST /api/v1/cluster/handover");
 
 const get = (path) => door.ask(door.first, "GET", path);

@@ -1,5 +1,5 @@
 // Payments over operators at the API: what is read from a request, how each wrong field is named, and what
-// the answers say. The books behind it are simple; tests/e2e/payments_test.cpp has the whole way.
+// the answers say. The books behind it are simple; tests/e2e/wallets/payments_test.cpp has the whole way.
 #include "domain/settlements/kinds.hpp"
 #include "domain/wallets/payment_route.hpp"
 #include "http/json/json_in_payment.hpp"

@@ -14,10 +14,9 @@ BOOST_AUTO_TEST_CASE(no_folder_has_many_more_than_30_sources) {
   std::map<fs::path, int> loose;
   for (fs::recursive_directory_iterator at(source), end; at != end; ++at) {
     const fs::path name = at->path().filename();
-    // The name of a suite is made of its folder and its file, so tests have no sub-folders.
-    for (const char* other : {".git", "build", "node_modules", "settled-dev", "tests"})
+    for (const char* other : {".git", "build", "node_modules", "settled-dev"})
       if (name == other) at.disable_recursion_pending();
-    for (const char* ending : {".cpp", ".hpp", ".ts", ".tsx"})
+    for (const char* ending : {".cpp", ".hpp", ".ts", ".tsx", ".sh", ".py"})
       if (name.extension() == ending) ++loose[at->path().parent_path()];
   }
   BOOST_TEST(loose.size() > 50U);

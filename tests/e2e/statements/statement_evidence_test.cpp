@@ -1,5 +1,5 @@
 // What a statement proves. One key must not make money with a file.
-#include "tests/e2e/statement_house_impl.hpp"
+#include "tests/e2e/statements/statement_house_impl.hpp"
 #include "tests/sandbox/temp_dir.hpp"
 
 #include <csignal>

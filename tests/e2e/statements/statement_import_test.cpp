@@ -1,5 +1,5 @@
 // Files of banks come in: whole or not at all, and nothing counts twice.
-#include "tests/e2e/statement_house_impl.hpp"
+#include "tests/e2e/statements/statement_house_impl.hpp"
 
 #include <csignal>
 

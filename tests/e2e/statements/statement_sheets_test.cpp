@@ -1,5 +1,5 @@
 // Sheets at the server: other choices, lines that may be one, and files that were misread.
-#include "tests/e2e/statement_house_impl.hpp"
+#include "tests/e2e/statements/statement_house_impl.hpp"
 
 using namespace settled;
 using namespace settled::tests;

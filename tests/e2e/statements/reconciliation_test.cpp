@@ -1,5 +1,5 @@
 // The books are compared with statements: matches, breaks and their bookings, and the proof.
-#include "tests/e2e/statement_house_impl.hpp"
+#include "tests/e2e/statements/statement_house_impl.hpp"
 
 #include <csignal>
 
