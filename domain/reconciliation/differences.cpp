@@ -402,7 +402,8 @@ class Explainer {
     const bool may_count_twice = has_equal_credit && gap_ < 0;
     const bool may_be_no_money =
         may_count_twice || rival != 0 || line.may_repeat != 0 || line.has_failed_elsewhere;
-    if (!may_be_no_money && funded != by_statement && !(funded == perhaps && left_.doubts_go_to_suspense))
+    if (!may_be_no_money && funded != by_statement && funded != unproved &&
+        !(funded == perhaps && left_.doubts_go_to_suspense))
       open.book_to = funded == by_hand ? left_.clearing : account;
     if (rival != 0)
       open.detail +=
@@ -416,6 +417,9 @@ class Explainer {
     if (funded == by_hand)
       open.detail += " A person has recorded this funding, but not its arrival at the bank.";
     if (funded == perhaps) open.detail += " That has a funding of the same amount: it may be this one.";
+    if (funded == unproved)
+      open.detail +=
+          " No balance shows that a recent or proposed funding of it is other money: ask the bank.";
     if (funded == by_statement || funded == taken_back || line.reference.empty())
       open.reference = line.name.text();
     const bool may_be_misread = funded == taken_back || funded_in_doubt_.contains(account);

@@ -41,6 +41,7 @@ struct Beneficiary {
   enum class Funded : std::uint8_t {
     no,
     perhaps,       // a person has recorded a funding of this amount in these days
+    unproved,      // at level 2: no balance shows that a recent funding of any amount is other money
     by_hand,       // a person has recorded one with this reference
     by_statement,  // another line with this reference has funded it
     taken_back     // the same, but that funding does not stand

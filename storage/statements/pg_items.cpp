@@ -56,6 +56,19 @@ std::string stands_beside_a_balance() {
                      balanced_statements_sql);
 }
 
+std::string fundings_around(const std::string& date) {
+  return fmt::format(R"((
+      select j.at, -e.amount as amount, j.reference, j.caller = 'settled' and {} as proved
+      from ledger_entries e join journal_entries j on j.id = e.journal_id,
+           lateral (select substring(case when j.idem_key like 'owner of %'
+                                          then (select item from breaks where state = 'closed' and kind = 'unknown_to_us'
+                                                  and closed_by <> 'settled' and type_id('brk', id) = substr(j.idem_key, 10))
+                                          else j.idem_key end from '^line (\d+)')::bigint as id) i
+      where e.account_id = $1 and e.version > (select version_before($1, {} - 31)) and e.amount < 0
+        and (j.kind = 'funding' or j.idem_key like 'owner of %') and (j.caller <> 'settled' or i.id is not null)))",
+                     stands_beside_a_balance(), date);
+}
+
 // Only the bank's id shows it: a second try has the reference of the first.
 std::string failures_of_line() {
   return fmt::format(R"( from {} w

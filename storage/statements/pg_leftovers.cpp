@@ -109,6 +109,19 @@ AccountId open_account_named(StatementWork& work, const Account& ours, const Nam
   return accounts.empty() ? AccountId{} : AccountId{uuid_in(accounts[0][0])};
 }
 
+/// Two credits are surely two payments only if balances have both. Amounts and references prove nothing: a
+/// bank may take its charges, and book in parts or in sums.
+bool may_have_it_already(StatementWork& work, AccountId account, const LeftItem& line) {
+  const auto query = fmt::format(R"(
+      select from {} funded where not (proved and $3)
+      union all select from records r
+      where kind = 'funding' and state = 'proposed' and strpos(value, $4) > 0
+        and not exists (select from records later where (later.kind, later.name) = (r.kind, r.name) and later.version > r.version)
+      limit 1)",
+                                 fundings_around(date_of("$2")));
+  return !work.run(query, to_string(account.uuid), line.day, line.beside_balance, account.text()).empty();
+}
+
 Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const ReconciliationRule& rule,
                            const LeftItem& line, const NamedAccount& named) {
   using enum Beneficiary::Funded;
@@ -137,7 +150,10 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
                               to_string(found.account.uuid), line.amount, line.day, rule.tolerance_days,
                               to_string(ours.id.uuid));
   found.has_equal_credit = !alike.empty();
-  if (found.has_equal_credit && alike[0][0].as<bool>()) found.funded = perhaps;
+  if (found.has_equal_credit && alike[0][0].as<bool>())
+    found.funded = perhaps;
+  else if (rule.distrusts_uploads && may_have_it_already(work, found.account, line))
+    found.funded = unproved;
   return found;
 }
 

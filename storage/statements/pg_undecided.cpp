@@ -36,7 +36,8 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
       select from (select at from reconciliation_reports where account_id = $1 order by id desc limit 1) compared,
            unnest(array[b.account_id, b.book_to]) funded(id)
       join ledger_entries e on e.account_id = funded.id join journal_entries j on j.id = e.journal_id
-      where e.version > (select version_before(funded.id, compared.at::date)) and abs(e.amount) = b.posting
+      where e.version > (select version_before(funded.id, compared.at::date))
+        and (abs(e.amount) = b.posting or funded.id = b.book_to and e.amount < 0 and j.caller <> 'settled')
         and j.kind = 'funding' and (j.caller <> 'settled' or funded.id = b.book_to)
         -- A report is written at the end of its comparison, which may not have seen the last entries.
         and (e.at > compared.at or j.id in (
@@ -84,13 +85,15 @@ std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId i
         select g.* from b, unowned g, lateral (select * from reconciliation_reports where account_id = b.account_id order by id desc limit 1) r
         where (g.kind = 'unexplained' or g.kind = 'opening_differs' and g.posting < 0) and (g.state = 'open' or g.closed_at > b.imported_at)
           and (g.is_held or r.bank_balance < r.book_balance + r.open_lines - r.open_entries + greatest(r.opening_difference, 0))),
-      -- Another credit may be the copy, unless this owner has just got one of about this amount.
+      -- People may have set the copy aside before this file came. Otherwise another credit may be the copy,
+      -- unless this owner has just got one of about this amount.
       copies as (
         select c.posting from b, unowned c
         where c.kind = 'unknown_to_us' and c.posting > 0 and c.opened_at < (select max(coalesce(closed_at, now())) from gaps)
-          and (c.closed_at > b.imported_at or c.state = 'open' and abs(c.posting - b.posting) <= b.posting / 10)
-          and not exists (select from ledger_entries where account_id = $2 and abs(amount + b.posting) <= b.posting / 10
-                                                       and version > (select version_before($2, b.imported_at::date - 31))))
+          and (c.closed_at between (select min(opened_at) from gaps) and b.imported_at
+               or (c.closed_at > b.imported_at or c.state = 'open' and abs(c.posting - b.posting) <= b.posting / 10)
+                  and not exists (select from ledger_entries where account_id = $2 and abs(amount + b.posting) <= b.posting / 10
+                                                               and version > (select version_before($2, b.imported_at::date - 31)))))
       select gap.id from b, gaps gap
       where -2 * ((select sum(posting) from gaps) + (select coalesce(sum(posting), 0) from copies)) >= b.posting
         and exists (select from bank_statements where account_id = b.account_id and file_id <> b.file and stage <> 'apart')

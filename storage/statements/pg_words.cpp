@@ -1,6 +1,8 @@
 #include "storage/statements/pg_words.hpp"
 
 #include "domain/records/decisions.hpp"
+#include "domain/records/json_fields.hpp"
+#include "domain/rules/funding.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/approvals.hpp"
 
@@ -73,10 +75,26 @@ void warn_of_equal_credit(StatementWork& work, const Record& closing, std::vecto
   for (const auto& row : work.run(equal, closing.name, closing.value))
     out.push_back(say_approval("equal_credit", row[0].c_str()));
 }
+
+/// A funding by hand and a line of the bank need share neither amount nor reference.
+void warn_of_fundings(StatementWork& work, const Record& proposal, std::vector<Text>& out) {
+  const bool by_hand = proposal.kind == funding_type.name;
+  const auto id = AccountId::from(
+      text_of(json_value_from(proposal.value).value_or(JsonValue{}), by_hand ? "account" : "credit"));
+  const auto account = id ? accounts_in(work)(*id) : std::nullopt;
+  if (!account || (account->kind != AccountKind::wallet && account->kind != AccountKind::vostro)) return;
+  for (const auto& row :
+       work.run("select amount, at::date, reference from " + fundings_around("current_date") +
+                    " funded where $2 or not proved order by at desc limit 3",
+                to_string(id->uuid), by_hand))
+    out.push_back(say_approval("recent_funding", format_for_people(number_in(row[0]), account->currency),
+                               row[1].c_str(), row[2].c_str()));
+}
 }  // namespace
 
 InWords read_words(StatementWork& work, const Record& proposal) {
   InWords words = booking_in_words(proposal, accounts_in(work));
+  warn_of_fundings(work, proposal, words.sentences);
   if (proposal.kind == hand_match_type.name) describe_items(work, hand_match_from(proposal), words.sentences);
   if (proposal.kind == break_closing_type.name) {
     warn_of_equal_credit(work, proposal, words.sentences);

@@ -35,6 +35,11 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
      "two payments.",
      "Attention : la clôture de {other} donne le même montant à ce compte. N'approuvez que si la banque "
      "confirme deux paiements."},
+    {"recent_funding",
+     "Warning: this account was funded with {amount} on {day} (reference {reference}). Approve only if this "
+     "is other money.",
+     "Attention : ce compte a été approvisionné de {amount} le {day} (référence {reference}). N'approuvez "
+     "que s'il s'agit d'autre argent."},
     {"break_says", "The break says: {detail}", "L'écart indique, en anglais : {detail}"},
     {"and_more", "And {count} more.", "Et {count} de plus."},
     // Bookings.

@@ -240,6 +240,34 @@ class Breaks(Case):
             self.refused(self.book(nostro, "unknown_to_us", book_to=wallet["id"]), 409, "two files")
             self.assertEqual(self.house.balance(wallet), 8_500)
 
+    def test_a_credit_of_any_amount_waits_for_people_after_a_funding_that_no_balance_has(self):
+        for way, parts in (("slip", [8_500]), ("slip", [5_000, 4_000]), ("proposed", [9_000]), ("advice", [8_500])):
+            nostro, wallet = self.house.nostro(), self.house.wallet(9_000 if way == "slip" else 0)
+            self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+            if way == "proposed":
+                waiting = self.awa.post(f"accounts/{wallet['id']}/fund", amount="9000", currency="XOF", reference="SLIP").ok(202)
+            if way == "advice":
+                self.evidence(nostro, None, [(9_000, "For " + wallet["msisdn"])], -6)
+                self.follow_proposal(nostro, "unknown_to_us")
+            self.evidence(nostro, 1_000_000, [(part, "For " + wallet["msisdn"]) for part in parts])
+            if way == "proposed":
+                self.kofi.approve("funding/" + waiting["record"]).ok()
+                self.awa.post("reconciliations").ok()
+            closed = self.follow_proposal(nostro, "unknown_to_us")
+            self.assertEqual(self.house.balance(wallet), 9_000, way)
+            self.awa.post(f"breaks/{closed}/close", reason="hers", book_to=wallet["id"]).ok(202)
+            self.assertIn("this account was funded with", str(self.kofi.get("records/break_closing/" + closed)))
+
+    def test_a_copy_in_suspense_frees_the_credits_of_later_statements(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.evidence(nostro, 0, [], -7)
+        self.evidence(nostro, None, [(9_000, "A copy")], -6)
+        self.evidence(nostro, 0, [], -5)
+        self.follow_proposal(nostro, "unknown_to_us")
+        self.evidence(nostro, 0, [(3_000, "For " + wallet["msisdn"])])
+        self.follow_proposal(nostro, "unknown_to_us")
+        self.assertEqual(self.house.balance(wallet), 3_000)
+
     def test_no_rule_funds_from_an_account_that_has_no_balance(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")

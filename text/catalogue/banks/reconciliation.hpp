@@ -109,8 +109,9 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
      "suspense, until a statement explains what is lacking, or that is booked to the account that bears it",
      "suspense, jusqu'à ce qu'un relevé explique le manque, ou que celui-ci soit imputé au compte qui le "
      "supporte"},
-    {"funded_since_comparison", "a funding of this amount was recorded after this account was last compared",
-     "un approvisionnement de ce montant a été saisi après la dernière comparaison de ce compte"},
+    {"funded_since_comparison",
+     "a funding that may be this money was recorded after this account was last compared",
+     "un approvisionnement, peut-être de cet argent, a été saisi après la dernière comparaison de ce compte"},
     {"file_has_breaks", "{file} has opened breaks, which would end with it",
      "{file} a ouvert des écarts, qui prendraient fin avec lui"},
     {"file_has_bookings", "A line of the file {id} was booked or decided, so it cannot be withdrawn.",
