@@ -16,17 +16,19 @@ export const recordId = ({ payload }: TimelineEvent): string => `${String(payloa
 export const recordPath = (kind: string, name: string): string => `/api/v1/records/${kind}/${encodeURIComponent(name)}`;
 export const isRecordId = (id: string): boolean => /^\w+:/.test(id);
 const kindAndName = (id: string) => [id.slice(0, id.indexOf(":")), id.slice(id.indexOf(":") + 1)] as const;
-export function recordTitle(id: string): string {
+export function recordTitle(id: string, value?: Record<string, unknown> | null): string {
   const [kind, name] = kindAndName(id);
+  if (kind === "break_closing" && value?.amount)
+    return `${t("record_break_closing")} · ${listed([{ amount: String(value.amount), currency: String(value.currency) }])}`;
   return t("record_title", { kind: known(`record_${kind}`, kind), name: nameInWords(kind, name) });
 }
 
 export function useProposals() {
-  type Proposals = { records: { kind: string; name: string; changed_by: string; at: string }[] };
+  type Proposals = { records: { kind: string; name: string; value: Record<string, unknown> | null; changed_by: string; at: string }[] };
   const { data, refusal, again } = useAsked<Proposals>("/api/v1/proposals", 60, ["record.", "rules."]);
-  const open = (data?.records ?? []).map(({ kind, name, changed_by: by, at }) => ({
+  const open = (data?.records ?? []).map(({ kind, name, value, changed_by: by, at }) => ({
     id: `${kind}:${name}`,
-    title: recordTitle(`${kind}:${name}`),
+    title: recordTitle(`${kind}:${name}`, value),
     by,
     at,
   }));
@@ -67,8 +69,8 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
   const closing = kind === "break_closing" && newest.value;
   const when = <When when={newest.at} seconds />;
   return (
-    <article class="letter" aria-label={recordTitle(id)}>
-      <h2>{recordTitle(id)}</h2>
+    <article class="letter" aria-label={recordTitle(id, newest.value)}>
+      <h2>{recordTitle(id, newest.value)}</h2>
       <p class="sum">{sum && <b>{listed([sum])}</b>}</p>
       {(!described || ["funding", "account_terms"].includes(kind)) && kind !== "connector" && <InWords words={proposal?.words} />}
       <Facts
@@ -109,7 +111,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
         // The key: what was typed for one proposal does not approve a newer one.
         <Decide<RecordStory>
           key={proposal.digest}
-          title={recordTitle(id)}
+          title={recordTitle(id, newest.value)}
           path={path}
           digest={proposal.digest}
           requester={newest.changed_by}
