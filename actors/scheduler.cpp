@@ -175,6 +175,10 @@ void begin(SchedulerSelf self, const std::string& name) {
   job.run();
 }
 
+bool runs_at_start(const SchedulerState& state, const std::string& job) {
+  return job == check_invariants || (job == "history" && state.settings.history_at_start);
+}
+
 /// Reads when each job last ran, and plans the next run of each.
 void plan(SchedulerSelf self) {
   self->request(self->state.settings.books_checker, self->state.settings.answer_max, ReadKeptJobs{})
@@ -198,16 +202,17 @@ void plan(SchedulerSelf self) {
               const auto due = job.view.last_started + every;
               // The ledger is checked at every start, without a pause. If the clock was set back, the last
               // run lies in the future: wait for one interval at most.
-              const auto wait =
-                  std::clamp<Micros>(due - state.settings.clock(), 0, name == check_invariants ? 0 : every);
+              const auto wait = std::clamp<Micros>(due - state.settings.clock(), 0,
+                                                   runs_at_start(self->state, name) ? 0 : every);
               self->delayed_send(self, std::chrono::microseconds(wait), JobDue{name, job.view.runs});
             }
           },
           [=](const caf::error&) {
             // No payment is sent before the first check, so that one starts at once.
             for (const auto& [name, job] : self->state.jobs)
-              self->delayed_send(self, std::chrono::seconds(name == check_invariants ? 0 : job.view.every_s),
-                                 JobDue{name, job.view.runs});
+              self->delayed_send(
+                  self, std::chrono::seconds(runs_at_start(self->state, name) ? 0 : job.view.every_s),
+                  JobDue{name, job.view.runs});
           });
 }
 }  // namespace

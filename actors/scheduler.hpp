@@ -76,6 +76,7 @@ struct SchedulerSettings {
   std::function<void(const std::string& why)> on_unchecked = [](const std::string&) {};
   std::function<void(const InvariantReport&)> on_invariants = [](const InvariantReport&) {};
   std::function<void(const JobView&)> on_job = [](const JobView&) {};
+  bool history_at_start = false;  // that job reads the anchor of the seals
 };
 
 /// The scheduler sends this to itself when a job is due.

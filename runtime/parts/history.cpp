@@ -34,7 +34,10 @@ class ArchiveFolder final : public ArchiveStore {
       throw std::runtime_error("it has another size than was written");
     return content_of_file(folder_ / name);
   }
-  std::string newest(const std::string& name) override { return content_of_file(folder_ / name); }
+  std::string newest(const std::string& name) override {
+    probe();
+    return content_of_file(folder_ / name);
+  }
   bool can_remove(const std::string& name) override { return std::filesystem::exists(folder_ / name); }
   void probe() override {
     if (!std::filesystem::is_directory(folder_))
@@ -110,6 +113,7 @@ void start_scheduler(PartContext& context) {
   settings.books_checker =
       context.supervision.start<caf::detached>(ActorKind::books_checker, pg_books_checker, checking);
   settings.historian = start_archivist(context, "history");
+  settings.history_at_start = context.config.history.anchor_in_archive;
   settings.archivist = start_archivist(context, "archive");
   settings.reconciler = context.actors.reconciler;
   settings.clock = context.clock;

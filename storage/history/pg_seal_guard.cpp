@@ -72,6 +72,7 @@ std::string signature_of_archive(pqxx::transaction_base& tx, const SealKey& key,
 }
 
 Text fault_of_seals(pqxx::transaction_base& tx, const SealAnchor& anchor) {
+  if (anchor.is_awaited) return say_history("anchor_awaited");
   auto replaced = replaced_seal(tx, anchor);
   if (replaced.empty()) replaced = false_archive(tx, anchor, end_of_archive(tx).seal);
   return replaced.empty() ? foreign_seal(tx, anchor.keys) : replaced;
@@ -94,6 +95,8 @@ SealGuard::SealGuard(SealAnchor kept, const SealKey& key, std::function<void(con
       knows_shared_(!shared_),
       anchor_(std::move(kept)) {
   anchor_.keys = key.trusted();
+  anchor_.is_awaited = shared_ && anchor_.seal.empty();
+  if (anchor_.is_awaited) store(anchor_);
 }
 
 bool SealGuard::follow(pqxx::transaction_base& tx) {
@@ -117,6 +120,11 @@ bool SealGuard::follow(pqxx::transaction_base& tx) {
     anchor_ = next;
     fault_ = std::move(found);
   }
+  store(std::move(next));
+  return holds;
+}
+
+void SealGuard::store(SealAnchor next) {
   try {
     if (next != kept_) keep_(next);
     kept_ = std::move(next);
@@ -124,7 +132,6 @@ bool SealGuard::follow(pqxx::transaction_base& tx) {
   } catch (const std::runtime_error& full) {
     keep_failure_ = full.what();  // the check of the books must not fail for this
   }
-  return holds;
 }
 
 void SealGuard::read_shared_copy() {
@@ -132,6 +139,7 @@ void SealGuard::read_shared_copy() {
   shared_seal_ = copy.seal;
   const std::scoped_lock both(following_, mutex_);
   if (copy.taken_at > anchor_.taken_at) anchor_ = {copy.seal, copy.taken_at, anchor_.keys, copy.archived};
+  anchor_.is_awaited = false;
   knows_shared_ = true;
 }
 

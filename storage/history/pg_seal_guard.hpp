@@ -46,6 +46,7 @@ class SealGuard {
   SealAnchor anchor() const;
 
  private:
+  void store(SealAnchor next);
   void read_shared_copy();
 
   const std::function<void(const SealAnchor&)> keep_;

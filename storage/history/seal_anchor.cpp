@@ -8,7 +8,7 @@
 namespace settled {
 
 std::string SealAnchor::text() const {
-  return fmt::format("{}\n{}\n{}\n{}\n", seal, taken_at, fmt::join(keys, " "), archived);
+  return fmt::format("{}\n{}\n{}\n{}\n{:d}\n", seal, taken_at, fmt::join(keys, " "), archived, is_awaited);
 }
 
 SealAnchor SealAnchor::from(const std::string& text) {
@@ -20,6 +20,7 @@ SealAnchor SealAnchor::from(const std::string& text) {
   std::istringstream keys(line);
   for (std::string key; keys >> key;) anchor.keys.push_back(key);
   if (int archived = 0; lines >> archived) anchor.archived = archived;
+  lines >> anchor.is_awaited;
   return anchor;
 }
 

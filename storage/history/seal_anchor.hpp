@@ -17,6 +17,7 @@ struct SealAnchor {
   Micros taken_at = 0;                 // only a later reseal counts
   std::vector<std::string> keys = {};  // the public ones that the node trusts
   int archived = -1;                   // the last seal that has left for the archive; -1: not known
+  bool is_awaited = false;             // the node has no seal, and has not read the archive's copy yet
 
   /// One line for each of the above. The file of an earlier release has only the first.
   std::string text() const;

@@ -137,6 +137,12 @@ test_a_node_with_a_new_disk_finds_the_anchor_in_the_bucket() {
   remove_seals
   stop_settled
   rm settled-dev/last_seal
+  SETTLED_ARCHIVE_S3_ACCESS_KEY=wrong start_development
+  ends_with 1 settlectl verify
+  said 'has not read the anchor'
+  ends_with 1 settlectl evidence "$(id_of true)" --out forged
+  [[ ! -e forged ]]
+  stop_settled
   start_development
   forgery_is_noticed
 }

@@ -94,6 +94,11 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "{part} est modifié ou absent. Placez une copie intacte à côté du manifeste"},
     {"evidence_of_other_key", "another key has signed it: {key}", "une autre clé l'a signé : {key}"},
     {"seal_not_signed", "seal {number} has a wrong signature", "la signature du sceau {number} est fausse"},
+    {"anchor_awaited",
+     "this node has not read the anchor in the archive, so it cannot tell a forged history. On the node that "
+     "owns the ledger, run `settlectl jobs run history`, and try again there",
+     "ce nœud n'a pas lu l'ancre dans l'archive, et ne peut donc pas déceler un historique falsifié. Sur le "
+     "nœud qui tient le grand livre, lancez `settlectl jobs run history`, puis réessayez-y"},
     {"seal_replaced",
      "seal {number} in the database is not the one that this node has seen. See docs/runbook.md#history",
      "le sceau {number} de la base n'est pas celui que ce nœud a vu. Voir docs/runbook.fr.md#history"},
