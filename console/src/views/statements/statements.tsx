@@ -52,6 +52,8 @@ function Overview() {
   const concerns = useAsked<Shown<"Concerns">>(may("operations:read") ? "/api/v1/concerns" : null, 15, changes).data?.data;
   const open = concerns?.filter(({ kind }) => kind === "no_statement" || kind === "suspense") ?? [];
   const missing = open.filter(({ kind }) => kind === "no_statement").length;
+  const toneOfRow = (row: Comparison) =>
+    toneOfAccount(row) === "good" && open.some(({ subject }) => subject === row.account) ? "wait" : toneOfAccount(row);
   const headline = () => {
     if (accounts.loaded && !accounts.rows.length) return t("statements_none");
     if (troubled) return t("statements_differ", { count: troubled });
@@ -83,7 +85,7 @@ function Overview() {
                 phone: "a",
                 cell: (row) => (
                   <>
-                    <Mark tone={toneOfAccount(row)} /> <NamedAccount {...row} />
+                    <Mark tone={toneOfRow(row)} /> <NamedAccount {...row} />
                   </>
                 ),
               },
