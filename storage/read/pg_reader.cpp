@@ -183,7 +183,7 @@ template <class Question>
 constexpr PgPolicy reader_policy =
     OneOf<Question, ListSettlements, ListAccounts, ListWorkItems, SumSettlements, SumRecords, FindText,
           ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadRoutes, ListActivity,
-          ReadOverview, ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney>
+          ReadOverview, ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney, ListIncidents, ReadEntries>
         ? pg_policy::list
         : pg_policy::read;
 }  // namespace

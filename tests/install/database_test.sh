@@ -71,10 +71,10 @@ test_each_list_that_waits_for_a_locked_table_gets_the_same_answer() {
   start_development
   local list locker
   psql "$(database)" -c 'set statement_timeout = 0' -c 'lock table settlement_transactions, webhooks, bulk_jobs, bank_files,
-    bank_statements_raw, reconciliation_matches, reconciliation_reports; select pg_sleep(600)' >locker.log 2>&1 &
+    bank_statements_raw, reconciliation_matches, reconciliation_reports, incidents; select pg_sleep(600)' >locker.log 2>&1 &
   is_locked() { locker=$(sql "select pid from pg_stat_activity where wait_event = 'PgSleep'" "$(database)") && [[ $locker ]]; }
   is_locked || eventually is_locked
-  for list in settlements payouts dead-letters webhooks bulk bank-files bank-statements matches reconciliations; do
+  for list in settlements payouts dead-letters webhooks bulk bank-files bank-statements matches reconciliations incidents; do
     curl -s -H "Authorization: Bearer $(<settled-dev/api_key)" "${url:?}/api/v1/$list" >said
     said search_too_long
   done

@@ -268,7 +268,7 @@ Resource account_resource() {
                .summary = "Entries of an account, newest first",
                .needs = Scope::accounts_read,
                .answer = "[Entry]",
-               .refusals = {Errc::not_found},
+               .refusals = {Errc::not_found, Errc::search_too_long},
                .read = list_entries,
                .answered_by = AnsweredBy::any_node},
               {.method = "GET",

@@ -103,6 +103,7 @@ Resource incident_resource() {
                .needs = Scope::operations_read,
                .answer = "[Incident]",
                .parameters = {"incident_state", "connector"},
+               .refusals = {Errc::search_too_long},
                .read = list_incidents,
                .answered_by = AnsweredBy::any_node},
               {.method = "GET",
