@@ -15,7 +15,12 @@ namespace {
 /// The details of breaks go into the event log, so they have no names and no texts of the statement.
 class Explainer {
  public:
-  Explainer(const Leftovers& left, Currency currency) : left_(left), currency_(currency) {
+  Explainer(const Leftovers& left, Currency currency)
+      : left_(left), currency_(currency), unknown_debits_(left.debits_in_suspense) {
+    for (const LeftItem& item : left.items)
+      if (item.name.of == ItemName::Of::line && item.amount < 0 && !item.payment.id && !item.ours &&
+          !item.charge && !item.of_hub_notice)
+        unknown_debits_.push_back({-item.amount, item.reversal});
     for (const LeftItem& item : left.items)
       if (item.name.of == ItemName::Of::line && item.payment.id && !goes_with_payment(item))
         taken_back_.insert(item.payment.id);
@@ -380,7 +385,11 @@ class Explainer {
   }
 
   void explain_stranger(const LeftItem& line) {
-    if (line.reversal)
+    if (const AccountId funded = line.undoes_funding_of; funded && line.beside_balance && gap_ == 0)
+      add(line.reversal ? difference::returned : difference::unknown_to_us, line,
+          booking(line) + "It takes back a credit that has funded " + funded.text() + '.')
+          .book_to = funded;
+    else if (line.reversal)
       add(difference::returned, line, booking(line) + "It takes a payment back, and does not say which.");
     else if (line.ours)
       add(difference::unknown_to_us, line,
@@ -394,15 +403,31 @@ class Explainer {
       add(difference::unknown_to_us, line, booking(line) + "Nothing in our books fits it.");
   }
 
+  /// Two credits of one customer are surely two payments only if balances have both, the balances agree with
+  /// the lines, and the bank has taken neither back. Their amounts and references prove nothing: a bank takes
+  /// charges, corrects itself, and books in parts or in sums.
+  bool may_have_it_already(const LeftItem& line) const {
+    const auto may_be_undone = [this](std::int64_t credit) {
+      return std::ranges::any_of(unknown_debits_, [&](const UnknownDebit& debit) {
+        return std::abs(debit.amount - credit) <= credit / 10 || (debit.is_reversal && debit.amount > credit);
+      });
+    };
+    const auto& fundings = line.beneficiary.fundings;
+    const bool balances_tell = line.beside_balance && gap_ == 0 && !left_.has_gap_in_suspense;
+    return line.beneficiary.has_unproved_funding || (!fundings.empty() && !balances_tell) ||
+           may_be_undone(line.amount) || std::ranges::any_of(fundings, may_be_undone);
+  }
+
   void explain_incoming(const LeftItem& line) {
     using enum Beneficiary::Funded;
-    const auto& [account, funded, rival, has_equal_credit] = line.beneficiary;
+    const auto& [account, funded, rival, has_equal_credit, fundings, has_unproved_funding] = line.beneficiary;
+    const bool is_unproved = left_.doubts_go_to_suspense && funded == no && may_have_it_already(line);
     StatementBreak& open =
         add(difference::unknown_to_us, line, booking(line) + "It names the account " + account.text() + '.');
     const bool may_count_twice = has_equal_credit && gap_ < 0;
     const bool may_be_no_money =
         may_count_twice || rival != 0 || line.may_repeat != 0 || line.has_failed_elsewhere;
-    if (!may_be_no_money && funded != by_statement && funded != unproved &&
+    if (!may_be_no_money && funded != by_statement && !is_unproved &&
         !(funded == perhaps && left_.doubts_go_to_suspense))
       open.book_to = funded == by_hand ? left_.clearing : account;
     if (rival != 0)
@@ -417,22 +442,21 @@ class Explainer {
     if (funded == by_hand)
       open.detail += " A person has recorded this funding, but not its arrival at the bank.";
     if (funded == perhaps) open.detail += " That has a funding of the same amount: it may be this one.";
-    if (funded == unproved)
-      open.detail +=
-          " No balance shows that a recent or proposed funding of it is other money: ask the bank.";
+    if (is_unproved) open.detail += " That may have this money from another credit or funding: ask the bank.";
     if (funded == by_statement || funded == taken_back || line.reference.empty())
       open.reference = line.name.text();
     const bool may_be_misread = funded == taken_back || funded_in_doubt_.contains(account);
     if (may_be_misread) open.detail += " A line that counts no more has funded that account.";
-    const bool is_uncovered =
-        left_.doubts_go_to_suspense && (!line.beside_balance || -(gap_ + opening_) >= (line.amount + 1) / 2);
-    if (line.evidence && !is_uncovered && funded == no && !line.disputed && !may_be_no_money &&
-        !may_be_misread)
+    const bool is_uncovered = left_.doubts_go_to_suspense &&
+                              (!line.beside_balance || gap_ != 0 || -opening_ >= (line.amount + 1) / 2);
+    if (line.evidence && !is_uncovered && !is_unproved && funded == no && !line.disputed &&
+        !may_be_no_money && !may_be_misread)
       out_.incoming.push_back({line.name.id, line.amount, account, open.reference, line.payer, line.day});
   }
 
   const Leftovers& left_;
   const Currency currency_;
+  std::vector<UnknownDebit> unknown_debits_;
   std::set<SettlementId> taken_back_, proved_;
   std::set<AccountId> funded_in_doubt_;
   std::int64_t opening_ = 0;             // what its first statement opens with less than our books

@@ -41,13 +41,16 @@ struct Beneficiary {
   enum class Funded : std::uint8_t {
     no,
     perhaps,       // a person has recorded a funding of this amount in these days
-    unproved,      // at level 2: no balance shows that a recent funding of any amount is other money
     by_hand,       // a person has recorded one with this reference
     by_statement,  // another line with this reference has funded it
     taken_back     // the same, but that funding does not stand
   } funded = Funded::no;
   std::int64_t rival = 0;         // a line of another file that may be the same money
   bool has_equal_credit = false;  // it has got this amount within the last month
+  // At level 2: the amounts that have funded it within that month, and whether no balance has one of them, or
+  // one is proposed.
+  std::vector<std::int64_t> fundings = {};
+  bool has_unproved_funding = false;
 };
 
 /// A line or an entry that is not matched, or several that share a reference and do not add up.
@@ -72,7 +75,8 @@ struct LeftItem {
 
   std::int64_t may_repeat = 0;        // an earlier line that it can be, or not
   bool has_failed_elsewhere = false;  // in another file of evidence
-  bool beside_balance = false;        // a credit of a statement whose balance would show a copy
+  bool beside_balance = false;        // in a statement whose balance would show a copy
+  AccountId undoes_funding_of = {};   // of a debit, at level 2
 
   bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
 };
@@ -84,6 +88,12 @@ struct LeftPayment {
   bool has_late_break = false;    // a break late_success is open
   bool awaits_statement = false;  // so is that one, or the break of a report; a statement may end it
   std::string charged_for = {};   // another try of its obligation, which is paid
+};
+
+/// Money that has left our account for no known payment. It may take a credit back.
+struct UnknownDebit {
+  std::int64_t amount = 0;
+  bool is_reversal = false;
 };
 
 struct Leftovers {
@@ -98,6 +108,9 @@ struct Leftovers {
   DayNumber last_due = 0;              // what was booked or reported until this day should be on a statement
   AccountId clearing = {};             // of the currency
   bool doubts_go_to_suspense = false;  // a credit whose account may have it already
+  // What people have put into suspense within the last month.
+  std::vector<UnknownDebit> debits_in_suspense = {};
+  bool has_gap_in_suspense = false;
 };
 
 std::int64_t sum_of(const OpenItems& side, ItemGroups::Places places);

@@ -109,17 +109,37 @@ AccountId open_account_named(StatementWork& work, const Account& ours, const Nam
   return accounts.empty() ? AccountId{} : AccountId{uuid_in(accounts[0][0])};
 }
 
-/// Two credits are surely two payments only if balances have both. Amounts and references prove nothing: a
-/// bank may take its charges, and book in parts or in sums.
-bool may_have_it_already(StatementWork& work, AccountId account, const LeftItem& line) {
+void read_fundings(StatementWork& work, DayNumber day, Beneficiary& of) {
   const auto query = fmt::format(R"(
-      select from {} funded where not (proved and $3)
-      union all select from records r
-      where kind = 'funding' and state = 'proposed' and strpos(value, $4) > 0
-        and not exists (select from records later where (later.kind, later.name) = (r.kind, r.name) and later.version > r.version)
-      limit 1)",
+      select amount, proved from {} funded
+      union all select 0, false from records r
+      where kind = 'funding' and state = 'proposed' and strpos(value, $3) > 0
+        and not exists (select from records later where (later.kind, later.name) = (r.kind, r.name) and later.version > r.version))",
                                  fundings_around(date_of("$2")));
-  return !work.run(query, to_string(account.uuid), line.day, line.beside_balance, account.text()).empty();
+  for (const auto& row : work.run(query, to_string(of.account.uuid), day, of.account.text())) {
+    of.fundings.push_back(number_in(row[0]));
+    of.has_unproved_funding = of.has_unproved_funding || !row[1].as<bool>();
+  }
+}
+
+/// The account that a debit names, if that has got its amount.
+AccountId account_of_undone_credit(StatementWork& work, const Account& ours, const LeftItem& debit,
+                                   const NamedAccount& named) {
+  Beneficiary found{open_account_named(work, ours, named)};
+  if (found.account) read_fundings(work, debit.day, found);
+  return std::ranges::count(found.fundings, -debit.amount) > 0 ? found.account : AccountId{};
+}
+
+void read_suspense(StatementWork& work, const std::string& account, Leftovers& left) {
+  for (const auto& row : work.run(R"(
+         select kind = 'unexplained', -in_suspense, kind = 'returned' from breaks
+         where account_id = $1 and in_suspense <> 0 and settlement_id is null and closed_at > now() - interval '31 days'
+           and (kind = 'unexplained' or kind in ('unknown_to_us','returned') and in_suspense < 0))",
+                                  account))
+    if (row[0].as<bool>())
+      left.has_gap_in_suspense = true;
+    else
+      left.debits_in_suspense.push_back({number_in(row[1]), row[2].as<bool>()});
 }
 
 Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const ReconciliationRule& rule,
@@ -150,10 +170,8 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
                               to_string(found.account.uuid), line.amount, line.day, rule.tolerance_days,
                               to_string(ours.id.uuid));
   found.has_equal_credit = !alike.empty();
-  if (found.has_equal_credit && alike[0][0].as<bool>())
-    found.funded = perhaps;
-  else if (rule.distrusts_uploads && may_have_it_already(work, found.account, line))
-    found.funded = unproved;
+  if (found.has_equal_credit && alike[0][0].as<bool>()) found.funded = perhaps;
+  if (rule.distrusts_uploads) read_fundings(work, line.day, found);
   return found;
 }
 
@@ -323,7 +341,7 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
              case when not v.ours then left(v.bank_reference, {0}) end as of_bank, twin.id as may_repeat,
              exists (select from hub_evidence h where h.line = i.id) as of_hub_notice,
              v.evidence and (twin.id is not null or i.id in ({2}) or {3}) as disputed,
-             exists (select {8} offset 0) as has_failed, v.minor > 0 and {9} as beside_balance,
+             exists (select {8} offset 0) as has_failed, not v.ours and {9} as beside_balance,
              {4}
       {5} left join settlement_transactions s on s.id = i.settlement_id and {6}
       left join lateral (select t.id from bank_statement_lines own
@@ -353,10 +371,14 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
     line.charges = number_in(row["charges"]);
     line.payer = row["counterparty_name"].c_str();
     if (!row["final"].as<bool>() && returns_an_unseen_debit(line)) early.insert(line.name);
-    if (number_in(row["minor"]) < 0 || line.ours) continue;
-    if (const auto named = account_named_in(row["words"].c_str()))
+    if (line.ours) continue;
+    const auto named = account_named_in(row["words"].c_str());
+    if (named && line.line_amount >= 0)
       line.beneficiary = beneficiary_of(work, account, rule, line, named);
+    else if (named && rule.distrusts_uploads)
+      line.undoes_funding_of = account_of_undone_credit(work, account, line, named);
   }
+  if (rule.distrusts_uploads) read_suspense(work, id, left);
   split_sums(work, id, ids, left);
   dispute_returned_payments(work, id, left);
   std::erase_if(left.items, [&](const LeftItem& item) { return early.contains(item.name); });

@@ -85,12 +85,13 @@ std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId i
         select g.* from b, unowned g, lateral (select * from reconciliation_reports where account_id = b.account_id order by id desc limit 1) r
         where (g.kind = 'unexplained' or g.kind = 'opening_differs' and g.posting < 0) and (g.state = 'open' or g.closed_at > b.imported_at)
           and (g.is_held or r.bank_balance < r.book_balance + r.open_lines - r.open_entries + greatest(r.opening_difference, 0))),
-      -- People may have set the copy aside before this file came. Otherwise another credit may be the copy,
+      -- People may have set the copy aside before this file came, or one that names this owner. Otherwise another credit may be the copy,
       -- unless this owner has just got one of about this amount.
       copies as (
         select c.posting from b, unowned c
         where c.kind = 'unknown_to_us' and c.posting > 0 and c.opened_at < (select max(coalesce(closed_at, now())) from gaps)
           and (c.closed_at between (select min(opened_at) from gaps) and b.imported_at
+               or c.closed_at > b.imported_at and strpos(c.detail, type_id('acc', $2)) > 0
                or (c.closed_at > b.imported_at or c.state = 'open' and abs(c.posting - b.posting) <= b.posting / 10)
                   and not exists (select from ledger_entries where account_id = $2 and abs(amount + b.posting) <= b.posting / 10
                                                                and version > (select version_before($2, b.imported_at::date - 31)))))

@@ -258,6 +258,24 @@ class Breaks(Case):
             self.awa.post(f"breaks/{closed}/close", reason="hers", book_to=wallet["id"]).ok(202)
             self.assertIn("this account was funded with", str(self.kofi.get("records/break_closing/" + closed)))
 
+    def test_a_credit_that_the_bank_corrects_or_books_again_funds_nothing_by_rule(self):
+        for opening, amounts in ((0, [40_000]), (30_000, [9_000]), (9_000, [-9_000, 7_000])):
+            nostro, wallet = self.house.nostro(), self.house.wallet()
+            self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+            self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
+            self.evidence(nostro, opening, [(one, "For " + wallet["msisdn"] if one > 0 else "EXTOURNE") for one in amounts])
+            while left := self.breaks_of(nostro):
+                self.follow_proposal(nostro, left[0][0])
+            self.assertEqual(self.house.balance(wallet), 9_000, amounts)
+
+    def test_the_reversal_of_a_credit_proposes_the_wallet_that_it_has_funded(self):
+        nostro, wallet = self.house.nostro(), self.house.wallet()
+        self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
+        self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
+        self.house.accept(self.house.upload(nostro, 9_000, [(-9_000, "For " + wallet["msisdn"])], reversal=True))
+        self.follow_proposal(nostro, "returned")
+        self.assertEqual((self.house.balance(wallet), self.breaks_of(nostro)), (0, []))
+
     def test_a_copy_in_suspense_frees_the_credits_of_later_statements(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [], -7)
