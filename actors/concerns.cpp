@@ -49,7 +49,10 @@ void add_health(const HealthReport& report, std::vector<Concern>& all) {
     all.push_back({kind, item.name, verbatim(item.name + ": " + item.detail)});
     explains_readiness = explains_readiness || all.back().needs_a_person();
   }
-  if (!explains_readiness) all.push_back({ConcernKind::not_ready});
+  if (explains_readiness) return;
+  const bool has_rail = std::ranges::any_of(
+      report.items, [](const HealthItem& item) { return item.name.starts_with("rail:"); });
+  all.push_back({ConcernKind::not_ready, "", has_rail ? Text() : say_concern("no_connector_runs")});
 }
 
 void add_jobs(const JobsReport& report, Micros started_at, Micros now, std::vector<Concern>& all) {
