@@ -15,12 +15,10 @@ namespace {
 /// The details of breaks go into the event log, so they have no names and no texts of the statement.
 class Explainer {
  public:
-  Explainer(const Leftovers& left, Currency currency)
-      : left_(left), currency_(currency), unknown_debits_(left.debits_in_suspense) {
+  Explainer(const Leftovers& left, Currency currency) : left_(left), currency_(currency) {
+    for (const UnknownDebit& debit : left.debits_in_suspense) count_loss(debit);
     for (const LeftItem& item : left.items)
-      if (item.name.of == ItemName::Of::line && item.amount < 0 && !item.payment.id && !item.ours &&
-          !item.charge && !item.of_hub_notice)
-        unknown_debits_.push_back({-item.amount, item.reversal});
+      if (item.name.of == ItemName::Of::line && !item.payment.id && !item.ours) count_stranger(item);
     for (const LeftItem& item : left.items)
       if (item.name.of == ItemName::Of::line && item.payment.id && !goes_with_payment(item))
         taken_back_.insert(item.payment.id);
@@ -64,6 +62,20 @@ class Explainer {
   }
 
  private:
+  void count_loss(const UnknownDebit& debit) {
+    if (!checked_add(lost_, debit.amount)) return;  // it is larger than any credit already
+    lost_ += debit.amount;
+    if (debit.is_reversal) reversed_ += debit.amount;
+  }
+
+  /// What looks like a charge counts too: a reversal repeats the payer's words, such as "school fees".
+  void count_stranger(const LeftItem& line) {
+    if (line.amount < 0 && !line.of_hub_notice) count_loss({-line.amount, line.reversal});
+    if (line.amount <= 0) return;
+    Credits& own = credits_of_.try_emplace(line.beneficiary.account, Credits{0, line.amount}).first->second;
+    own = {own.count + 1, std::min(own.smallest, line.amount)};
+  }
+
   static bool goes_with_payment(const LeftItem& line) {
     return (line.amount < 0) == (line.payment.posting < 0) && !line.reversal;
   }
@@ -385,10 +397,13 @@ class Explainer {
   }
 
   void explain_stranger(const LeftItem& line) {
-    if (const AccountId funded = line.undoes_funding_of; funded && line.beside_balance && gap_ == 0)
+    // It may as well undo a copy that has funded nobody, or be a payment of its own. So it proposes no
+    // account.
+    if (const AccountId funded = line.undoes_funding_of)
       add(line.reversal ? difference::returned : difference::unknown_to_us, line,
-          booking(line) + "It takes back a credit that has funded " + funded.text() + '.')
-          .book_to = funded;
+          booking(line) + "It names " + funded.text() +
+              ", which was funded with this amount. If the bank has taken that back, book it to that "
+              "account.");
     else if (line.reversal)
       add(difference::returned, line, booking(line) + "It takes a payment back, and does not say which.");
     else if (line.ours)
@@ -407,15 +422,15 @@ class Explainer {
   /// the lines, and the bank has taken neither back. Their amounts and references prove nothing: a bank takes
   /// charges, corrects itself, and books in parts or in sums.
   bool may_have_it_already(const LeftItem& line) const {
-    const auto may_be_undone = [this](std::int64_t credit) {
-      return std::ranges::any_of(unknown_debits_, [&](const UnknownDebit& debit) {
-        return std::abs(debit.amount - credit) <= credit / 10 || (debit.is_reversal && debit.amount > credit);
-      });
-    };
-    const auto& fundings = line.beneficiary.fundings;
-    const bool balances_tell = line.beside_balance && gap_ == 0 && !left_.has_gap_in_suspense;
-    return line.beneficiary.has_unproved_funding || (!fundings.empty() && !balances_tell) ||
-           may_be_undone(line.amount) || std::ranges::any_of(fundings, may_be_undone);
+    const Beneficiary& owner = line.beneficiary;
+    if (owner.has_unproved_funding) return true;
+    if (!owner.fundings.empty() && (!line.beside_balance || gap_ != 0 || left_.has_gap_in_suspense))
+      return true;
+    const auto& [credits, smallest] = credits_of_.at(owner.account);
+    // The first credit of a customer can only replace one that has gone to another.
+    if (owner.fundings.empty() && credits == 1) return reversed_ >= line.amount - line.amount / 10;
+    const auto may_be_undone = [this](std::int64_t credit) { return lost_ >= credit - credit / 10; };
+    return may_be_undone(smallest) || std::ranges::any_of(owner.fundings, may_be_undone);
   }
 
   void explain_incoming(const LeftItem& line) {
@@ -442,7 +457,10 @@ class Explainer {
     if (funded == by_hand)
       open.detail += " A person has recorded this funding, but not its arrival at the bank.";
     if (funded == perhaps) open.detail += " That has a funding of the same amount: it may be this one.";
-    if (is_unproved) open.detail += " That may have this money from another credit or funding: ask the bank.";
+    if (is_unproved)
+      open.detail +=
+          " It may repeat an earlier funding, or replace a credit that an unknown debit or a gap has taken "
+          "back: ask the bank.";
     if (funded == by_statement || funded == taken_back || line.reference.empty())
       open.reference = line.name.text();
     const bool may_be_misread = funded == taken_back || funded_in_doubt_.contains(account);
@@ -456,7 +474,12 @@ class Explainer {
 
   const Leftovers& left_;
   const Currency currency_;
-  std::vector<UnknownDebit> unknown_debits_;
+  struct Credits {
+    int count;
+    std::int64_t smallest;
+  };
+  std::map<AccountId, Credits> credits_of_;  // that are left over
+  std::int64_t lost_ = 0, reversed_ = 0;     // by unknown debits, and by the reversals among them
   std::set<SettlementId> taken_back_, proved_;
   std::set<AccountId> funded_in_doubt_;
   std::int64_t opening_ = 0;             // what its first statement opens with less than our books

@@ -58,7 +58,7 @@ std::string stands_beside_a_balance() {
 
 std::string fundings_around(const std::string& date) {
   return fmt::format(R"((
-      select j.at, -e.amount as amount, j.reference, j.caller = 'settled' and {} as proved
+      select i.id as line, j.at, -e.amount as amount, j.reference, j.caller = 'settled' and {} as proved
       from ledger_entries e join journal_entries j on j.id = e.journal_id,
            lateral (select substring(case when j.idem_key like 'owner of %'
                                           then (select item from breaks where state = 'closed' and kind = 'unknown_to_us'

@@ -109,14 +109,20 @@ AccountId open_account_named(StatementWork& work, const Account& ours, const Nam
   return accounts.empty() ? AccountId{} : AccountId{uuid_in(accounts[0][0])};
 }
 
-void read_fundings(StatementWork& work, DayNumber day, Beneficiary& of) {
+/// Files of two formats may date one credit differently. So a proof needs one format that has both lines.
+void read_fundings(StatementWork& work, const LeftItem& line, Beneficiary& of) {
   const auto query = fmt::format(R"(
-      select amount, proved from {} funded
+      select amount, proved and exists (
+               select from (select id, statement_id from bank_statement_lines where id in (funded.line, $4)
+                            union all select first, statement_id from bank_statement_repeats where first in (funded.line, $4)) told
+               join bank_statements s on s.id = told.statement_id group by s.format having count(distinct told.id) = 2)
+      from {} funded
       union all select 0, false from records r
       where kind = 'funding' and state = 'proposed' and strpos(value, $3) > 0
         and not exists (select from records later where (later.kind, later.name) = (r.kind, r.name) and later.version > r.version))",
                                  fundings_around(date_of("$2")));
-  for (const auto& row : work.run(query, to_string(of.account.uuid), day, of.account.text())) {
+  for (const auto& row :
+       work.run(query, to_string(of.account.uuid), line.day, of.account.text(), line.name.id)) {
     of.fundings.push_back(number_in(row[0]));
     of.has_unproved_funding = of.has_unproved_funding || !row[1].as<bool>();
   }
@@ -126,7 +132,7 @@ void read_fundings(StatementWork& work, DayNumber day, Beneficiary& of) {
 AccountId account_of_undone_credit(StatementWork& work, const Account& ours, const LeftItem& debit,
                                    const NamedAccount& named) {
   Beneficiary found{open_account_named(work, ours, named)};
-  if (found.account) read_fundings(work, debit.day, found);
+  if (found.account) read_fundings(work, debit, found);
   return std::ranges::count(found.fundings, -debit.amount) > 0 ? found.account : AccountId{};
 }
 
@@ -134,7 +140,7 @@ void read_suspense(StatementWork& work, const std::string& account, Leftovers& l
   for (const auto& row : work.run(R"(
          select kind = 'unexplained', -in_suspense, kind = 'returned' from breaks
          where account_id = $1 and in_suspense <> 0 and settlement_id is null and closed_at > now() - interval '31 days'
-           and (kind = 'unexplained' or kind in ('unknown_to_us','returned') and in_suspense < 0))",
+           and (kind = 'unexplained' or kind in ('unknown_to_us','returned','bank_charge') and in_suspense < 0))",
                                   account))
     if (row[0].as<bool>())
       left.has_gap_in_suspense = true;
@@ -171,7 +177,7 @@ Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const Recon
                               to_string(ours.id.uuid));
   found.has_equal_credit = !alike.empty();
   if (found.has_equal_credit && alike[0][0].as<bool>()) found.funded = perhaps;
-  if (rule.distrusts_uploads) read_fundings(work, line.day, found);
+  if (rule.distrusts_uploads) read_fundings(work, line, found);
   return found;
 }
 

@@ -259,21 +259,25 @@ class Breaks(Case):
             self.assertIn("this account was funded with", str(self.kofi.get("records/break_closing/" + closed)))
 
     def test_a_credit_that_the_bank_corrects_or_books_again_funds_nothing_by_rule(self):
-        for opening, amounts in ((0, [40_000]), (30_000, [9_000]), (9_000, [-9_000, 7_000])):
+        for opening, amounts in ((0, [40_000]), (30_000, [9_000]), (9_000, [-9_000, 7_000]), (9_000, [-4_000, -5_000, 8_000])):
             nostro, wallet = self.house.nostro(), self.house.wallet()
             self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
             self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
-            self.evidence(nostro, opening, [(one, "For " + wallet["msisdn"] if one > 0 else "EXTOURNE") for one in amounts])
+            self.evidence(nostro, opening, [(one, "For " + wallet["msisdn"] if one > 0 else "FRAIS DE SCOLARITE") for one in amounts])
             while left := self.breaks_of(nostro):
                 self.follow_proposal(nostro, left[0][0])
             self.assertEqual(self.house.balance(wallet), 9_000, amounts)
 
-    def test_the_reversal_of_a_credit_proposes_the_wallet_that_it_has_funded(self):
+    def test_the_reversal_of_a_credit_names_its_wallet_and_people_charge_it(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
         self.house.accept(self.house.upload(nostro, 9_000, [(-9_000, "For " + wallet["msisdn"])], reversal=True))
-        self.follow_proposal(nostro, "returned")
+        closing = "break_closing/" + self.break_of(nostro, "returned")
+        self.book(nostro, "returned", book_to=wallet["id"]).ok(202)
+        self.assertIn("which was funded with this amount", str(self.kofi.get("records/" + closing)))
+        self.kofi.approve(closing).ok()
+        self.awa.post("reconciliations").ok()
         self.assertEqual((self.house.balance(wallet), self.breaks_of(nostro)), (0, []))
 
     def test_a_copy_in_suspense_frees_the_credits_of_later_statements(self):
