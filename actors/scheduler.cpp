@@ -52,6 +52,10 @@ void ended(SchedulerSelf self, const std::string& name, bool ok, const Text& res
   self->delayed_send(self, std::chrono::microseconds(pause), JobDue{name, view.runs});
 }
 
+auto job_fails(SchedulerSelf self, const std::string& name) {
+  return [=](const caf::error& why) { ended(self, name, false, verbatim(self->system().render(why))); };
+}
+
 /// Runs a job that is one question to `whom`. `words` turns the answer into the job's result.
 template <class Answer, class Whom, class Question, class Words>
 void ask(SchedulerSelf self, const std::string& name, const Whom& whom, Question question, Words words) {
@@ -59,8 +63,7 @@ void ask(SchedulerSelf self, const std::string& name, const Whom& whom, Question
   const auto most =
       std::is_same_v<Whom, BooksCheckerActor> ? settings.books_checker_max : settings.answer_max;
   self->request(whom, most, std::move(question))
-      .then([=](const Answer& answer) { ended(self, name, true, words(answer)); },
-            [=](const caf::error& why) { ended(self, name, false, verbatim(self->system().render(why))); });
+      .then([=](const Answer& answer) { ended(self, name, true, words(answer)); }, job_fails(self, name));
 }
 
 void watch_ended(SchedulerSelf self, WatchEnded over, std::int64_t parked) {
@@ -84,11 +87,9 @@ void retry(SchedulerSelf self) {
             const auto& s = self->state.settings;
             self->request(s.books_checker, s.books_checker_max, ReadEnded{s.clock() - micros(s.watch_ended)})
                 .then([=](WatchEnded& over) { watch_ended(self, std::move(over), parked.value); },
-                      [=](const caf::error& why) {
-                        ended(self, "retry", false, verbatim(self->system().render(why)));
-                      });
+                      job_fails(self, "retry"));
           },
-          [=](const caf::error& why) { ended(self, "retry", false, verbatim(self->system().render(why))); });
+          job_fails(self, "retry"));
 }
 
 void reconcile(SchedulerSelf self) {
@@ -100,17 +101,14 @@ void reconcile(SchedulerSelf self) {
                   found.trouble.empty() ? say_job("job_compared", found.reports.size())
                                         : say_job("job_compared_but", found.reports.size(), found.trouble));
           },
-          [=](const caf::error& why) {
-            ended(self, "reconcile", false, verbatim(self->system().render(why)));
-          });
+          job_fails(self, "reconcile"));
 }
 
 /// The export of a large month takes hours.
 template <class Question>
 void ask_archivist(SchedulerSelf self, const std::string& name, const ArchivistActor& archivist) {
   self->request(archivist, std::chrono::seconds(86'400), Question{self->state.settings.believed()})
-      .then([=](const HistoryDone& done) { ended(self, name, done.ok, done.result); },
-            [=](const caf::error& why) { ended(self, name, false, verbatim(self->system().render(why))); });
+      .then([=](const HistoryDone& done) { ended(self, name, done.ok, done.result); }, job_fails(self, name));
 }
 
 /// True if three more checks should have run since the last one.
