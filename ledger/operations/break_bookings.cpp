@@ -212,14 +212,19 @@ void BreakOperations::close_with(const OpenBreak& open, const Difference& differ
 
 ActionAnswered BreakOperations::close_break(const CloseBreak& request, LedgerBatch& batch, BreakFacts known) {
   const auto open = known.closed ? known.closed : breaks_.find(request.id);
-  const bool names_account = AccountId::from(request.book_to).has_value();
-  if (!open || (known.closed && !names_account)) return {.refusal = Breaks::not_open(request.id)};
-  const AccountId proposed = open->subject.difference.book_to;
   auto book_to = request.book_to;
+  if (open && book_to == "clearing")
+    if (const auto clearing = core_.house_account(AccountKind::clearing, open->subject.amount.currency))
+      book_to = clearing->text();
+  if (!open || (known.closed && !AccountId::from(book_to))) return {.refusal = Breaks::not_open(request.id)};
+  const AccountId proposed = open->subject.difference.book_to;
   if (book_to.empty() && is_about_a_report(*open)) book_to = to_nothing;
   if (book_to.empty()) book_to = proposed ? proposed.text() : to_suspense;
   auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.refusal = std::move(difference.refusal())};
+  if (request.book_to.empty() && settings_.by_effect() && Breaks::has_no_bearer(open->subject))
+    return {.refusal = {Errc::missing_field, input::book_to, say_reconciliation("loss_has_no_bearer"),
+                        say_reconciliation("name_the_bearer")}};
   if (known.closed || is_about_a_report(*open) || open->subject.kind == BreakSubject::Kind::statement ||
       (settings_.two_people && Breaks::about_money(open->kind)) ||
       (settings_.by_effect() && difference->posting.account)) {

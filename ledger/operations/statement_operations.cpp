@@ -85,6 +85,7 @@ BreakSubject StatementOperations::subject_of(AccountId account, const StatementB
                                       .payment = found.payment}};
   if (found.compensates)
     subject.difference.booking = "compensate " + found.payment.text() + ": its entries are reversed";
+  if (settings_.by_effect() && Breaks::has_no_bearer(subject)) subject.difference.booking.clear();
   return subject;
 }
 

@@ -55,6 +55,13 @@ class Breaks {
            kind == difference::returned || kind == payer_owes;
   }
 
+  /// A loss at a bank that no payment explains. It may be a credit that the bank has taken back, of which a
+  /// customer has the money. Only the bank knows, so level 2 proposes no booking.
+  static bool has_no_bearer(const BreakSubject& subject) {
+    const auto& difference = subject.difference;
+    return difference.posting < 0 && !difference.payment && !difference.book_to;
+  }
+
   /// For a request about a break that is closed, or never was.
   static Refusal not_open(BreakId id);
 

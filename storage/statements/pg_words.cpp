@@ -90,6 +90,31 @@ void warn_of_fundings(StatementWork& work, const Record& proposal, std::vector<T
     out.push_back(say_approval("recent_funding", format_for_people(number_in(row[0]), account->currency),
                                row[1].c_str(), row[2].c_str()));
 }
+
+/// Names the customers who have lately got about as much as a break has lost, unless one of them bears it.
+void warn_of_undone_funding(StatementWork& work, const Record& closing, std::vector<Text>& out) {
+  constexpr const char* funded = R"(
+      with near as (
+        select a.id as account, j.amount, j.currency, coalesce(j.value_date, j.at::date) as day, j.id, abs(j.amount + b.posting) as distance,
+               (select bool_or(own.end_to_end_id = its.end_to_end_id and own.end_to_end_id <> '') from bank_statement_lines own, bank_statement_lines its
+                where own.id = substring(b.item from '^line (\d+)')::bigint
+                  and its.id = substring(j.idem_key from '^line (\d{1,18})')::bigint) is true as has_its_reference
+        from breaks b
+        join journal_entries j on j.id > first_id_at(b.opened_at - interval '31 days') and j.currency = b.currency
+                              and (j.kind = 'funding' or j.idem_key like 'owner of %') and abs(j.amount + b.posting) <= j.amount / 10
+        join accounts a on a.id = j.account_id and a.kind in ('wallet','vostro')
+        where b.id = $1 and b.posting < 0 and b.settlement_id is null)
+      select account, amount, currency, day, count(*) over () from near where $2 not in (select type_id('acc', account) from near)
+      order by has_its_reference desc, distance, id desc limit 3)";
+  const auto rows =
+      work.run(funded, to_string(BreakId::from(closing.name).value().uuid), book_to_of(closing));
+  for (const auto& row : rows)
+    out.push_back(
+        say_approval("loss_may_undo_funding", account_in_words({uuid_in(row[0])}, accounts_in(work)),
+                     format_for_people(number_in(row[1]), *currency_from(row[2].c_str())), row[3].c_str()));
+  if (const auto more = rows.empty() ? 0 : rows[0][4].as<std::size_t>() - rows.size(); more > 0)
+    out.push_back(say_approval("and_more", more));
+}
 }  // namespace
 
 InWords read_words(StatementWork& work, const Record& proposal) {
@@ -98,6 +123,7 @@ InWords read_words(StatementWork& work, const Record& proposal) {
   if (proposal.kind == hand_match_type.name) describe_items(work, hand_match_from(proposal), words.sentences);
   if (proposal.kind == break_closing_type.name) {
     warn_of_equal_credit(work, proposal, words.sentences);
+    warn_of_undone_funding(work, proposal, words.sentences);
     describe_break(work, BreakId::from(proposal.name).value(), words.sentences);
   }
   return words;

@@ -35,6 +35,11 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
      "two payments.",
      "Attention : la clôture de {other} donne le même montant à ce compte. N'approuvez que si la banque "
      "confirme deux paiements."},
+    {"loss_may_undo_funding",
+     "Warning: {account} was funded with {amount} on {day}. If the bank has taken that back, this booking "
+     "leaves it the money.",
+     "Attention : {account} a été approvisionné de {amount} le {day}. Si la banque a repris ce crédit, cette "
+     "écriture lui laisse l'argent."},
     {"recent_funding",
      "Warning: this account was funded with {amount} on {day} (reference {reference}). Approve only if this "
      "is other money.",

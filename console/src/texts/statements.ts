@@ -153,6 +153,10 @@ export const statementTexts = {
     "Ses lignes ne comptent pas, et leurs rapprochements sont défaits. Le fichier est conservé.",
   ],
   proposed_booking: ["Proposed booking", "Écriture proposée"],
+  close_no_bearer: [
+    "This loss may take back a credit that a customer has got. Ask the bank, and say who bears it.",
+    "Cette perte peut annuler un crédit reçu par un client. Interrogez la banque, et dites qui la supporte.",
+  ],
   book_to_proposed: ["As proposed", "Comme proposé"],
   close_other_booking: [
     "{sum} is posted between our account at the bank and the account that you choose.",

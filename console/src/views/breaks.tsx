@@ -251,13 +251,19 @@ const places: Record<string, Place[]> = {
   payer_owes: [],
 };
 
-const placesOfStatement: Place[] = ["proposed", "suspense", "account", "nothing"];
+const placesOfStatement: Place[] = ["account", "suspense", "nothing"];
 
-function effectsOfClosing({ kind, amount = "", currency = "", booking }: Break, where: Place) {
+function placesFor({ subject, booking, kind }: Break): Place[] | undefined {
+  if (booking) return ["proposed", ...placesOfStatement];
+  return subject === "statement" ? placesOfStatement : places[kind];
+}
+
+function effectsOfClosing({ kind, amount = "", currency = "", booking, subject }: Break, where: Place) {
   const sum = money(amount, currency);
-  if (booking)
+  if (booking || subject === "statement")
     return [
-      where === "proposed" ? (
+      ...(booking ? [] : [t("close_no_bearer")]),
+      booking && where === "proposed" ? (
         <span class="act">{bookingInWords(booking)}</span>
       ) : (
         t(where === "nothing" ? "close_stays_open" : "close_other_booking", { sum })
@@ -272,10 +278,10 @@ function effectsOfClosing({ kind, amount = "", currency = "", booking }: Break, 
 
 function Close({ row, close, done }: ChangeProps) {
   const [reason, setReason] = useState("");
-  const [where, setWhere] = useState<Place>(row.booking ? "proposed" : "suspense");
+  const choices = placesFor(row);
+  const [where, setWhere] = useState<Place>(choices?.[0] ?? "suspense");
   const [account, setAccount] = useState<Account>();
-  const choices = row.booking ? placesOfStatement : places[row.kind];
-  const twoPeople = row.booking || (choices && session.value?.production);
+  const twoPeople = row.booking || row.subject === "statement" || (choices && session.value?.production);
   const bookTo = where === "account" ? account?.id : where;
   return (
     <Dialog

@@ -99,9 +99,14 @@ class Breaks(Case):
         self.house.accept(file)
         return file
 
+    def book_or_set_aside(self, account, kind):
+        asked = self.break_of(account, kind)
+        is_proposed = next(one["booking"] for one in self.house.open_breaks() if one["id"] == asked)
+        self.book(account, kind, **({} if is_proposed else {"book_to": "suspense"})).ok(202)
+
     def follow_proposal(self, account, kind):
         closed = self.break_of(account, kind)
-        self.book(account, kind).ok(202)
+        self.book_or_set_aside(account, kind)
         self.kofi.approve("break_closing/" + closed).ok()
         self.awa.post("reconciliations").ok()
         return closed
@@ -162,7 +167,7 @@ class Breaks(Case):
             self.book(nostro, left, book_to="nothing").ok(202)
             self.kofi.approve("break_closing/" + self.break_of(nostro, left)).ok()
             self.follow_proposal(nostro, booked)
-            self.book(nostro, left).ok(202)
+            self.book_or_set_aside(nostro, left)
             self.assertIn("until this is booked too", str(self.kofi.get("records/break_closing/" + self.break_of(nostro, left))))
             self.follow_proposal(nostro, left)
             self.assertEqual((self.house.balance(wallet), self.house.balance(nostro), self.breaks_of(nostro)), (9_000, 9_000, []))
@@ -279,6 +284,21 @@ class Breaks(Case):
         self.kofi.approve(closing).ok()
         self.awa.post("reconciliations").ok()
         self.assertEqual((self.house.balance(wallet), self.breaks_of(nostro)), (0, []))
+
+    def test_people_must_name_who_bears_a_credit_that_the_bank_has_taken_back(self):
+        for amount, kind in ((310_000, "returned"), (420_000, "unknown_to_us"), (530_000, "unexplained")):
+            nostro, wallet = self.house.nostro(), self.house.wallet()
+            self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="900000")
+            self.evidence(nostro, 0, [(amount, "For " + wallet["msisdn"])], -6)
+            opening, lines = (0, []) if kind == "unexplained" else (amount, [(-amount, "Correction")])
+            self.house.accept(self.house.upload(nostro, opening, lines, reversal=kind == "returned"))
+            closing = "break_closing/" + self.break_of(nostro, kind)
+            self.refused(self.book(nostro, kind), 422, "Say who bears")
+            for bearer, is_warned in (("suspense", True), ("nothing", True), (wallet["id"], False)):
+                self.book(nostro, kind, book_to=bearer).ok(202)
+                self.assertEqual("leaves it the money" in str(self.kofi.get("records/" + closing)), is_warned)
+            self.kofi.approve(closing).ok()
+            self.assertEqual((self.house.balance(wallet), self.house.balance(nostro)), (0, 0))
 
     def test_a_copy_in_suspense_frees_the_credits_of_later_statements(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()

@@ -179,6 +179,12 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
     // Booking a difference.
     {"places_for_difference", "an open account in {currency} other than that of the statement",
      "un compte ouvert en {currency}, autre que celui du relevé"},
+    {"loss_has_no_bearer",
+     "Say who bears this loss. It may take back a credit that a customer has got: ask the bank.",
+     "Dites qui supporte cette perte. Elle peut annuler un crédit reçu par un client : "
+     "interrogez la banque."},
+    {"name_the_bearer", "the account of that customer; or suspense, if the house bears it for now",
+     "le compte de ce client ; ou suspense, si la maison la supporte pour l'instant"},
     {"book_to_clearing", "another account for the difference, such as clearing or suspense",
      "un autre compte pour l'écart, par exemple clearing ou suspense"},
 });
