@@ -50,6 +50,8 @@ std::span<const ConcernRow> concern_rows() {
        say_concern("remedy_dead_letters")},
       {K::suspense, "suspense", notice, "breaks", say_concern("concern_suspense"),
        say_concern("remedy_suspense")},
+      {K::funded_by_hand, "funded_by_hand", notice, "breaks", say_concern("concern_funded_by_hand"),
+       say_concern("remedy_funded_by_hand")},
       {K::no_statement, "no_statement", notice, "statements", say_concern("concern_no_statement"),
        say_concern("remedy_no_statement")},
       {K::no_backup, "no_backup", notice, "upkeep", say_concern("concern_no_backup"),

@@ -40,6 +40,7 @@ enum class ConcernKind : std::uint8_t {
   unread,
   dead_letters,
   suspense,
+  funded_by_hand,
   no_statement,
   no_backup,
   unsealed,

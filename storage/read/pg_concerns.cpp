@@ -64,6 +64,21 @@ std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx) {
       tx, "select 'dead_letters'::text, ''::text, finalized_at, currency, amount from payout_dead_letters");
 }
 
+// Each funding by hand passes the clearing account. That of a customer is answered by a credit that people
+// book to clearing, or by a funding of a bank account with its reference, which statements must then show.
+// The house's own money hides it in the balance, so the newer entries are also added up without that.
+std::vector<Concern> concerning_fundings(pqxx::transaction_base& tx) {
+  return concerns_about(tx, R"(
+      select 'funded_by_hand'::text, type_id('acc', c.id), null::timestamptz, c.currency, greatest(c.balance, newer.total)
+      from accounts c, lateral (
+        select sum(total) filter (where total > 0 or not by_hand) as total from (
+          select j.kind = 'funding' as by_hand, sum(e.amount) as total
+          from ledger_entries e join journal_entries j on j.id = e.journal_id
+          where e.account_id = c.id and e.version > (select greatest(version_before(c.id, current_date - 366), c.version - 100000))
+          group by 1, upper(j.reference)) of_reference) newer
+      where c.kind = 'clearing' and c.bank = '' and greatest(c.balance, newer.total) > 0)");
+}
+
 // A trial installation is not asked for statements before it has imported one.
 std::vector<Concern> concerning_statements(pqxx::transaction_base& tx, const ConcernLimits& limits) {
   std::vector<Concern> all;
@@ -126,12 +141,13 @@ class ConcernReader {
   using Steady = std::chrono::steady_clock;
 
   StoredConcerns read(pqxx::work& tx) {
-    if (const auto began = Steady::now(); began >= dead_letters_due_) {
-      dead_letters_ = concerning_dead_letters(tx);
+    if (const auto began = Steady::now(); began >= slow_ones_due_) {
+      slow_ones_ = concerning_dead_letters(tx);
+      if (limits_.production) std::ranges::move(concerning_fundings(tx), std::back_inserter(slow_ones_));
       if (const auto took = Steady::now() - began; took > std::chrono::milliseconds(50))
-        dead_letters_due_ = began + std::min<Steady::duration>(500 * took, std::chrono::minutes(10));
+        slow_ones_due_ = began + std::min<Steady::duration>(500 * took, std::chrono::minutes(10));
     }
-    StoredConcerns found{dead_letters_};
+    StoredConcerns found{slow_ones_};
     for (const ReadSome some :
          {concerning_breaks, concerning_work, concerning_statements, concerning_history})
       std::ranges::move(some(tx, limits_), std::back_inserter(found.all));
@@ -140,8 +156,8 @@ class ConcernReader {
 
   ActorSession session_;
   const ConcernLimits limits_;
-  std::vector<Concern> dead_letters_;
-  Steady::time_point dead_letters_due_;
+  std::vector<Concern> slow_ones_;
+  Steady::time_point slow_ones_due_;
 };
 }  // namespace
 
