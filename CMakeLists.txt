@@ -1,4 +1,4 @@
-# One library for each folder, one program for each file of apps/. docs/architecture.md says which folder may
+# One library for each folder, one program for each file of apps/. docs/inside/architecture.md says which folder may
 # include which; tests/tree/include_rules_test.cpp checks it.
 cmake_minimum_required(VERSION 3.25)
 project(settled VERSION 0.2.0 LANGUAGES CXX)

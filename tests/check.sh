@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# check.sh [--again] [NAME…]: the slow checks (docs/testing.md). A check that this tree has passed is not run again.
+# check.sh [--again] [NAME…]: the slow checks (docs/inside/testing.md). A check that this tree has passed is not run again.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 

@@ -21,7 +21,7 @@ print(listener.recv(100).decode())' >notified &
 }
 
 test_both_languages_have_the_same_commands() {
-  diff <(production_steps install.md | sed 's/  *# .*//') <(production_steps install.fr.md | sed 's/  *# .*//')
+  diff <(production_steps install.md | sed 's/  *# .*//') <(production_steps fr/install.md | sed 's/  *# .*//')
 }
 
 test_the_first_production_payment_takes_at_most_twelve_commands() {

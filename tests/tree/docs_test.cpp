@@ -87,7 +87,7 @@ std::string arrow(std::string_view from, std::string_view on, std::string_view t
 
 BOOST_AUTO_TEST_CASE(the_diagram_shows_exactly_the_transitions_of_the_table) {
   std::set<std::string> shown, real;
-  const auto page = text_of(root() / "docs/life-of-a-payment.md");
+  const auto page = text_of(root() / "docs/inside/life-of-a-payment.md");
   const std::regex line(R"(([A-Z_]+) --> ([A-Z_]+): ([a-z_]+))");
   for (std::sregex_iterator at(page.begin(), page.end(), line), end; at != end; ++at)
     shown.insert(arrow((*at)[1].str(), (*at)[3].str(), (*at)[2].str()));
@@ -146,7 +146,7 @@ BOOST_AUTO_TEST_CASE(every_page_that_a_source_names_is_there) {
 
 // "`tests/…_test.cpp`: *this_claim*, *that_claim*": each is a test of that file.
 BOOST_AUTO_TEST_CASE(every_test_that_the_page_of_promises_names_is_in_its_file) {
-  const auto page = text_of(root() / "docs/promises.md");
+  const auto page = text_of(root() / "docs/inside/promises.md");
   const std::regex named(R"(`(tests/[a-z0-9_/]+\.cpp)`: ((?:\*[a-z0-9_]+\*(?:, )?)+))"),
       claim(R"(\*([a-z0-9_]+)\*)");
   std::size_t found = 0;

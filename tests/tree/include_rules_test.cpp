@@ -1,5 +1,5 @@
-// Which folder may include which: the table of docs/architecture.md, checked on each include line of the
-// tree.
+// Which folder may include which: the table of docs/inside/architecture.md, checked on each include line of
+// the tree.
 #include <boost/test/unit_test.hpp>
 
 #include <algorithm>
@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(the_tree_is_there) {
 }
 
 BOOST_AUTO_TEST_CASE(each_folder_knows_only_whom_it_may) {
-  check("See docs/architecture.md, \"Which folder may include which\".", [](const Include& i) {
+  check("See docs/inside/architecture.md, \"Which folder may include which\".", [](const Include& i) {
     auto to = our_folder(i.included);
     return !may_do_all(i) && !to.empty() && to != i.folder && !rules().at(i.folder).contains(to);
   });
