@@ -9,12 +9,15 @@ constexpr int base32_value(char c) {
   const auto at = base32_digits.find(c);
   return at == std::string_view::npos ? -1 : static_cast<int>(at);
 }
-constexpr int hex_value(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
+// A table, because the processor cannot predict which digits of an id are letters.
+constexpr auto hex_values = [] {
+  std::array<int, 256> values{};
+  values.fill(-1);
+  for (const std::string_view digits : {"0123456789abcdef", "0123456789ABCDEF"})
+    for (int value = 0; const char digit : digits) values.at(static_cast<unsigned char>(digit)) = value++;
+  return values;
+}();
+constexpr int hex_value(char c) { return hex_values[static_cast<unsigned char>(c)]; }
 }  // namespace
 
 Uuid make_uuid_v7(std::int64_t unix_ms, std::uint64_t random_high, std::uint64_t random_low) {

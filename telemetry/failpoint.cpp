@@ -11,7 +11,7 @@
 
 namespace settled {
 namespace {
-constexpr std::array<FailpointPlace, 36> places{{
+constexpr std::array<FailpointPlace, 39> places{{
     {"migration_step_k", "migration k has run and is not committed"},
     {"takeover_between_take_and_recover", "the books are taken over, no settlement has its actor again"},
     {"after_parse", "an order is read and nobody was asked to write it down"},
@@ -35,7 +35,10 @@ constexpr std::array<FailpointPlace, 36> places{{
     {"in_statement_matching", "the matches of an account are written, COMMIT is not sent"},
     {"after_statement_matching",
      "the matches are durable, the ledger knows nothing of what follows from them"},
+    {"in_period_closing", "the end of a period and its balances are written, COMMIT is not sent"},
+    {"after_period_pass", "a closed period is found right, and nothing of its seal is written"},
     {"in_seal_commit", "a period is signed, its sums and its index are written, COMMIT is not sent"},
+    {"after_seal_commit", "a seal is durable, and this node has no copy of it"},
     {"after_archive_file", "a file of the archive is stored and not read back"},
     {"before_archive_lock", "a month is exported and read back, and its rows can still change"},
     {"in_archive_commit", "the partitions of the month are replaced, COMMIT is not sent"},

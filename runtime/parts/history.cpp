@@ -102,16 +102,16 @@ void Process::guard_seals() {
 }
 
 void start_scheduler(PartContext& context) {
-  const PgBooksCheckerSettings checking{.database_url = context.database_url,
-                                        .key = context.process.seal_key(),
-                                        .period_max = context.config.history.seal_every,
-                                        .seals = context.process.seals,
-                                        .seal_form = context.config.security.controls < 2 ? 1 : 2};
+  const SealingSettings sealing{.database_url = context.database_url,
+                                .key = context.process.seal_key(),
+                                .period_max = context.config.history.seal_every,
+                                .seals = context.process.seals,
+                                .form = context.config.security.controls < 2 ? 1 : 2};
   auto settings = scheduler_settings(context.config);
   settings.intake = context.actors.intake;
   settings.ledger = context.actors.ledger;
-  settings.books_checker =
-      context.supervision.start<caf::detached>(ActorKind::books_checker, pg_books_checker, checking);
+  settings.books_checker = context.supervision.start<caf::detached>(
+      ActorKind::books_checker, pg_books_checker, PgBooksCheckerSettings{sealing});
   settings.historian = start_archivist(context, "history");
   settings.history_at_start = context.config.history.anchor_in_archive;
   settings.archivist = start_archivist(context, "archive");

@@ -20,17 +20,6 @@ using Snapshot = pqxx::transaction<pqxx::repeatable_read>;
 
 constexpr int rest_per_work = 19;  // a twentieth of one core
 constexpr BooksCheck::Seconds pause_max{60};
-/// With fewer, payments need little of the machine, and new periods are proved without a pause.
-constexpr double busy_events_per_s = 200;
-
-std::unique_ptr<PgConnection> connect_for_check(const DatabaseUrl& url) {
-  auto db = connect_for_history(url);
-  // A process that is frozen or cut off while it seals must not keep the next one from its first check.
-  pqxx::nontransaction(*db).exec(
-      std::string(for_whole_tables) +
-      "; set idle_in_transaction_session_timeout = '5s'; set tcp_user_timeout = '4s'");
-  return db;
-}
 
 /// One statement for all rules reads the rows only once. But it cannot pause, so a very large period gets one
 /// for each.
@@ -63,23 +52,28 @@ int BooksCheck::choose_old_period(pqxx::transaction_base& tx) {
 // Periods are closed between the steps too, so that they stay small under load. Those are for the next check.
 void BooksCheck::plan(const Step& step) {
   if (report_.checked && awaited_) return;
-  const auto db = connect_for_check(step.database_url);
-  Snapshot tx(*db);
-  close_period(tx, step.period_events, step.period_max);
-  if (!report_.checked) {
-    report_.at = tx.exec1("select (extract(epoch from clock_timestamp()) * 1000000)::bigint")[0].as<Micros>();
-    report_.checked = report_.ok = true;
-    for (const SqlCheck& rule : sql_checks()) report_.invariants.push_back({.name = rule.name});
-    parts_.push_back(
-        {last_period(tx) == 0 || last_event_number(tx) < step.whole_below ? Part::whole : Part::present});
+  Sealing sealing(step.sealing);
+  sealing.close_period_if_due();
+  if (report_.checked) return;
 
-    if (!is_proved(tx, old_.period)) old_ = {Part::old, choose_old_period(tx)};
-    if (!awaited_ && old_.period != 0 && steady_clock::now() >= old_is_due_) parts_.push_back(old_);
-    for (const int number : unproved_periods(tx))
-      parts_.push_back(number == interrupted_.period ? interrupted_ : Part{Part::unproved, number});
-    interrupted_ = {};
-  }
-  tx.commit();
+  Snapshot tx(sealing.session());
+  report_.at = tx.exec1("select (extract(epoch from clock_timestamp()) * 1000000)::bigint")[0].as<Micros>();
+  report_.checked = report_.ok = true;
+  for (const SqlCheck& rule : sql_checks()) report_.invariants.push_back({.name = rule.name});
+  parts_.push_back(
+      {last_period(tx) == 0 || last_event_number(tx) < step.whole_below ? Part::whole : Part::present});
+
+  if (!is_proved(tx, old_.period)) old_ = {Part::old, choose_old_period(tx)};
+  if (!awaited_ && old_.period != 0 && steady_clock::now() >= old_is_due_) parts_.push_back(old_);
+}
+
+// Only after the present is read: until then, the sealer may cut a period from it.
+void BooksCheck::add_unproved_periods(const Step& step) {
+  const auto db = connect_for_check(step.sealing.database_url);
+  pqxx::nontransaction session(*db);
+  for (const int number : unproved_periods(session))
+    parts_.push_back(number == interrupted_.period ? interrupted_ : Part{Part::unproved, number});
+  interrupted_ = {};
 }
 
 void BooksCheck::judge(pqxx::transaction_base& tx, const PgConnection& db, const Step& step, Part& part) {
@@ -109,57 +103,48 @@ void BooksCheck::judge(pqxx::transaction_base& tx, const PgConnection& db, const
     found(report_.invariants.back(), 1, "period " + std::to_string(part.period) + " has " + fault);
 }
 
-std::int64_t BooksCheck::check_rules(const Step& step, Part& part) {
-  const auto db = connect_for_check(step.database_url);
+void BooksCheck::check_rules(const Step& step, Part& part) {
+  const auto db = connect_for_check(step.sealing.database_url);
   const auto patience = step.stands_back_max / (awaited_ ? 4 : 1);
-  const bool behind = !in_a_hurry_ && patience.count() > 0 && stand_back(*db);
+  const bool behind = part.kind != Part::unproved && !in_a_hurry_ && patience.count() > 0 && stand_back(*db);
   const auto began = steady_clock::now();
   try {
     Snapshot tx(*db);
     if (behind) tx.exec0("set local statement_timeout = " + std::to_string(patience.count()));
     keep_partitions_in_place(tx);
-    const auto events_before = last_event_number(tx);
     if (part.period != 0 && part.period <= end_of_archive(tx).seal)
       part.next_rule = sql_checks().size();  // it has left meanwhile
     else
       judge(tx, *db, step, part);
     tx.commit();
-    pqxx::nontransaction after(*db);
-    return last_event_number(after) - events_before;
   } catch (const pqxx::sql_error& e) {
     if (!behind || e.sqlstate() != statement_cancelled || steady_clock::now() - began < patience) throw;
     in_a_hurry_ = true;  // the machine is busy
-    return check_rules(step, part);
+    check_rules(step, part);
   }
 }
 
-void BooksCheck::end_step(const Step& step) {
-  const Part part = parts_.front();
-  const bool judged = part.wrong || part.next_rule == sql_checks().size();
-  if (part.kind == Part::old) old_ = judged ? Part() : part;
-  if (judged || part.kind == Part::old) parts_.pop_front();
+void BooksCheck::check_part(const Step& step) {
+  Part part = parts_.front();
+  const bool is_passed = part.period != 0 && part.next_rule == 0 &&
+                         Sealing(step.sealing).prove(part.period, part.kind == Part::old);
+  if (!is_passed) check_rules(step, part);
+
+  const bool judged = is_passed || part.wrong || part.next_rule == sql_checks().size();
+  parts_.pop_front();
+  if (part.kind == Part::old)
+    old_ = judged ? Part() : part;
+  else if (!judged)
+    parts_.push_front(part);
+  if (!judged || is_passed) return;
+
   if (part.wrong) {
     report_.ok = false;
-    // Sends must stop now. The present may be wrong because the end of a period is, so one who waits gets
-    // that too.
-    if (!awaited_ || part.period != 0) parts_.clear();
+    parts_.clear();  // sends must stop now
   }
-  if (!judged || part.period == 0) return;
-  // With normal priority, because a writer holds locks that commits need.
-  const auto db = connect_for_check(step.database_url);
-  const auto may_sign = [&] {
-    pqxx::nontransaction session(*db);
-    return !step.seals || step.seals->may_sign(session, part.period);
-  };
-  const bool signs = !part.wrong && may_sign();
-  pqxx::work tx(*db);
-  if (signs) seal_period(tx, *db, part.period, step.key, step.seal_form);
-  if (part.wrong)
-    note_period_wrong(tx, part.period);
-  else
-    note_period_right(tx, part.period);
-  tx.commit();
-  if (pqxx::nontransaction session(*db); signs && step.seals) step.seals->follow(session);
+  if (part.period != 0) return Sealing(step.sealing).note_verdict(part.period, !part.wrong);
+  // The present may be wrong because the end of a period is, so one who waits gets that too.
+  if (!part.wrong || awaited_) add_unproved_periods(step);
 }
 
 std::optional<BooksCheck::Seconds> BooksCheck::go_on(const Step& step) {
@@ -167,8 +152,7 @@ std::optional<BooksCheck::Seconds> BooksCheck::go_on(const Step& step) {
   plan(step);
   if (rest_ > Seconds()) return piece_of_rest();
   const auto kind = parts_.front().kind;
-  const auto events = static_cast<double>(check_rules(step, parts_.front()));
-  end_step(step);
+  check_part(step);
   const auto took = steady_clock::now() - began;
   report_.seconds += Seconds(took).count();
   if (kind == Part::old) old_is_due_ = steady_clock::now() + rest_per_work * took;
@@ -177,8 +161,7 @@ std::optional<BooksCheck::Seconds> BooksCheck::go_on(const Step& step) {
     interrupted_ = parts_.front();
     return std::nullopt;
   }
-  const bool catches_up =
-      parts_.back().kind == Part::unproved && events < busy_events_per_s * Seconds(took).count();
+  const bool catches_up = parts_.back().kind == Part::unproved;
   if (!awaited_ && !catches_up) rest_ = std::min(Seconds(rest_per_work * took), pause_max);
   return piece_of_rest();
 }

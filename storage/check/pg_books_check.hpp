@@ -3,10 +3,7 @@
 // snapshot of its own.
 #pragma once
 #include "messages/operating.hpp"
-#include "security/evidence/seal_key.hpp"
-#include "storage/database_url.hpp"
-#include "storage/history/pg_seal_guard.hpp"
-#include "storage/pg/pg_connect.hpp"
+#include "storage/check/pg_sealing.hpp"
 
 #include <chrono>
 #include <deque>
@@ -23,10 +20,7 @@ class BooksCheck {
   void begin(bool awaited);
 
   struct Step {
-    DatabaseUrl database_url;
-    SealKey key;
-    std::int64_t period_events = 0;
-    std::chrono::seconds period_max{};
+    SealingSettings sealing;
     /// A step over the whole ledger ends with the rule that passes this time.
     Seconds stretch{};
     /// A rule that takes longer than this with the lowest priority is run again with normal priority. 0: each
@@ -34,8 +28,6 @@ class BooksCheck {
     std::chrono::milliseconds stands_back_max{};
     /// A ledger with fewer events is read whole, whatever is sealed.
     std::int64_t whole_below = 0;
-    std::shared_ptr<SealGuard> seals = {};  // may be null
-    int seal_form = 1;
   };
   /// Returns the pause before the next step, or nothing if the report is complete. Throws what libpqxx
   /// throws.
@@ -52,11 +44,11 @@ class BooksCheck {
 
   void plan(const Step& step);
   int choose_old_period(pqxx::transaction_base& tx);
-  /// Returns how many events came in the meantime.
-  std::int64_t check_rules(const Step& step, Part& part);
+  void add_unproved_periods(const Step& step);
+  void check_rules(const Step& step, Part& part);
   void judge(pqxx::transaction_base& tx, const PgConnection& db, const Step& step, Part& part);
   Seconds piece_of_rest();
-  void end_step(const Step& step);
+  void check_part(const Step& step);
 
   InvariantReport report_;
   std::deque<Part> parts_;

@@ -168,8 +168,8 @@ auto at_the_database(const DatabaseUrl& database_url, Work work) -> caf::expecte
 template <class Question>
 auto ask(PgBooksCheckerSelf self, const Question& q)
     -> caf::result<decltype(answer(std::declval<pqxx::connection_base&>(), q))> {
-  return at_the_database(self->state.settings->database_url, [&] {
-    const auto db = pg_connect(self->state.settings->database_url);
+  return at_the_database(self->state.settings->sealing.database_url, [&] {
+    const auto db = pg_connect(self->state.settings->sealing.database_url);
     return answer(*db, q);
   });
 }
@@ -178,10 +178,9 @@ auto ask(PgBooksCheckerSelf self, const Question& q)
 void go_on_with_the_check(PgBooksCheckerSelf self, std::chrono::milliseconds stretch) {
   auto& state = self->state;
   const auto& settings = *state.settings;
-  const auto pause = at_the_database(settings.database_url, [&] {
-    return state.check.go_on({settings.database_url, settings.key, settings.period_events,
-                              settings.period_max, stretch, settings.stands_back_max, settings.period_events,
-                              settings.seals, settings.seal_form});
+  const auto pause = at_the_database(settings.sealing.database_url, [&] {
+    return state.check.go_on(
+        {settings.sealing, stretch, settings.stands_back_max, settings.sealing.period_events});
   });
   if (pause && *pause) {
     self->delayed_send(self, std::chrono::duration_cast<std::chrono::milliseconds>(**pause),

@@ -8,7 +8,7 @@
 //              wait for the check.
 // Pauses       A check that no client waits for is made in steps (pg_books_check.hpp). After each it pauses
 //              for 19 times as long as the step took, so it uses a twentieth of one core. A small ledger is
-//              checked without a pause, and so are new periods while few payments are made.
+//              checked without a pause, and so are periods that are not sealed yet.
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/actors.hpp"
@@ -26,19 +26,12 @@
 namespace settled {
 
 struct PgBooksCheckerSettings {
-  DatabaseUrl database_url;
-  SealKey key;
+  SealingSettings sealing;
   /// A ledger that is checked within this time needs no pause.
   std::chrono::milliseconds at_a_stretch{200};
   /// A rule that takes longer than this with the lowest priority is run again with normal priority. If a
   /// client waits, a quarter of this time.
   std::chrono::milliseconds stands_back_max{120'000};
-  /// A period is closed when it has this many events, or has lasted so long.
-  std::int64_t period_events = 10'000;
-  std::chrono::seconds period_max{3'600};
-  std::shared_ptr<SealGuard> seals = {};  // null: each period is signed
-  /// 2 covers more of a payment, and the `verify` of schema 53 takes it for a forgery.
-  int seal_form = 1;
 };
 
 /// The books checker sends this to itself, to continue the check.

@@ -9,6 +9,16 @@
 #include <pqxx/pqxx>
 
 namespace settled {
+namespace {
+std::string accounts_changed_since(const LastClosing& closing) {
+  return fmt::format(R"((
+    select a.id as account_id, coalesce(k.version, 0), coalesce(k.balance, 0), a.version, a.balance
+    from (select id, version, balance from accounts where age(xmin) <= (select age('{}'::xid)) order by id) a
+    left join lateral (select * from seal_accounts where account_id = a.id offset 0) k on true
+    where (a.version, a.balance) is distinct from (k.version, k.balance)) changed)",
+                     closing.oldest_transaction);
+}
+}  // namespace
 
 PeriodEnd end_of_period(pqxx::transaction_base& tx, int number) {
   const auto rows = tx.exec_params(R"(
@@ -27,15 +37,26 @@ std::int64_t last_event_number(pqxx::transaction_base& tx) {
   return tx.exec1("select max(last_seq) from ledger_writers where writer = 0")[0].as<std::int64_t>(0);
 }
 
-void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chrono::seconds age_max) {
-  const int last = last_period(tx);
-  const PeriodEnd before = end_of_period(tx, last);
+std::int64_t sealed_until(pqxx::transaction_base& tx) {
+  return tx
+      .exec1(
+          "select (select last_seq from seals where sealed_at is not null order by number desc limit 1)")[0]
+      .as<std::int64_t>(0);
+}
+
+void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chrono::seconds age_max,
+                  LastClosing& last) {
+  const int number = last_period(tx) + 1;
+  const PeriodEnd before = end_of_period(tx, number - 1);
   if (last_event_number(tx) - before.seq < events_min &&
       tx.exec_params(
             "select from events where stream = 0 and seq = $1 and abs(extract(epoch from now() - at)) >= $2",
             before.seq + 1, age_max.count())
           .empty())
     return;
+  // A period that was found wrong is opened again.
+  const bool still_stands = last.period > 0 && end_of_period(tx, last.period).seq == last.seq;
+  if (still_stands) tx.exec0("set local enable_nestloop = on");
   tx.exec0(fmt::format(R"(
     insert into seals (number, last_seq, last_hash, last_at, last_settlement, last_journal)
     select {0}, last_seq, last_hash, coalesce((select max(at) from events where stream = 0 and seq > {4}), now()),
@@ -47,8 +68,12 @@ void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chro
     with noted as (insert into seal_balances select {0}, * from {3} order by account_id returning account_id, version, balance)
     insert into seal_accounts table noted
     on conflict (account_id) do update set version = excluded.version, balance = excluded.balance)",
-                       last + 1, before.settlement, before.journal, accounts_changed_since_period,
+                       number, before.settlement, before.journal,
+                       still_stands ? accounts_changed_since(last) : accounts_changed_since_period,
                        before.seq));
+  failpoint("in_period_closing");
+  last = {number, last_event_number(tx),
+          tx.exec1("select pg_snapshot_xmin(pg_current_snapshot())::xid")[0].c_str()};
 }
 
 std::vector<int> unproved_periods(pqxx::transaction_base& tx) {
@@ -72,17 +97,17 @@ bool is_proved(pqxx::transaction_base& tx, int period) {
          !tx.exec_params("select from seals where number = $1 and checked_at is not null", period).empty();
 }
 
-void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key,
-                 int form) {
-  if (tx.exec_params("update seals set sealed_at = now(), form = $2 where number = $1 and sealed_at is null",
-                     number, form)
-          .affected_rows() > 0) {
-    tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
-    sign_period(tx, db, number, key);
-    keep_sums_of_period(tx, number);
-    index_period(tx, number);
-    failpoint("in_seal_commit");
-  }
+void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key, int form,
+                 const std::optional<ProvedPeriod>& proved) {
+  constexpr const char* is_next = R"(
+      update seals set sealed_at = now(), form = $2
+      where number = $1 and sealed_at is null and not exists (select from seals where number = $1 - 1 and sealed_at is null))";
+  if (tx.exec_params(is_next, number, form).affected_rows() == 0) return;
+  tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
+  sign_period(tx, number, proved ? proved->root : root_of_period(tx, db, number), key);
+  keep_sums_of_period(tx, number, proved ? proved->ended : "");
+  index_period(tx, number);
+  failpoint("in_seal_commit");
 }
 
 void note_period_right(pqxx::transaction_base& tx, int number) {

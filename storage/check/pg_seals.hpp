@@ -3,6 +3,7 @@
 // sealed in this order.
 #pragma once
 #include "security/evidence/seal_key.hpp"
+#include "storage/check/pg_period_pass.hpp"
 #include "storage/pg/pg_connect.hpp"
 
 #include <pqxx/transaction_base>
@@ -31,17 +32,29 @@ inline constexpr const char* accounts_changed_since_period = R"((
   from accounts a left join seal_accounts k on k.account_id = a.id
   where (a.version, a.balance) is distinct from (k.version, k.balance)) changed)";
 
-/// If it has so many events, or its first one is so old. REQUIRES: `tx` has one snapshot.
-void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chrono::seconds age_max);
+/// What a session knows of the last period that it has closed. With it, the next closing compares only the
+/// accounts that were written since. Numbers of transactions mean nothing in another session's server.
+struct LastClosing {
+  int period = 0;
+  std::int64_t seq = 0;
+  std::string oldest_transaction;  // that its snapshot may not have seen
+};
+/// If it has so many events, or its first one is so old. REQUIRES: `tx` has one snapshot, and `last` is of
+/// its session or empty.
+void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chrono::seconds age_max,
+                  LastClosing& last);
+/// The number of the last event that is sealed.
+std::int64_t sealed_until(pqxx::transaction_base& tx);
 /// Those that are not sealed yet, or were found wrong. The oldest first.
 std::vector<int> unproved_periods(pqxx::transaction_base& tx);
 /// 0: none is sealed.
 int period_checked_longest_ago(pqxx::transaction_base& tx);
 bool is_proved(pqxx::transaction_base& tx, int period);
 
-/// Signs it and keeps its sums, unless it is sealed. REQUIRES: it was found right.
-void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key,
-                 int form);
+/// Signs it and keeps its sums, unless it is sealed or the one before is not. Without `proved`, it reads the
+/// period again. REQUIRES: it was found right.
+void seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key, int form,
+                 const std::optional<ProvedPeriod>& proved);
 /// One that is not sealed stays unproved.
 void note_period_right(pqxx::transaction_base& tx, int number);
 /// A sealed period is then read by each check until it is right. Of another, the recorded end may itself be

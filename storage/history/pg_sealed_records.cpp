@@ -33,16 +33,7 @@ constexpr RecordKindOfSeal sealed_kinds[] = {
           select * from ledger_entries where account_id = b.account_id and version > b.version_before and version <= b.version offset 0) e
         order by b.account_id, e.version)"}};
 
-/// An order between banks has its payee's account in `metadata`.
-std::string select_records(const RecordKindOfSeal& kind, int number, std::int64_t after, std::int64_t last,
-                           int form = 1) {
-  const char* more =
-      form < 2 ? ""
-               : ", obligation_id, metadata, purpose, owner, payee_address, clearing_number, bank_reference";
-  return "select " + fmt::format(fmt::runtime(kind.columns), fmt::arg("more", more)) + " from " +
-         fmt::format(fmt::runtime(kind.from), fmt::arg("number", number), fmt::arg("after", after),
-                     fmt::arg("last", last));
-}
+constexpr SealedKind each_sealed_kind[] = {SealedKind::event, SealedKind::payment, SealedKind::entry};
 
 /// `f` gets the record, and the id that it is about.
 void each_record(pqxx::transaction_base& tx, const PgConnection& db, int number, auto f) {
@@ -53,16 +44,12 @@ void each_record(pqxx::transaction_base& tx, const PgConnection& db, int number,
       tx.exec_params1("select max(to_json(s) ->> 'form') from seals s where number = $1", number)[0].as<int>(
           1);
   std::string record;
-  for (const auto& kind : sealed_kinds)
-    copy_lines(db.handle(), select_records(kind, number, after, last, form), [&](std::string_view values) {
-      f(record.assign(kind.name).append("\t").append(values), values.substr(0, values.find('\t')));
+  for (const SealedKind kind : each_sealed_kind) {
+    const auto records = sealed_records(kind, number, after, last, form);
+    copy_lines(db.handle(), records.select(), [&](std::string_view values) {
+      f(record.assign(records.name).append("\t").append(values), values.substr(0, values.find('\t')));
     });
-}
-
-std::string root_of_period(pqxx::transaction_base& tx, const PgConnection& db, int number) {
-  HashTree tree;
-  each_record(tx, db, number, [&](const std::string& record, std::string_view) { tree.add(record); });
-  return hex_of(tree.finish());
+  }
 }
 
 std::string names_of_columns(pqxx::transaction_base& tx, const std::string& select) {
@@ -74,6 +61,23 @@ std::string names_of_columns(pqxx::transaction_base& tx, const std::string& sele
 }
 }  // namespace
 
+SealedRecords sealed_records(SealedKind kind, int number, std::int64_t after, std::int64_t last, int form) {
+  // An order between banks has its payee's account in `metadata`.
+  const char* more =
+      form < 2 ? ""
+               : ", obligation_id, metadata, purpose, owner, payee_address, clearing_number, bank_reference";
+  const auto& [name, columns, from] = sealed_kinds[static_cast<std::size_t>(kind)];
+  return {name, fmt::format(fmt::runtime(columns), fmt::arg("more", more)),
+          fmt::format(fmt::runtime(from), fmt::arg("number", number), fmt::arg("after", after),
+                      fmt::arg("last", last))};
+}
+
+std::string root_of_period(pqxx::transaction_base& tx, const PgConnection& db, int number) {
+  HashTree tree;
+  each_record(tx, db, number, [&](const std::string& record, std::string_view) { tree.add(record); });
+  return hex_of(tree.finish());
+}
+
 // It has the signature of the seal before, so that none can be made again without all later ones.
 std::string line_of_seal(pqxx::transaction_base& tx, int number) {
   const auto rows = tx.exec_params(R"(
@@ -84,9 +88,9 @@ std::string line_of_seal(pqxx::transaction_base& tx, int number) {
   return rows.empty() ? "" : rows[0][0].c_str();
 }
 
-void sign_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key) {
+void sign_period(pqxx::transaction_base& tx, int number, const std::string& root, const SealKey& key) {
   tx.exec_params("update seals set root = $2, public_key = null, signature = null where number = $1", number,
-                 root_of_period(tx, db, number));
+                 root);
   tx.exec_params("update seals set public_key = $2, signature = $3 where number = $1", number,
                  key.public_key(), key.sign(line_of_seal(tx, number)));
 }
@@ -102,8 +106,10 @@ std::string fault_of_seal(pqxx::transaction_base& tx, const PgConnection& db, in
 
 void write_periods(pqxx::transaction_base& tx, const PgConnection& db, const std::vector<int>& numbers,
                    EvidenceWriter& out, const std::function<bool(std::string_view id)>& shows) {
-  for (const auto& kind : sealed_kinds)
-    out.columns(kind.name, names_of_columns(tx, select_records(kind, 0, 0, 0)));
+  for (const SealedKind kind : each_sealed_kind) {
+    const auto records = sealed_records(kind, 0, 0, 0, 1);
+    out.columns(records.name, names_of_columns(tx, records.select()));
+  }
   for (const int number : numbers) {
     each_record(tx, db, number,
                 [&](const std::string& record, std::string_view id) { out.record(record, shows(id)); });

@@ -8,12 +8,23 @@
 
 namespace settled {
 
+/// In the order in which a seal has them.
+enum class SealedKind : std::uint8_t { event, payment, entry };
+/// A record is the name, a tab, and the columns as COPY writes them.
+struct SealedRecords {
+  std::string name, columns, from;
+  std::string select() const { return "select " + columns + " from " + from; }
+};
+/// Those of the period with this number and these events.
+SealedRecords sealed_records(SealedKind kind, int number, std::int64_t after, std::int64_t last, int form);
+
 /// Its signed line. Empty: there is no such seal.
 std::string line_of_seal(pqxx::transaction_base& tx, int number);
+void sign_period(pqxx::transaction_base& tx, int number, const std::string& root, const SealKey& key);
 
 // REQUIRES: `tx` is a transaction of `db`.
 
-void sign_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key);
+std::string root_of_period(pqxx::transaction_base& tx, const PgConnection& db, int number);
 /// Empty: the period is as it was signed, or is not sealed yet. Whose key it is does not matter here.
 std::string fault_of_seal(pqxx::transaction_base& tx, const PgConnection& db, int number);
 

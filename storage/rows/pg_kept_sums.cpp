@@ -165,12 +165,12 @@ void keep_sums(pqxx::transaction_base& tx, const std::string& settlements) {
                   sums_by_minute('(' + settlements + ')'), or_add, sums_by_day("added")));
 }
 
-void keep_sums_of_period(pqxx::transaction_base& tx, int number) {
+void keep_sums_of_period(pqxx::transaction_base& tx, int number, const std::string& ended) {
   const auto events = fmt::format(
       "seq > coalesce((select last_seq from seals where number = {0} - 1), 0) and "
       "seq <= (select last_seq from seals where number = {0})",
       number);
-  keep_sums(tx, ended_by(events));
+  keep_sums(tx, ended.empty() ? ended_by(events) : ended);
   tx.exec0(fmt::format("insert into seal_movements select {}, * from ({}) sums", number,
                        movements_by_minute(nostros_of("seal = " + std::to_string(number)))));
 }

@@ -23,7 +23,8 @@ std::string movements_by_minute(const std::string& spans);
 
 /// `settlements` selects some whose state will never change.
 void keep_sums(pqxx::transaction_base& tx, const std::string& settlements);
-void keep_sums_of_period(pqxx::transaction_base& tx, int number);
+/// `ended` selects the settlements that became COMPLETED or FAILED in it. Empty: its events say which.
+void keep_sums_of_period(pqxx::transaction_base& tx, int number, const std::string& ended);
 
 /// As the SQL of a check: where what is kept differs from the rows.
 std::string wrong_kept_sums();

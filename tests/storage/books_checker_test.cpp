@@ -28,8 +28,7 @@ struct House {
 
   explicit House(std::chrono::milliseconds at_a_stretch, std::chrono::milliseconds stands_back_max = 120s) {
     books_checker = caf::actor_cast<BooksCheckerActor>(system.spawn<caf::detached>(
-        pg_books_checker, PgBooksCheckerSettings{.database_url = server.url(database),
-                                                 .key = SealKey("test"),
+        pg_books_checker, PgBooksCheckerSettings{.sealing = {server.url(database), SealKey("test")},
                                                  .at_a_stretch = at_a_stretch,
                                                  .stands_back_max = stands_back_max}));
   }

@@ -1,5 +1,8 @@
 #include "storage/check/pg_books_check.hpp"
+#include "storage/check/pg_scope.hpp"
+#include "storage/check/pg_verify.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/history/pg_sealed_records.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_daily.hpp"
 #include "storage/read/pg_settlement_search.hpp"
@@ -43,7 +46,7 @@ struct History {
   std::string check(bool awaited, std::int64_t period_events) const {
     BooksCheck books;
     books.begin(awaited);
-    while (books.go_on({url, SealKey("test"), period_events, 1h, 1s, 0s})) continue;
+    while (books.go_on({{url, SealKey("test"), period_events}, 1s, 0s})) continue;
     std::string broken;
     for (const auto& rule : books.report().invariants)
       if (rule.violations > 0) broken += '|' + rule.name + '|';
@@ -207,6 +210,87 @@ BOOST_AUTO_TEST_CASE(a_change_in_an_old_period_is_found_in_the_background_and_th
   }
 }
 
+BOOST_FIXTURE_TEST_CASE(the_pass_doubts_each_change_that_breaks_a_rule_and_each_rule_has_such_a_change,
+                        History) {
+  BOOST_TEST(seal() == "");
+  end_order(7);
+  pay(10);
+  run(fmt::format(R"(
+      insert into journal_entries values ({0}, 'funding', 'test', 'k', '', {1}, 5, 'XOF', now());
+      select post({1}, {0}, -5), post({2}, {0}, 5), say('account.funded', {1}, E'a\t\\é');
+      insert into compensation_transactions values ({3}, {4}, {3}, {5}, {1}, 2500, 'XOF', 'why', now());
+      update settlement_transactions set compensated_by = {3} where id = {4};
+      select post({5}, {3}, 2500), post({1}, {3}, -2500), say('settlement.compensated', {4}, '{{}}'), say('settlement.inquired', {6}, '{{}}'))",
+                  order(98), account(1), account(5), order(99), order(2), account(3), order(6)));
+  BOOST_TEST(seal() == "");
+
+  std::vector<std::string> changes{
+      "do $$ begin execute (select 'drop table events_' || max(suffix) from history_partitions); end $$",
+      "update seals set last_hash = 'x' where number = 2",
+      "update seal_balances set balance = balance + 1",
+      "update seal_balances set version = version + 1",
+      "update accounts set currency = 'USD' where id = " + account(2),
+      "update accounts set currency = 'USD' where id = " + account(5),
+      "update journal_entries set amount = 6",
+      "update journal_entries set account_id = id",
+      "delete from journal_entries",
+      "update compensation_transactions set amount = 6",
+      "update settlement_transactions set compensated_by = null",
+      "update events set kind = 'settlement.confirming' where kind = 'settlement.executing'",
+      "delete from events where kind = 'account.funded'",
+      "delete from fund_locks where state = 'held'",
+      "insert into settlement_attempts values (" + order(9) +
+          ", 1, 'SEND', 'unknown', '', '', now(), now(), '', 1)"};
+  for (const auto& [rule, change] : forgeries()) changes.push_back(change);
+  for (const int n : {7, 10}) {  // one is older than the period
+    for (const char* set : {"connector = 'netting'", "finalized_at = null", "status = 'FAILED'",
+                            "debit_account = id", "refunded = 1", "kind = 'collection'"})
+      changes.push_back(fmt::format("update settlement_transactions set {} where id = {}", set, order(n)));
+    for (const char* set :
+         {"amount = 1", "state = 'held', ended_at = null", "credit_account = settlement_id"})
+      changes.push_back(fmt::format("update fund_locks set {} where settlement_id = {}", set, order(n)));
+  }
+
+  const auto db = connect_for_check(url);
+  std::set<std::string> broken{"held", "available", "transit", "two people"};  // these are about the present
+  for (const auto& change : changes) {
+    pqxx::work tx(*db);
+    BOOST_TEST(pass_over_period(tx, *db, 2, 1).value().root == root_of_period(tx, *db, 2));
+    tx.exec("set local session_replication_role = replica; " + change);
+    BOOST_TEST(!pass_over_period(tx, *db, 2, 1).has_value(), change);
+    const auto findings = tx.exec(select_findings(sql_checks(), scope_of_period(tx, 2), 1));
+    BOOST_TEST(!findings.empty(), change);
+    for (const auto& row : findings) broken.insert(sql_checks()[row[4].as<std::size_t>()].name);
+  }
+  for (const SqlCheck& rule : sql_checks()) BOOST_TEST(broken.contains(rule.name), rule.name);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_session_that_closes_many_periods_misses_no_account, History) {
+  Sealing sealing({url, SealKey("test"), 1});
+  pay(9);
+  pqxx::connection writer(url);
+  pqxx::work slow(writer);
+  slow.exec(fmt::format(
+      R"(insert into journal_entries values ({0}, 'funding', 'test', 'k', '', {1}, 5, 'GHS', now());
+                           select post({1}, {0}, -5), post({2}, {0}, 5))",
+      order(99), account(2), account(6)));
+  sealing.close_period_if_due();
+  slow.commit();
+  pay(10);
+  sealing.close_period_if_due();
+  BOOST_TEST(number("select count(*) from seal_balances where seal = 2") == 4);
+
+  sealing.note_verdict(2, false);
+  pay(11);
+  sealing.close_period_if_due();
+  BOOST_TEST(number("select count(*) from seal_balances where seal = 2") == 4);
+  BOOST_TEST(sealing.prove(2));
+  BOOST_TEST(number("select count(sealed_at) from seals") == 0);  // not before the first
+  BOOST_TEST((sealing.prove(1) && sealing.prove(2)));
+  BOOST_TEST(number("select count(sealed_at) from seals") == 2);
+  BOOST_TEST(verdict() == "");
+}
+
 BOOST_FIXTURE_TEST_CASE(wrong_books_are_not_sealed_and_a_correction_ends_the_fault, History) {
   BOOST_TEST(seal() == "");
   pay(10);
@@ -227,7 +311,7 @@ BOOST_FIXTURE_TEST_CASE(wrong_books_are_not_sealed_and_a_correction_ends_the_fau
 BOOST_FIXTURE_TEST_CASE(a_period_that_was_closed_before_a_crash_is_sealed_by_the_next_start, History) {
   BooksCheck killed;
   killed.begin(true);
-  BOOST_TEST(killed.go_on({url, SealKey("test"), 1, 1h, 1s, 0s}).has_value());
+  BOOST_TEST(killed.go_on({{url, SealKey("test"), 1}, 1s, 0s}).has_value());
   BOOST_TEST(number("select count(*) from seals where sealed_at is null") == 1);
   pay(10);
   BOOST_TEST(start() == "");
