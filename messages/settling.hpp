@@ -38,6 +38,8 @@ struct NewSettlement {
 struct SubmitSettlements {
   Caller caller;
   std::vector<NewSettlement> orders;
+  /// For sealing that is behind. What people decide about an earlier payment never does.
+  bool may_wait = false;
 };
 
 /// The result for one order, durable when the answer arrives. `accepted` and `replayed` have the recorded

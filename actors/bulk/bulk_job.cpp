@@ -96,7 +96,7 @@ void send(JobSelf self, std::int64_t portion) {
   auto& state = self->state;
   auto rows = std::move(state.ready.front());
   state.ready.pop_front();
-  SubmitSettlements question{.caller = state.job.approved_by, .orders = {}};
+  SubmitSettlements question{.caller = state.job.approved_by, .orders = {}, .may_wait = true};
   question.caller.seconded = state.job.seconded;
   question.orders.reserve(rows.size());
   for (const BulkRow& row : rows)

@@ -145,6 +145,23 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
           });
   return promise;
 }
+
+void look_at_slowed(IntakeSelf self) {
+  if (self->state.settings.orders_must_wait())
+    return self->delayed_send(self, std::chrono::milliseconds(5), LookAtSlowed{});
+  for (auto& [call, promise] : std::exchange(self->state.slowed, {})) {
+    call.may_wait = false;
+    promise.delegate(caf::actor_cast<IntakeActor>(self), std::move(call));
+  }
+}
+
+caf::result<Submissions> submit_in_its_turn(IntakeSelf self, SubmitSettlements& call) {
+  auto& slowed = self->state.slowed;
+  if (!call.may_wait || (slowed.empty() && !self->state.settings.orders_must_wait()))
+    return submit(self, call);
+  if (slowed.empty()) self->send(self, LookAtSlowed{});
+  return slowed.emplace_back(std::move(call), self->make_response_promise<Submissions>()).second;
+}
 }  // namespace
 
 // The settlements do not monitor their intake instead: each monitor would leave data at the intake, and with
@@ -163,7 +180,8 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
   load_rules(self);
   take_up(self);
   return {
-      [=](SubmitSettlements& call) { return submit(self, call); },
+      [=](SubmitSettlements& call) { return submit_in_its_turn(self, call); },
+      [=](const LookAtSlowed&) { look_at_slowed(self); },
       [=](const AwaitSettlement& wish) -> caf::result<SettlementFound> {
         const auto actor = self->state.in_flight.actor_of(wish.id);
         if (!actor) return SettlementFound{};

@@ -7,6 +7,7 @@
 // Limits       at most `in_flight_max` settlements. Each rail has a reserve of them: if a bank takes nothing,
 //              orders for it are refused as overloaded and are not recorded, while orders for the others go
 //              on.
+// Slows        new orders while sealing is behind. They wait here, unrecorded. No other message does.
 // Checks       each order against the rules before the ledger writer sees it. The rules are in the ledger.
 //              The intake reads them at the start, and every change of them goes through it.
 // Queues       orders that wait for a window, for funds or for a person. It regularly asks the ledger writer
@@ -61,6 +62,7 @@ struct IntakeSettings {
   /// Where both come from if they can change. The same pointer: nothing has changed.
   std::function<std::shared_ptr<const IntakeRails>()> rails_now = [] { return nullptr; };
   RailWorks works = {};
+  std::function<bool()> orders_must_wait = [] { return false; };
   /// Called when a settlement's actor failed: for the log and the metric.
   std::function<void(SettlementId, const std::string& why, bool parked)> on_failure =
       [](SettlementId, const std::string&, bool) {};
@@ -107,6 +109,7 @@ struct IntakeState {
   std::set<std::tuple<Currency, Method, std::string>> waiting_for;  // their windows and settlement dates
   bool looking = false;            // a LookAtQueue is on its way, or the ledger writer is looking
   std::size_t being_recorded = 0;  // calls that the ledger writer has not answered
+  std::vector<std::pair<SubmitSettlements, caf::typed_response_promise<Submissions>>> slowed;
   static inline const char* name = "intake";
 };
 
@@ -119,10 +122,14 @@ struct WatchAgain {
   WatchEnded ended;
 };
 
+/// Intake to itself: may the slowed orders go on?
+struct LookAtSlowed {};
+
 /// Intake with its messages to itself.
 using IntakeWithTimers =
     IntakeActor::extend<caf::reacts_to<LookAtQueue>, caf::reacts_to<RecoveryWaited>, caf::reacts_to<TakeUp>,
-                        caf::reacts_to<LoadRules>, caf::reacts_to<WatchAgain>, caf::reacts_to<KillOneChild>>;
+                        caf::reacts_to<LoadRules>, caf::reacts_to<WatchAgain>, caf::reacts_to<KillOneChild>,
+                        caf::reacts_to<LookAtSlowed>>;
 IntakeWithTimers::behavior_type intake(IntakeWithTimers::stateful_pointer<IntakeState> self,
                                        IntakeSettings settings);
 

@@ -69,6 +69,7 @@ void gather(FrontContext::Self self, const RequesterPtr& requester, SubmitSettle
   if (!open || open->question.orders.size() + count > state.limits.gathered_max) {
     open = &state.gathered.emplace_back();
     open->question.caller = asked.caller;
+    open->question.may_wait = true;
     open->since = std::chrono::steady_clock::now();
     tell_turn(state);
   }

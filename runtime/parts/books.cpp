@@ -136,6 +136,7 @@ void start_ledger(PartContext& context) {
                                       commit.waiting);
             context.books.saw({commit.last_seq, commit.last_hash});
             context.log_readers.log_ends_at(commit.last_seq);
+            context.seal_gap->committed(commit.last_seq);
             caf::anon_send(listener, EventsCommitted{0, commit.last_seq, commit.only_settlements});
           }};
   context.actors.ledger =

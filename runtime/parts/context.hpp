@@ -11,6 +11,7 @@
 #include "runtime/rails/connector_manager.hpp"
 #include "runtime/supervision/supervision.hpp"
 #include "runtime/system.hpp"
+#include "storage/check/seal_gap.hpp"
 #include "storage/connectors/exchange_queue.hpp"
 #include "telemetry/log_readers.hpp"
 
@@ -67,6 +68,7 @@ struct PartContext {
   BooksGuard books;
   Published<Records> records{Records()};
   LogReaders log_readers;
+  const std::shared_ptr<SealGap> seal_gap = std::make_shared<SealGap>();
 
   Supervision supervision;
   /// Each part adds its own, and finds those of the parts before it.

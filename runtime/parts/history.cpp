@@ -4,6 +4,7 @@
 #include "runtime/policy.hpp"
 #include "security/hmac.hpp"
 #include "storage/check/pg_books_checker.hpp"
+#include "storage/check/pg_sealer.hpp"
 #include "storage/history/pg_archivist.hpp"
 #include "telemetry/log.hpp"
 
@@ -112,6 +113,10 @@ void start_scheduler(PartContext& context) {
   settings.ledger = context.actors.ledger;
   settings.books_checker = context.supervision.start<caf::detached>(
       ActorKind::books_checker, pg_books_checker, PgBooksCheckerSettings{sealing});
+  // Whoever puts the check off for so long has put off sealing, too.
+  if (settings.check_every <= std::chrono::hours(1))
+    context.supervision.start<caf::detached>({ActorKind::books_checker, "sealer"}, pg_sealer, sealing,
+                                             context.seal_gap);
   settings.historian = start_archivist(context, "history");
   settings.history_at_start = context.config.history.anchor_in_archive;
   settings.archivist = start_archivist(context, "archive");

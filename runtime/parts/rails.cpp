@@ -3,6 +3,7 @@
 #include "connectors/bank_files/file_connector.hpp"
 #include "connectors/registry.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "runtime/money_figures.hpp"
 #include "runtime/parts/connectors.hpp"
 #include "runtime/time_zone.hpp"
 #include "telemetry/log.hpp"
@@ -216,6 +217,8 @@ void start_intake(PartContext& context) {
       .ledger = context.actors.ledger,
       .rails_now = [&context] { return context.connectors.registry.now(); },
       .works = [&context](const std::string& name) { return context.connectors.health.works(name); },
+      .orders_must_wait =
+          [&context] { return context.seal_gap->holds_orders_back(std::chrono::steady_clock::now()); },
       .on_failure =
           [&context](SettlementId id, const std::string& why, bool parked) {
             log_error(parked ? "settlement_parked" : "settlement_restarts",

@@ -65,10 +65,10 @@ void Sealing::note_right(int period, const std::optional<ProvedPeriod>& proved) 
   };
   const bool signs = may_sign();
   pqxx::work tx(*db_);
-  if (signs) seal_period(tx, *db_, period, settings_.key, settings_.form, proved);
+  const bool is_new = signs && seal_period(tx, *db_, period, settings_.key, settings_.form, proved);
   note_period_right(tx, period);
   tx.commit();
-  if (!signs || !settings_.seals) return;
+  if (!is_new || !settings_.seals) return;
 
   failpoint("after_seal_commit");
   pqxx::nontransaction session(*db_);

@@ -11,6 +11,7 @@ struct Fixture : tests::ActorFixture {
   std::vector<std::pair<std::string, bool>> failures;  // why, parked
   std::vector<Settlement> ended;                       // without an actor
   std::size_t asking_at_once = 1'000, in_flight_max = 20'000;
+  bool sealing_is_behind = false;
 
   static std::optional<std::chrono::seconds> utc(std::string_view, std::int64_t) {
     return std::chrono::seconds(0);
@@ -25,6 +26,7 @@ struct Fixture : tests::ActorFixture {
                                    .ledger = writer,
                                    .rules = {{.connector = connector, .banks = {"*"}, .methods = {}}},
                                    .rails = {context()},
+                                   .orders_must_wait = [this] { return sealing_is_behind; },
                                    .on_failure = [this](SettlementId, const std::string& why,
                                                         bool parked) { failures.emplace_back(why, parked); },
                                    .on_ended = [this](const Settlement& s) { ended.push_back(s); },
@@ -80,6 +82,20 @@ struct Fixture : tests::ActorFixture {
 }  // namespace
 
 BOOST_FIXTURE_TEST_SUITE(intake_actor, Fixture)
+
+BOOST_AUTO_TEST_CASE(a_new_order_waits_for_sealing_and_what_people_decide_does_not) {
+  const auto intake = start();
+  sealing_is_behind = true;
+  caf::anon_send(intake, SubmitSettlements{"test", {order("new")}, true});
+  world.advance(100ms);
+  BOOST_TEST(rail->sends.empty());
+  BOOST_CHECK(submit(intake, "retry").kind == Submission::Kind::accepted);
+  BOOST_TEST(rail->sends.size() == 1U);
+
+  sealing_is_behind = false;
+  world.advance(100ms);
+  BOOST_TEST(rail->sends.size() == 2U);
+}
 
 BOOST_AUTO_TEST_CASE(a_replay_while_its_actor_lives_starts_no_second_one) {
   rail->on_send = [] { return Reply{}; };

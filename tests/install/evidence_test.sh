@@ -129,6 +129,21 @@ test_a_false_quarantine_hides_no_forgery_and_no_lift_that_was_left_set_ends_it()
   said 'may be forged'
 }
 
+test_a_kill_at_each_step_of_sealing_leaves_books_that_are_sealed_later() {
+  start_development
+  pay_a_little
+  local step number=2
+  for step in in_period_closing after_period_pass after_seal_commit; do
+    eventually all_is_sealed
+    FAILPOINT=$step:kill restart
+    transfer 201 "$step" $((++number)) || true
+    ends_with 137 wait "${server:?}"
+    start_development
+  done
+  eventually all_is_sealed
+  books_are_right
+}
+
 test_a_kill_while_sealing_and_a_new_secret_key_stop_no_payment() {
   start_development
   pay_a_little

@@ -1,5 +1,6 @@
 #include "storage/check/pg_books_check.hpp"
 #include "storage/check/pg_scope.hpp"
+#include "storage/check/pg_sealer.hpp"
 #include "storage/check/pg_verify.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/history/pg_sealed_records.hpp"
@@ -10,6 +11,9 @@
 #include "tests/storage/books.hpp"
 
 #include <boost/test/unit_test.hpp>
+#include <caf/actor_system.hpp>
+#include <caf/actor_system_config.hpp>
+#include <caf/send.hpp>
 
 #include <thread>
 
@@ -289,6 +293,50 @@ BOOST_FIXTURE_TEST_CASE(a_session_that_closes_many_periods_misses_no_account, Hi
   BOOST_TEST((sealing.prove(1) && sealing.prove(2)));
   BOOST_TEST(number("select count(sealed_at) from seals") == 2);
   BOOST_TEST(verdict() == "");
+}
+
+BOOST_AUTO_TEST_CASE(orders_wait_only_for_a_sealer_that_is_behind_and_makes_progress) {
+  const auto now = std::chrono::steady_clock::now();
+  SealGap gap;
+  gap.sealer_is_well(now);
+  gap.committed(1'000'000);
+  BOOST_TEST(!gap.holds_orders_back(now));  // straight after a start
+
+  gap.sealed(1'000'000, 10'000, now);
+  gap.committed(1'023'999);
+  BOOST_TEST(!gap.holds_orders_back(now));
+  gap.committed(1'024'000);
+  BOOST_TEST(gap.holds_orders_back(now + 4s));
+  BOOST_TEST(!gap.holds_orders_back(now + 5s));
+  gap.sealer_has_stopped();
+  BOOST_TEST(!gap.holds_orders_back(now));
+
+  gap.committed(2'000'000);
+  gap.sealed(1'010'000, 10'000, now);
+  BOOST_TEST(!gap.holds_orders_back(now));
+  gap.committed(2'005'000);
+  BOOST_TEST(gap.holds_orders_back(now));
+}
+
+BOOST_FIXTURE_TEST_CASE(the_sealer_seals_what_is_right_and_at_a_fault_lets_orders_go, History) {
+  caf::actor_system_config config;
+  caf::actor_system system(config);
+  const auto gap = std::make_shared<SealGap>();
+  const auto sealer = system.spawn<caf::detached>(pg_sealer, SealingSettings{url, SealKey("test"), 1}, gap);
+  const auto comes_true = [](const auto& holds) {
+    for (int tries = 0; tries < 6'000 && !holds(); ++tries) std::this_thread::sleep_for(10ms);
+    return holds();
+  };
+  gap->committed(number("select last_seq from ledger_writers"));
+  BOOST_TEST(comes_true([&] { return gap->unsealed() == 0; }));
+
+  pay(10);
+  forge("update ledger_entries set balance_after = 1 where journal_id = " + order(10));
+  gap->committed(never);
+  BOOST_TEST(comes_true([&] { return !gap->holds_orders_back(SealGap::Time(1s)); }));
+  caf::anon_send_exit(sealer, caf::exit_reason::user_shutdown);
+  BOOST_TEST(number("select count(sealed_at) from seals") == 1);
+  BOOST_TEST(start() == "|entry chain|");
 }
 
 BOOST_FIXTURE_TEST_CASE(wrong_books_are_not_sealed_and_a_correction_ends_the_fault, History) {
