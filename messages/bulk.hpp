@@ -77,7 +77,8 @@ struct RerunBulk {
 
 struct ReadBulk {
   BulkId job;
-};  // answer: BulkFound
+  bool to_show = false;  // the counts of a large job that runs may be two seconds old
+};                       // answer: BulkFound
 /// Newest first, without counts. `before` is the cursor.
 struct ListBulks {
   Uuid before;

@@ -26,8 +26,8 @@ void tell_followers(BulkSupervisorSelf self, const BulkView& now) {
 using Promise = caf::typed_response_promise<BulkFound>;
 using Then = std::function<void()>;
 
-void show_job(BulkSupervisorSelf self, Promise promise, BulkId id) {
-  self->request(self->state.settings.answers, caf::infinite, ReadBulk{id})
+void show_job(BulkSupervisorSelf self, Promise promise, const ReadBulk& question) {
+  self->request(self->state.settings.answers, caf::infinite, question)
       .then(
           [=](BulkFound& found) mutable {
             complete(self, found);
@@ -144,7 +144,7 @@ void carry_out(BulkSupervisorSelf self, const BulkView& now) {
 }
 
 void answer_when_cancelled(BulkSupervisorSelf self, const Promise& promise, BulkId id) {
-  const Then show = [=] { record_events(self, [=] { show_job(self, promise, id); }); };
+  const Then show = [=] { record_events(self, [=] { show_job(self, promise, {id}); }); };
   self->request(stop_actor_of(self, id), self->state.settings.follow_up_max, AwaitBulkCancels{})
       .then([=](const BulkCancelled&) { show(); }, [=](const caf::error&) { show(); });
 }
@@ -277,7 +277,7 @@ BulkSupervisorWithTimers::behavior_type bulk_supervisor(BulkSupervisorSelf self,
       [=](const RerunBulk& q) { return read_file(self, q); },
       [=](const ReadBulk& q) {
         auto promise = self->make_response_promise<BulkFound>();
-        show_job(self, promise, q.job);
+        show_job(self, promise, q);
         return promise;
       },
       [=](const ListBulks& q) {

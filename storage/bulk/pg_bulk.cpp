@@ -112,12 +112,38 @@ BulkEvents answer(pqxx::work& tx, const ReadBulkEvents&) { return read_bulk_even
 
 // Questions.
 
-BulkFound answer(pqxx::work& tx, const ReadBulk& q) {
-  auto job = read_bulk_job(tx, q.job);
-  if (!job || !job->shown()) return no_bulk_job(tx, q.job);
-  if (job->state == BulkState::CHECKED) job->twins = twins_of(tx, *job);
-  return {.found = view_bulk_job(tx, std::move(*job)), .refusals = {}};
-}
+/// To count the payments of a job reads them all. For a client that asks five times a second, that would cost
+/// as much as to pay them.
+class JobViews {
+ public:
+  BulkFound answer(pqxx::work& tx, const ReadBulk& q) {
+    using namespace std::chrono_literals;
+    auto job = read_bulk_job(tx, q.job);
+    if (!job || !job->shown()) return no_bulk_job(tx, q.job);
+    if (job->state == BulkState::CHECKED) job->twins = twins_of(tx, *job);
+
+    const auto began = Steady::now();
+    const bool may_lag = q.to_show && job->state == BulkState::RUNNING && job->last_row >= large_job_rows;
+    std::erase_if(recent_, [&](const auto& one) {
+      return one.second.until < began || (one.first == q.job && !may_lag);
+    });
+    if (const auto known = recent_.find(q.job); known != recent_.end())
+      return {.found = known->second.view, .refusals = {}};
+    auto view = view_bulk_job(tx, std::move(*job));
+    if (may_lag)
+      recent_[q.job] = {view, began + std::min<Steady::duration>(40 * (Steady::now() - began), 2s)};
+    return {.found = std::move(view), .refusals = {}};
+  }
+
+ private:
+  using Steady = std::chrono::steady_clock;
+  static constexpr std::int64_t large_job_rows = 10'000;
+  struct Counted {
+    BulkView view;
+    Steady::time_point until;
+  };
+  std::map<BulkId, Counted> recent_;
+};
 
 /// Enough for the outcome: each count is 0 or 1, and an index has the few rows that decide it.
 BulkCounts rough_counts(pqxx::work& tx, const BulkJob& job) {
@@ -170,8 +196,14 @@ PgPolicy bulk_policy(const auto&) { return pg_policy::repeatable_write; }
 
 BulkStoreActor::behavior_type pg_bulk(DatabaseUrl database_url) {
   return database_actor<BulkStoreActor>(
-      ActorSession(std::move(database_url)), [](ActorSession& session, const auto& q) {
-        return answer_in(session, bulk_policy(q), [&](pqxx::work& tx) { return answer(tx, q); });
+      ActorSession(std::move(database_url)),
+      [views = std::make_shared<JobViews>()]<class Question>(ActorSession& session, const Question& q) {
+        return answer_in(session, bulk_policy(q), [&](pqxx::work& tx) {
+          if constexpr (std::is_same_v<Question, ReadBulk>)
+            return views->answer(tx, q);
+          else
+            return answer(tx, q);
+        });
       });
 }
 }  // namespace settled

@@ -59,7 +59,7 @@ Task show_one(Call& call) {
   query_of(call);
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
-  return ask<BulkFound>(&FrontActors::bulk, ReadBulk{*id}, show_now);
+  return ask<BulkFound>(&FrontActors::bulk, ReadBulk{.job = *id, .to_show = true}, show_now);
 }
 
 Task rows(Call& call) {
