@@ -6,6 +6,8 @@ namespace settled::bench {
 
 std::vector<Result> http_single(Lab& lab);
 std::vector<Result> http_batch(Lab& lab);
+std::vector<Result> sustained(Lab& lab);
+std::vector<Result> cost_of_sealing(Lab& lab);
 std::vector<Result> over_grpc(Lab& lab);
 std::vector<Result> with_tls(Lab& lab);
 std::vector<Result> hot_account(Lab& lab);

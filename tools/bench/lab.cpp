@@ -229,6 +229,16 @@ std::int64_t Stand::count(const std::string& condition) const {
   return lab_.cluster().count(database_, "select count(*) from settlement_transactions where " + condition);
 }
 
+double Stand::kill_and_start() {
+  const auto began = now_us();
+  server_->end(SIGKILL);
+  server_->start();
+  const auto took = now_us() - began;
+  if (const auto check = server_->web()->get("/api/v1/invariants"); check.text("ok") != "true")
+    throw std::runtime_error("the books are not right: " + check.body);
+  return static_cast<double>(took) / 1e3;
+}
+
 void Stand::drain() {
   const auto until = now_us() + 60'000'000;
   // One session for all queries. This time is measured, and opening a session costs more than the query.

@@ -95,6 +95,8 @@ class Stand {
   /// Tries 64, 256 and 1,000 connections for one second each. Returns the number that completes most orders.
   /// This is also a warm-up.
   int best_connections();
+  /// Returns the milliseconds from `kill -9` until the check of the books lets payments leave.
+  double kill_and_start();
   /// Waits until no order is in flight.
   void drain();
   std::int64_t count(const std::string& condition) const;

@@ -16,6 +16,8 @@ const std::vector<Case>& all_cases() {
   static const std::vector<Case> cases{
       {"http-single", "one order per POST against plain SQL", true, http_single},
       {"http-batch", "1,000 orders per POST against COPY of the same rows", true, http_batch},
+      {"sustained", "five minutes at full speed with the books sealed, against a burst", false, sustained},
+      {"sealing", "the CPU and the memory that sealing adds", false, cost_of_sealing},
       {"tls", "http-single with TLS against the same without", false, with_tls},
       {"hot-account", "all orders on one account against all accounts", true, hot_account},
       {"sync-2ms", "the same on a disk that takes 2 ms", true, sync_2ms},
@@ -67,7 +69,7 @@ constexpr const char* notes =
     "as 0. Progress goes to standard error, the table (or the JSON) to standard output.\n"
     "Exit codes: 0 every bar is met, 1 one is not, 64 wrong command line, 70 the bench itself cannot run.\n\n"
     "Examples:\n"
-    "  settled-bench                          all cases but soak, history, pages and takeover\n"
+    "  settled-bench                          all cases but sustained, soak, history, pages and takeover\n"
     "  settled-bench --quick                  the short list, four minutes\n"
     "  settled-bench http-single http-batch --rounds 5\n"
     "  settled-bench --json >result.json\n"
@@ -81,13 +83,14 @@ fs::path fresh_folder() {
   return pattern;
 }
 
+constexpr std::string_view long_cases[] = {"sustained", "soak", "history", "takeover", "pages"};
+
 std::vector<const Case*> chosen(const Options& options) {
   std::vector<const Case*> out;
   for (const Case& c : options.against.empty() ? all_cases() : cases_against()) {
     const bool named = std::find(options.cases.begin(), options.cases.end(), c.name) != options.cases.end();
-    const bool by_default = options.cases.empty() && std::string(c.name) != "soak" &&
-                            std::string(c.name) != "history" && std::string(c.name) != "takeover" &&
-                            std::string(c.name) != "pages" && (!options.quick || c.quick);
+    const bool by_default =
+        options.cases.empty() && std::ranges::count(long_cases, c.name) == 0 && (!options.quick || c.quick);
     if (named || by_default) out.push_back(&c);
   }
   return out;
@@ -144,7 +147,8 @@ int main(int argc, char** argv) {
   for (const Case& c : all_cases()) names.emplace_back(c.name);
   CLI::App app("settled-bench: measures settled next to what it stands on", "settled-bench");
   app.footer(notes);
-  app.add_option("case", options.cases, "cases to run (default: all but soak, history, pages and takeover)")
+  app.add_option("case", options.cases,
+                 "cases to run (default: all but sustained, soak, history, pages and takeover)")
       ->check(CLI::IsMember(names));
   app.add_flag("--quick", options.quick, "the short list in four minutes");
   app.add_option("--rounds", options.rounds, "rounds of each case (default 3)")->check(CLI::Range(1, 100));
@@ -174,8 +178,9 @@ int main(int argc, char** argv) {
     return app.exit(e) == 0 ? exit_ok : exit_usage;
   }
   if (!against.empty() && chosen(options).size() < options.cases.size()) {
-    std::fprintf(stderr,
-                 "--against compares http-single, http-batch, two-phase and latency, no other case.\n");
+    std::fprintf(
+        stderr,
+        "--against compares http-single, http-batch, two-phase, latency and sustained, no other case.\n");
     return exit_usage;
   }
   try {

@@ -151,6 +151,8 @@ const std::vector<Case>& cases_against() {
       {"http-batch", "CPU for a settlement, 1,000 orders per POST", true, batch},
       {"two-phase", "CPU for a settlement at a bank over HTTP that answers after 50 ms", true, over_http},
       {"latency", "p99 at half of the most", true, p99_at_half_load},
+      {"sustained", "five minutes with the books sealed, against a burst of the other build", false,
+       sustained},
   };
   return cases;
 }

@@ -5,7 +5,6 @@
 #include "storage/history/pg_archive.hpp"
 #include "tools/bench/cases.hpp"
 
-#include <csignal>
 #include <fstream>
 #include <sstream>
 
@@ -36,14 +35,13 @@ class OldLedger {
  public:
   OldLedger(Lab& lab, const char* name) : lab_(lab), stand_(lab, name), orders_(stand_.orders()) {}
 
-  /// The orders of days come within minutes, so sealing gets time to catch up. Then a period is left half
-  /// full.
+  /// It is killed straight after the load, and in each round with a period that is half full.
   std::vector<Round> measure_at(std::uint64_t settlements) {
     constexpr std::uint64_t of_a_round = 50'000, unsealed = 5'000;
     std::vector<Round> rounds(static_cast<std::size_t>(lab_.options.rounds));
     const auto later = stand_.acknowledged + rounds.size() * of_a_round + unsealed;
-    if (later < settlements) pay(settlements - later);
-    wait_for_seals();
+    pay(std::max(settlements, later + of_a_round) - later,
+        [&] { rounds.front()["burst"] = stand_.kill_and_start(); });
     for (Round& round : rounds) {
       round["cpu"] = pay(of_a_round).cpu_us;
       round["memory"] = static_cast<double>(stand_.server().resident_bytes());
@@ -104,10 +102,16 @@ class OldLedger {
  private:
   std::string ask(const std::string& sql) { return lab_.cluster().ask(stand_.database(), sql); }
 
-  Stand::Run pay(std::uint64_t count) {
+  Stand::Run pay(
+      std::uint64_t count, const std::function<void()>& straight_after = [] {}) {
     Load load = stand_.load(count > 10'000 ? 4 : 1, 3'600);
     load.stop_after = count;
-    return stand_.drive(load, orders_, 1'000);
+    RequestText text(stand_.server().api_key(), 1'000);
+    return stand_.measure([&] {
+      auto traffic = drive(load, orders_, text);
+      straight_after();
+      return traffic;
+    });
   }
 
   void wait_for_seals() {
@@ -126,8 +130,7 @@ class OldLedger {
   }
 
   void time_everyday_work(Round& round) {
-    stand_.server().end(SIGKILL);
-    round["restart"] = ms_taken_by([&] { stand_.server().start(); });  // until payments may leave
+    round["restart"] = stand_.kill_and_start();
     const auto today = ask("select (now() at time zone 'UTC')::date");
     const auto oldest = [&](const std::string& value) {
       return ask("select " + value + " from settlement_transactions order by id limit 1");
@@ -197,6 +200,7 @@ std::vector<Result> long_history(Lab& lab) {
   const auto add_growth = [&](const char* name, const char* unit, double most, double times) {
     add(name, median(column(after, name)), unit, std::min(most, times * median(column(before, name))));
   };
+  add("burst", median(column(after, "burst")), "ms", 5'000);
   add_growth("restart", "ms", 3'000, 2);
   for (const char* name :
        {"day", "shift", "summary", "transfers", "bank", "amount", "reference", "statement"})

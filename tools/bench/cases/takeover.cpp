@@ -71,10 +71,15 @@ class ThreeNodes {
     return {{"reference", per_s(cluster_.owner())}, {"ours", per_s(standby())}};
   }
 
-  void grow_old(std::uint64_t settlements) {
-    if (acknowledged_ < settlements)
-      load(cluster_.owner(), {.connections = 4, .seconds = 3'600, .stop_after = settlements - acknowledged_},
-           1'000);
+  /// Returns the milliseconds from `kill -9`, straight after the load, until a bank has paid.
+  double lose_owner_after(std::uint64_t settlements) {
+    load(cluster_.owner(), {.connections = 4, .seconds = 3'600, .stop_after = settlements}, 1'000);
+    Round round;
+    lose_owner(SIGKILL, "kill", round);
+    return round["kill"] + round["kill-paid"];
+  }
+
+  void leave_orders_in_flight() {
     auto client = web(0);
     must(Web(cluster_.sandbox_url())
              .post("/sandbox/faults",
@@ -241,7 +246,9 @@ std::vector<Result> takeover(Lab& lab) {
   std::vector<Result> results{
       compared("takeover.through-standby", "orders/s", lab.rounds([&] { return nodes.single_orders(); }))};
   results.back().bar = 0.6;
-  nodes.grow_old(lab.options.quick ? 100'000 : 1'000'000);
+  results.push_back(figure("takeover.burst", nodes.lose_owner_after(lab.options.quick ? 150'000 : 1'500'000),
+                           "ms", 6'000, {}));
+  nodes.leave_orders_in_flight();
   const auto rounds = lab.rounds([&] { return nodes.lose_each_part(); });
   const auto add_worst = [&](const std::string& name, const char* unit, std::optional<double> bar) {
     results.push_back(figure("takeover." + name, std::ranges::max(column(rounds, name)), unit, bar, {}));
