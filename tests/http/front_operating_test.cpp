@@ -463,14 +463,14 @@ BOOST_AUTO_TEST_CASE(banks_are_suspended_by_their_bic) {
 BOOST_AUTO_TEST_CASE(a_record_is_set_shown_with_its_history_and_removed) {
   const std::string path = "/api/v1/records/participant/abidjan";
   const auto set =
-      put(path, R"({"value":{"name":"Abidjan","n":1.50},"reason":"joins","valid_from":"2027-01-01"})");
+      put(path, R"({"value":{"name":"Abidjan","n":1.50},"reason":"joins","valid_from":"2099-01-01"})");
   BOOST_REQUIRE(set);
   BOOST_TEST(set->status == 200);
   const auto story = Json::parse(set->body);
   check_documented(story, "RecordStory");
   check_documented(story.at("history").at(0), "Record");
   BOOST_TEST(set->body.find(R"("value":{"name":"Abidjan","n":1.50})") != std::string::npos, set->body);
-  BOOST_TEST(story.at("history").at(0).at("valid_from") == "2027-01-01T00:00:00.000000Z");
+  BOOST_TEST(story.at("history").at(0).at("valid_from") == "2099-01-01T00:00:00.000000Z");
   BOOST_TEST(books->last_record.caller.client == "ops");
   BOOST_TEST(put(path, R"({"value":{"name":"Abidjan"}})")->status == 200);
   BOOST_TEST(get(path).at("history").size() == 2U);

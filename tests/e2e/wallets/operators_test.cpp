@@ -3,6 +3,7 @@
 #include "tests/e2e/settlectl.hpp"
 #include "tests/sandbox/sandbox_process.hpp"
 #include "tests/sandbox/temp_dir.hpp"
+#include "text/time.hpp"
 
 #include <boost/test/unit_test.hpp>
 #include <nlohmann/json.hpp>
@@ -197,9 +198,11 @@ BOOST_AUTO_TEST_CASE(rules_are_changed_while_the_service_runs) {
   check("windows drop EVENING", 0, "gone");
   check("windows drop EVENING", 65, "not_found");
   check("windows next --currency XOF", 0, "Value date");
-  check("calendars add UEMOA 2026-12-24 --title 'A day off'", 0, "2026-12-24");
+  const auto day_off =
+      settled::rfc3339(settled::wall_time()).substr(0, 4) + "-12-24";  // the list begins with this year
+  check("calendars add UEMOA " + day_off + " --title 'A day off'", 0, day_off);
   check("calendars --name UEMOA", 0, "A day off");
-  check("calendars drop UEMOA 2026-12-24", 0, "no single holiday");
+  check("calendars drop UEMOA " + day_off, 0, "no single holiday");
   check("calendars --name Mars", 65, "no calendar");
   const auto shown = settlectl("calendars show UEMOA --json");
   BOOST_REQUIRE(shown.code == 0);
