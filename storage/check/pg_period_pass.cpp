@@ -69,6 +69,8 @@ class Pass {
     tx_.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
     expect(tx_.exec("table missing_partitions").empty());  // partition
 
+    payments_.reserve(static_cast<std::size_t>(last_.seq - after_.seq));
+    accounts_.reserve(2 * payments_.bucket_count());
     read_spans();
     read_events();
     read_payments();

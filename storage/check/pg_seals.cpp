@@ -10,13 +10,26 @@
 
 namespace settled {
 namespace {
-std::string accounts_changed_since(const LastClosing& closing) {
-  return fmt::format(R"((
-    select a.id as account_id, coalesce(k.version, 0), coalesce(k.balance, 0), a.version, a.balance
-    from (select id, version, balance from accounts where age(xmin) <= (select age('{}'::xid)) order by id) a
-    left join lateral (select * from seal_accounts where account_id = a.id offset 0) k on true
-    where (a.version, a.balance) is distinct from (k.version, k.balance)) changed)",
-                     closing.oldest_transaction);
+std::string note_all_changed_accounts(int number) {
+  return fmt::format(R"(
+    with noted as (insert into seal_balances select {}, * from {} order by account_id returning account_id, version, balance)
+    insert into seal_accounts table noted
+    on conflict (account_id) do update set version = excluded.version, balance = excluded.balance)",
+                     number, accounts_changed_since_period);
+}
+
+/// The same with one look-up for each account that was written, and none for the others.
+std::string note_accounts_written_since(const LastClosing& closing, int number) {
+  return fmt::format(R"(
+    set local enable_nestloop = on; set local enable_hashjoin = off; set local enable_mergejoin = off;
+    with changed as (
+      select a.*, k.* from (select id, version, balance from accounts where age(xmin) <= (select age('{}'::xid)) order by id) a
+      left join lateral (select ctid, version, balance from seal_accounts where account_id = a.id offset 0) k(place, version_before, balance_before) on true
+      where (a.version, a.balance) is distinct from (version_before, balance_before)),
+    known as (update seal_accounts k set version = c.version, balance = c.balance from changed c where k.ctid = c.place),
+    added as (insert into seal_accounts select id, version, balance from changed where place is null)
+    insert into seal_balances select {}, id, coalesce(version_before, 0), coalesce(balance_before, 0), version, balance from changed)",
+                     closing.oldest_transaction, number);
 }
 }  // namespace
 
@@ -56,21 +69,15 @@ void close_period(pqxx::transaction_base& tx, std::int64_t events_min, std::chro
     return;
   // A period that was found wrong is opened again.
   const bool still_stands = last.period > 0 && end_of_period(tx, last.period).seq == last.seq;
-  if (still_stands) tx.exec0("set local enable_nestloop = on");
   tx.exec0(fmt::format(R"(
     insert into seals (number, last_seq, last_hash, last_at, last_settlement, last_journal)
-    select {0}, last_seq, last_hash, coalesce((select max(at) from events where stream = 0 and seq > {4}), now()),
+    select {0}, last_seq, last_hash, coalesce((select max(at) from events where stream = 0 and seq > {3}), now()),
            greatest({1}, (select id from settlement_transactions order by id desc limit 1)),
            greatest({2}, (select id from journal_entries order by id desc limit 1),
                     (select id from compensation_transactions order by id desc limit 1))
-    from ledger_writers where writer = 0;
-
-    with noted as (insert into seal_balances select {0}, * from {3} order by account_id returning account_id, version, balance)
-    insert into seal_accounts table noted
-    on conflict (account_id) do update set version = excluded.version, balance = excluded.balance)",
-                       number, before.settlement, before.journal,
-                       still_stands ? accounts_changed_since(last) : accounts_changed_since_period,
-                       before.seq));
+    from ledger_writers where writer = 0)",
+                       number, before.settlement, before.journal, before.seq));
+  tx.exec0(still_stands ? note_accounts_written_since(last, number) : note_all_changed_accounts(number));
   failpoint("in_period_closing");
   last = {number, last_event_number(tx),
           tx.exec1("select pg_snapshot_xmin(pg_current_snapshot())::xid")[0].c_str()};
@@ -105,8 +112,9 @@ bool seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number,
   if (tx.exec_params(is_next, number, form).affected_rows() == 0) return false;
   tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
   sign_period(tx, number, proved ? proved->root : root_of_period(tx, db, number), key);
-  keep_sums_of_period(tx, number, proved ? proved->ended : "");
   index_period(tx, number);
+  if (proved) tx.exec0("set local enable_nestloop = off");  // few accounts are nostros
+  keep_sums_of_period(tx, number, proved ? proved->ended : "");
   failpoint("in_seal_commit");
   return true;
 }

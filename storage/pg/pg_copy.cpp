@@ -3,6 +3,7 @@
 #include <pqxx/except>
 
 #include <algorithm>
+#include <cstring>
 #include <libpq-fe.h>
 #include <memory>
 
@@ -48,9 +49,16 @@ char unescaped(char letter) {
   return at == letters.npos ? letter : characters[at];
 }
 
+/// As std::find, but several bytes at a time.
+char* find_byte(char* begin, char* end, char wanted) {
+  void* const found =
+      begin == end ? nullptr : std::memchr(begin, wanted, static_cast<std::size_t>(end - begin));
+  return found ? static_cast<char*>(found) : end;
+}
+
 /// Replaces escaped characters, and returns the end of the shorter text.
 char* unescape(char* begin, char* end) {
-  char* to = std::find(begin, end, '\\');
+  char* to = find_byte(begin, end, '\\');
   for (const char* from = to; from != end; ++from) {
     const bool escape = *from == '\\' && from + 1 != end;
     *to++ = escape ? unescaped(*++from) : *from;
@@ -63,7 +71,7 @@ void split_copy_line(std::span<char> line, std::vector<PgText>& values) {
   values.clear();
   char* const end = line.data() + line.size();
   for (char* begin = line.data();;) {
-    char* const tab = std::find(begin, end, '\t');
+    char* const tab = find_byte(begin, end, '\t');
     if (std::string_view(begin, tab) == "\\N")
       values.emplace_back();
     else
