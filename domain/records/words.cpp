@@ -60,6 +60,9 @@ InWords closing_in_words(const JsonValue& value, const AccountOf& account_of) {
     words.sentences.push_back(say_approval("closing_books", for_people(*words.amount),
                                            named_in(value, "debit", account_of),
                                            named_in(value, "credit", account_of)));
+    if (const auto credited = account_of(AccountId::from(text_of(value, "credit")).value_or(AccountId{}));
+        credited && credited->kind == AccountKind::clearing)
+      words.sentences.push_back(say_approval("arrival_of_funding"));
     if (const auto fee = amount_in(value, "fee"))
       words.sentences.push_back(say_approval("closing_fee", for_people(*fee)));
     return words;

@@ -1,6 +1,7 @@
 #include "storage/read/pg_concerns.hpp"
 
 #include "domain/webhooks/webhook.hpp"
+#include "storage/check/pg_seals.hpp"
 #include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
@@ -55,8 +56,7 @@ std::vector<Concern> concerning_work(pqxx::transaction_base& tx, const ConcernLi
   return concerns_about(tx, R"(
       select 'in_doubt', connector, unknown_since, currency, amount from settlement_transactions where unknown_since is not null
       union all select 'signatures', 'actions', requested_at, null, null from operator_actions where state = 'pending'
-      union all select 'signatures', 'files', uploaded_at, null, null from bulk_jobs where state = 'CHECKED'
-      union all select 'suspense', '', null, currency, abs(balance) from accounts where kind = 'suspense' and balance <> 0)");
+      union all select 'signatures', 'files', uploaded_at, null, null from bulk_jobs where state = 'CHECKED')");
 }
 
 std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx) {
@@ -64,19 +64,36 @@ std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx) {
       tx, "select 'dead_letters'::text, ''::text, finalized_at, currency, amount from payout_dead_letters");
 }
 
-// Each funding by hand passes the clearing account. That of a customer is answered by a credit that people
-// book to clearing, or by a funding of a bank account with its reference, which statements must then show.
-// The house's own money hides it in the balance, so the newer entries are also added up without that.
+// Each funding by hand passes the clearing account. That of a customer is answered by a later credit that
+// people book to clearing, or by a funding of a bank account with its reference, which statements must then
+// show. The house's own money hides it in the balance, so the newer entries are also added up without that.
 std::vector<Concern> concerning_fundings(pqxx::transaction_base& tx) {
   return concerns_about(tx, R"(
-      select 'funded_by_hand'::text, type_id('acc', c.id), null::timestamptz, c.currency, greatest(c.balance, newer.total)
+      select 'funded_by_hand'::text, type_id('acc', c.id), null::timestamptz, c.currency, greatest(c.balance, newer.missing)
       from accounts c, lateral (
-        select sum(total) filter (where total > 0 or not by_hand) as total from (
-          select j.kind = 'funding' as by_hand, sum(e.amount) as total
+        with entries as (
+          select e.version, e.amount, upper(case when j.kind = 'funding' then j.reference else (
+                   select undone.reference from ledger_entries its join journal_entries undone on undone.id = its.journal_id
+                   where its.account_id = j.account_id and its.version = substring(j.idem_key from '^entry (\d+) of brk')::bigint
+                     and undone.kind = 'funding') end) as reference
           from ledger_entries e join journal_entries j on j.id = e.journal_id
-          where e.account_id = c.id and e.version > (select greatest(version_before(c.id, current_date - 366), c.version - 100000))
-          group by 1, upper(j.reference)) of_reference) newer
-      where c.kind = 'clearing' and c.bank = '' and greatest(c.balance, newer.total) > 0)");
+          where e.account_id = c.id and e.version > (select greatest(version_before(c.id, current_date - 366), c.version - 100000))),
+        funded as (select max(version) as version, sum(amount) as amount from entries where reference is not null group by reference having sum(amount) > 0)
+        select least(max(since_then), (select coalesce(sum(amount), 0) from funded)) as missing from (
+          select sum(amount) over (order by version desc) as since_then
+          from (table funded union all select version, amount from entries where reference is null) both_ways) sums) newer
+      where c.kind = 'clearing' and c.bank = '' and greatest(c.balance, newer.missing) > 0)");
+}
+
+// A stranger's credit in suspense does not make up for a loss there.
+std::vector<Concern> concerning_suspense(pqxx::transaction_base& tx, const ConcernLimits&) {
+  return concerns_about(tx, R"(
+      select 'suspense'::text, ''::text, null::timestamptz, currency, max(amount) from (
+        select currency, sum(abs(balance)) as amount from accounts where kind = 'suspense' and balance <> 0 group by currency
+        union all select currency, -sum(in_suspense) from breaks
+                  where in_suspense < 0 and settlement_id is null and kind <> 'not_at_bank'
+                    and left(reference, 16) not in (table unknown_references) group by currency) sums
+      group by currency)");
 }
 
 // A trial installation is not asked for statements before it has imported one.
@@ -144,12 +161,13 @@ class ConcernReader {
     if (const auto began = Steady::now(); began >= slow_ones_due_) {
       slow_ones_ = concerning_dead_letters(tx);
       if (limits_.production) std::ranges::move(concerning_fundings(tx), std::back_inserter(slow_ones_));
-      if (const auto took = Steady::now() - began; took > std::chrono::milliseconds(50))
+      if (const auto took = Steady::now() - began;
+          took > std::chrono::milliseconds(50) && last_event_number(tx) > 10'000)
         slow_ones_due_ = began + std::min<Steady::duration>(500 * took, std::chrono::minutes(10));
     }
     StoredConcerns found{slow_ones_};
     for (const ReadSome some :
-         {concerning_breaks, concerning_work, concerning_statements, concerning_history})
+         {concerning_breaks, concerning_work, concerning_suspense, concerning_statements, concerning_history})
       std::ranges::move(some(tx, limits_), std::back_inserter(found.all));
     return found;
   }

@@ -40,6 +40,8 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
      "leaves it the money.",
      "Attention : {account} a été approvisionné de {amount} le {day}. Si la banque a repris ce crédit, cette "
      "écriture lui laisse l'argent."},
+    {"arrival_of_funding", "This counts as the arrival of money that was funded by hand, if any is missing.",
+     "Cela compte comme l'arrivée d'un approvisionnement manuel, s'il en manque un."},
     {"recent_funding",
      "Warning: this account was funded with {amount} on {day} (reference {reference}). Approve only if this "
      "is other money.",

@@ -27,21 +27,32 @@ class Concerns(Case):
         self.kofi.approve("break_closing/" + closed).ok()
         self.assertRegex(self.kofi.ctl("status"), r"NOTHING IS URGENT.*Money is in suspense \(4 000 000 XOF")
 
+    def book_line(self, amount, book_to, nostro=None, opening=0):
+        self.house.accept(self.house.upload(nostro or self.house.nostro(), opening, [(amount, "No name")]))
+        closed = self.house.open_breaks()[0]["id"]
+        self.awa.post(f"breaks/{closed}/close", reason="asked the bank", book_to=book_to).ok(202)
+        self.kofi.approve("break_closing/" + closed).ok()
+
+    def test_no_credit_in_suspense_hides_a_loss_there(self):
+        nostro = self.house.nostro()
+        self.house.fund(nostro, 50_000_000, "OPENING")
+        self.book_line(50_000_000, "suspense")
+        self.book_line(-50_000_000, "suspense", nostro, 50_000_000)
+        self.assertEqual(self.listed("suspense")[0]["sums"][0]["amount"], "50000000")
+
     def test_money_that_is_funded_by_hand_is_missed_until_a_bank_account_has_it(self):
         def missed():
             return [one["sums"][0]["amount"] for one in self.listed("funded_by_hand")]
 
-        capital, nostro, wallet = self.house.nostro(), self.house.nostro(), self.house.wallet()
+        capital, wallet = self.house.nostro(), self.house.wallet()
         self.house.fund(capital, 9_000_000, "CAPITAL")
+        self.book_line(900_000, "clearing")
         self.house.fund(wallet, 70_000, "SLIP-1")
         self.house.fund(wallet, 5_000, "SLIP-2")
         self.assertEqual(missed(), ["75000"])
         self.house.fund(capital, 5_000, "SLIP-2")
         self.assertEqual(missed(), ["70000"])
-        self.house.accept(self.house.upload(nostro, 0, [(70_000, "A deposit")]))
-        arrival = self.house.open_breaks()[0]["id"]
-        self.awa.post(f"breaks/{arrival}/close", reason="SLIP-1", book_to="clearing").ok(202)
-        self.kofi.approve("break_closing/" + arrival).ok()
+        self.book_line(70_000, "clearing")
         self.assertEqual(missed(), [])
 
     def test_only_an_accepted_statement_is_news_of_an_account(self):
