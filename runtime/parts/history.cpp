@@ -113,10 +113,6 @@ void start_scheduler(PartContext& context) {
   settings.ledger = context.actors.ledger;
   settings.books_checker = context.supervision.start<caf::detached>(
       ActorKind::books_checker, pg_books_checker, PgBooksCheckerSettings{sealing});
-  // Whoever puts the check off for so long has put off sealing, too.
-  if (settings.check_every <= std::chrono::hours(1))
-    context.supervision.start<caf::detached>({ActorKind::books_checker, "sealer"}, pg_sealer, sealing,
-                                             context.seal_gap);
   settings.historian = start_archivist(context, "history");
   settings.history_at_start = context.config.history.anchor_in_archive;
   settings.archivist = start_archivist(context, "archive");
@@ -137,6 +133,14 @@ void start_scheduler(PartContext& context) {
     if (!job.last_ok) log_warning("job_failed", {{"job", job.name}, {"why", job.last_result}});
   };
   context.actors.scheduler = context.supervision.start(ActorKind::scheduler, scheduler, settings);
+
+  if (settings.check_every > std::chrono::hours(1))
+    return;  // whoever puts the check off for so long puts off sealing, too
+  const std::function<void()> check_now = [jobs = context.actors.scheduler] {
+    caf::anon_send(jobs, RunJob{.name = "check_invariants"});
+  };
+  context.supervision.start<caf::detached>({ActorKind::books_checker, "sealer"}, pg_sealer, sealing,
+                                           context.seal_gap, check_now);
 }
 
 // Waits 0.5 s at most. If the ledger is small, its first check is then over, and the first order can leave

@@ -218,7 +218,9 @@ void start_intake(PartContext& context) {
       .rails_now = [&context] { return context.connectors.registry.now(); },
       .works = [&context](const std::string& name) { return context.connectors.health.works(name); },
       .orders_must_wait =
-          [&context] { return context.seal_gap->holds_orders_back(std::chrono::steady_clock::now()); },
+          [&context] {
+            return !context.ending && context.seal_gap->holds_orders_back(std::chrono::steady_clock::now());
+          },
       .on_failure =
           [&context](SettlementId id, const std::string& why, bool parked) {
             log_error(parked ? "settlement_parked" : "settlement_restarts",

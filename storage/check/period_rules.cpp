@@ -79,7 +79,9 @@ std::int64_t Payment::posting_on(const Uuid& account) const {
 
 std::int64_t Payment::postings() const {
   expect(!fee_account || posting_on(*fee_account) != 0);
-  return (posting_on(debit) != 0) + (posting_on(credit) != 0) + fee_account.has_value();
+  const int count = (posting_on(debit) != 0) + (posting_on(credit) != 0) + fee_account.has_value();
+  expect(count > 0);
+  return count;
 }
 
 void Payment::add(const Entry& entry) {
@@ -106,7 +108,6 @@ void Payment::expect_whole(bool is_booked_here, const AccountSpan& payer, const 
   const bool is_completed = status == Status::COMPLETED;
   expect(sum_of_entries == 0);                                           // sum, journal
   expect(entries == (is_completed && is_booked_here ? postings() : 0));  // settlement entries
-  expect(amount.minor > 0 && fee >= 0);                                  // so that it has a posting
   expect(has_hold || is_collection || !holds_money(status));             // hold
   expect(refunded == refunds);                                           // refunded
   expect(has_final_time == final_status(status));                        // final time

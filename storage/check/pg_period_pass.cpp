@@ -17,8 +17,7 @@
 namespace settled {
 namespace period {
 namespace {
-/// Together they keep a pass below 90 MB.
-constexpr std::size_t payments_max = 70'000, accounts_max = 200'000, other_entries_max = 100'000;
+constexpr std::size_t other_entries_max = 100'000;
 
 template <class Optional>
 auto certain(const Optional& value) {
@@ -64,7 +63,7 @@ class Pass {
 
   ProvedPeriod run() {
     expect(after_.seq >= 0 && last_.seq > after_.seq &&
-           std::cmp_less_equal(last_.seq - after_.seq, payments_max));
+           std::cmp_less_equal(last_.seq - after_.seq, events_of_pass_max));
     // A table may have been small when it was last analysed.
     tx_.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
     expect(tx_.exec("table missing_partitions").empty());  // partition
@@ -102,7 +101,7 @@ class Pass {
       split_copy_line(unescaped.assign(line), values);
       try {
         take(Values(values), line);
-        expect(payments_.size() <= payments_max && accounts_.size() <= accounts_max);
+        expect(payments_.size() <= events_of_pass_max && accounts_.size() <= accounts_of_pass_max);
       } catch (const std::logic_error&) {  // also a value that cannot be read
         fits = false;
       }
@@ -139,7 +138,7 @@ class Pass {
         select account_id, kind, currency, version_before, balance_before, version, balance
         from seal_balances left join lateral (select kind, currency from accounts where id = account_id offset 0) a on true
         where seal = {} limit {})",
-                                   number_, accounts_max + 1);
+                                   number_, accounts_of_pass_max + 1);
     each_row(query, [&](Values& row) {
       AccountSpan& account = accounts_[row.id()];
       describe(account, row);

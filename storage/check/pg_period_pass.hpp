@@ -13,6 +13,9 @@
 
 namespace settled {
 
+/// They keep a pass below 100 MB.
+inline constexpr std::size_t events_of_pass_max = 70'000, accounts_of_pass_max = 200'000;
+
 struct ProvedPeriod {
   std::string root;   // of its seal
   std::string ended;  // selects the settlements that became COMPLETED or FAILED in it

@@ -10,8 +10,8 @@ class Sealer {
  public:
   using Steady = std::chrono::steady_clock;
 
-  Sealer(SealingSettings settings, std::shared_ptr<SealGap> gap)
-      : settings_(std::move(settings)), gap_(std::move(gap)) {}
+  Sealer(SealingSettings settings, std::shared_ptr<SealGap> gap, std::function<void()> on_fault)
+      : settings_(std::move(settings)), gap_(std::move(gap)), on_fault_(std::move(on_fault)) {}
 
   /// Returns the pause before the next step.
   Steady::duration go_on() {
@@ -47,7 +47,8 @@ class Sealer {
     if (const auto waiting = ask(unproved_periods); !waiting.empty()) {
       const int oldest = waiting.front();
       if (oldest == stuck_at_ && Steady::now() < next_try_) return false;
-      if (!sealing_->prove(oldest) || !ask([&](auto& tx) { return is_proved(tx, oldest); })) {
+      if (!sealing_->prove(oldest) && sealing_->judge_in_sql(oldest) == Sealing::Judged::wrong) on_fault_();
+      if (!ask([&](auto& tx) { return is_proved(tx, oldest); })) {
         stuck_at_ = oldest;
         next_try_ = Steady::now() + std::chrono::seconds(30);
         return false;
@@ -67,6 +68,7 @@ class Sealer {
 
   const SealingSettings settings_;
   const std::shared_ptr<SealGap> gap_;
+  const std::function<void()> on_fault_;
   std::unique_ptr<Sealing> sealing_;
   std::int64_t seen_sealed_ = 0;
   int stuck_at_ = 0;
@@ -76,9 +78,10 @@ class Sealer {
 }  // namespace
 
 SealerActor::behavior_type pg_sealer(SealerActor::pointer self, const SealingSettings& settings,
-                                     const std::shared_ptr<SealGap>& gap) {
+                                     const std::shared_ptr<SealGap>& gap,
+                                     const std::function<void()>& on_fault) {
   self->send(self, SealOn{});
-  return {[self, sealer = std::make_shared<Sealer>(settings, gap)](const SealOn&) {
+  return {[self, sealer = std::make_shared<Sealer>(settings, gap, on_fault)](const SealOn&) {
     self->delayed_send(self, sealer->go_on(), SealOn{});
   }};
 }

@@ -4,7 +4,7 @@
 // Remembers    nothing. It has a session only while it has work.
 // Slows        new orders, through the SealGap, while it is behind and makes progress.
 // On failure   lets orders go, and tries again later. A period that it cannot prove is left to the books
-//              checker, which names the fault and stops the sends.
+//              checker, which names the fault and stops the sends. `on_fault` has it run at once.
 #pragma once
 #include "storage/check/pg_sealing.hpp"
 #include "storage/check/seal_gap.hpp"
@@ -17,6 +17,7 @@ namespace settled {
 struct SealOn {};
 using SealerActor = caf::typed_actor<caf::reacts_to<SealOn>>;
 SealerActor::behavior_type pg_sealer(SealerActor::pointer self, const SealingSettings& settings,
-                                     const std::shared_ptr<SealGap>& gap);
+                                     const std::shared_ptr<SealGap>& gap,
+                                     const std::function<void()>& on_fault);
 
 }  // namespace settled

@@ -1,6 +1,7 @@
 #include "storage/check/pg_sealing.hpp"
 
 #include "security/evidence/evidence_check.hpp"
+#include "storage/check/pg_scope.hpp"
 #include "storage/check/pg_verify.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/history/pg_sealed_records.hpp"
@@ -10,6 +11,12 @@
 #include <pqxx/pqxx>
 
 namespace settled {
+namespace {
+void log_verdict(int period, bool right) {
+  log_info("period_judged_in_sql",
+           {{"period", std::to_string(period)}, {"verdict", right ? "right" : "wrong"}});
+}
+}  // namespace
 
 std::unique_ptr<PgConnection> connect_for_check(const DatabaseUrl& url) {
   auto db = connect_for_history(url);
@@ -48,10 +55,28 @@ bool Sealing::prove(int period, bool again) {
   return true;
 }
 
+Sealing::Judged Sealing::judge_in_sql(int period) {
+  const std::lock_guard turn(*settings_.turn);
+  pqxx::transaction<pqxx::repeatable_read> tx(*db_);
+  keep_partitions_in_place(tx);
+  constexpr const char* is_usual = R"(
+      select from seals where number = $1 and sealed_at is null and last_seq - $2 <= $3
+                          and not exists (select from seal_balances where seal = $1 offset $4))";
+  if (tx.exec_params(is_usual, period, end_of_period(tx, period - 1).seq, events_of_pass_max,
+                     accounts_of_pass_max)
+          .empty())
+    return Judged::not_here;
+  const bool right = tx.exec(select_findings(sql_checks(), scope_of_period(tx, period), 1)).empty();
+  tx.commit();
+
+  log_verdict(period, right);
+  if (right) note_right(period, std::nullopt);
+  return right ? Judged::right : Judged::wrong;
+}
+
 void Sealing::note_verdict(int period, bool right) {
   const std::lock_guard turn(*settings_.turn);
-  log_info("period_judged_in_sql",
-           {{"period", std::to_string(period)}, {"verdict", right ? "right" : "wrong"}});
+  log_verdict(period, right);
   if (right) return note_right(period, std::nullopt);
   pqxx::work tx(*db_);
   note_period_wrong(tx, period);

@@ -269,6 +269,18 @@ BOOST_FIXTURE_TEST_CASE(the_pass_doubts_each_change_that_breaks_a_rule_and_each_
   for (const SqlCheck& rule : sql_checks()) BOOST_TEST(broken.contains(rule.name), rule.name);
 }
 
+BOOST_FIXTURE_TEST_CASE(the_pass_proves_a_payment_that_gives_a_fee_back, History) {
+  run(fmt::format(R"(
+      insert into settlement_transactions select back.* from settlement_transactions s, jsonb_populate_record(s, jsonb_build_object(
+        'id', {0}, 'idem_key', 'back', 'amount', 600, 'fee', -10, 'payee_pays_fee', true, 'fee_account', {1})) back where s.id = {2};
+      select post(account_id, {0}, amount) from settlement_postings where settlement_id = {0};
+      select say('settlement.completed', {0}, '{{}}'))",
+                  order(10), account(5), order(1)));
+  Sealing sealing({url, SealKey("test"), 1});
+  sealing.close_period_if_due();
+  BOOST_TEST(sealing.prove(1));
+}
+
 BOOST_FIXTURE_TEST_CASE(a_session_that_closes_many_periods_misses_no_account, History) {
   Sealing sealing({url, SealKey("test"), 1});
   pay(9);
@@ -319,14 +331,20 @@ BOOST_AUTO_TEST_CASE(orders_wait_only_for_a_sealer_that_is_behind_and_makes_prog
 }
 
 BOOST_FIXTURE_TEST_CASE(the_sealer_seals_what_is_right_and_at_a_fault_lets_orders_go, History) {
+  std::atomic<int> faults = 0;
   caf::actor_system_config config;
   caf::actor_system system(config);
   const auto gap = std::make_shared<SealGap>();
-  const auto sealer = system.spawn<caf::detached>(pg_sealer, SealingSettings{url, SealKey("test"), 1}, gap);
+  const auto sealer = system.spawn<caf::detached>(pg_sealer, SealingSettings{url, SealKey("test"), 1}, gap,
+                                                  std::function<void()>([&] { ++faults; }));
   const auto comes_true = [](const auto& holds) {
     for (int tries = 0; tries < 6'000 && !holds(); ++tries) std::this_thread::sleep_for(10ms);
     return holds();
   };
+  gap->committed(number("select last_seq from ledger_writers"));
+  BOOST_TEST(comes_true([&] { return gap->unsealed() == 0; }));
+
+  run("select say('settlement_of_no_payment', " + account(1) + ", '{}')");  // only the pass doubts this
   gap->committed(number("select last_seq from ledger_writers"));
   BOOST_TEST(comes_true([&] { return gap->unsealed() == 0; }));
 
@@ -335,7 +353,8 @@ BOOST_FIXTURE_TEST_CASE(the_sealer_seals_what_is_right_and_at_a_fault_lets_order
   gap->committed(never);
   BOOST_TEST(comes_true([&] { return !gap->holds_orders_back(SealGap::Time(1s)); }));
   caf::anon_send_exit(sealer, caf::exit_reason::user_shutdown);
-  BOOST_TEST(number("select count(sealed_at) from seals") == 1);
+  BOOST_TEST(faults.load() == 1);
+  BOOST_TEST(number("select count(sealed_at) from seals") == 2);
   BOOST_TEST(start() == "|entry chain|");
 }
 
