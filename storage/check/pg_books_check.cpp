@@ -106,7 +106,8 @@ void BooksCheck::judge(pqxx::transaction_base& tx, const PgConnection& db, const
 void BooksCheck::check_rules(const Step& step, Part& part) {
   const auto db = connect_for_check(step.sealing.database_url);
   const auto patience = step.stands_back_max / (awaited_ ? 4 : 1);
-  const bool behind = part.kind != Part::unproved && !in_a_hurry_ && patience.count() > 0 && stand_back(*db);
+  const bool is_urgent = part.kind == Part::unproved || (part.kind == Part::present && awaited_);
+  const bool behind = !is_urgent && !in_a_hurry_ && patience.count() > 0 && stand_back(*db);
   const auto began = steady_clock::now();
   try {
     Snapshot tx(*db);

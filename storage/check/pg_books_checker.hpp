@@ -4,8 +4,8 @@
 // Spawned by   runtime/, detached, because it blocks on the database, and a full check takes a while.
 // Remembers    how far a check has come. Each question gets a connection of its own.
 // Priority     A check runs at the server with the lowest priority. A rule that takes too long there is run
-//              again with normal priority. This happens sooner if a client waits: after a restart, the sends
-//              wait for the check.
+//              again with normal priority. So is, from the start, all that is not sealed if a client
+//              waits: after a restart the sends do, and orders may come at full speed.
 // Pauses       A check that no client waits for is made in steps (pg_books_check.hpp). After each it pauses
 //              for 19 times as long as the step took, so it uses a twentieth of one core. A small ledger is
 //              checked without a pause, and so are periods that are not sealed yet.
