@@ -14,6 +14,7 @@ namespace {
 constexpr const char* base = "bench_base";
 constexpr const char* other_base = "bench_base_of_other_build";
 constexpr std::uint64_t filled_with = 20'000;
+constexpr const char* without_check = "[jobs]\ncheck_invariants_every_s = 86400\n";
 constexpr int repeats_max = 2;
 constexpr const char* in_flight =
     "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
@@ -73,9 +74,7 @@ std::string Lab::rail() {
   return bank_->connector("bank", 256);
 }
 
-std::string Lab::more_settings() const {
-  return by_turns ? "[jobs]\ncheck_invariants_every_s = 86400\n" + port_settings : port_settings;
-}
+std::string Lab::more_settings() const { return by_turns ? without_check + port_settings : port_settings; }
 
 std::string Lab::book_of_other_build() {
   cluster();
@@ -88,10 +87,11 @@ void Lab::fill(const std::string& database, const std::filesystem::path& program
   Cluster& c = *clusters_[slow_ ? 1 : 0];
   c.drop(database);  // the folder may be from an earlier run
   c.create(database);
+  // Without seals, because each copy of these books gets another key.
   Server server({.program_folder = programs,
                  .folder = options.folder / database,
                  .database_url = c.url(database),
-                 .settings = rail() + more_settings()});
+                 .settings = rail() + without_check + port_settings});
   std::filesystem::remove_all(options.folder / database / "data");
   server.start();  // each build makes its own schema
   server.end(SIGTERM);
