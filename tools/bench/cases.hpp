@@ -40,4 +40,22 @@ std::vector<Result> many_wallets(Lab& lab);
 std::vector<Result> soak(Lab& lab);
 std::vector<Result> takeover(Lab& lab);
 
+// Loads that a case shares with its twin of --against.
+
+enum class PaymentKind : std::uint8_t { collection, two_operators };
+/// Returns the shop's wallet.
+std::string open_floats_and_shop(Stand& stand);
+/// Rate and CPU are for whole payments, not for their legs.
+Stand::Run drive_payments(Stand& stand, const Load& load, Orders& orders, PaymentKind kind,
+                          const std::string& shop);
+
+struct PaidFile {
+  double checked_s = 0, per_s = 0, cpu_us = 0, grown_mib = 0;
+  std::int64_t payments = 0;
+};
+/// Returns the employer's account.
+std::string open_payroll_accounts(Stand& stand);
+/// Each `number` gives another file.
+PaidFile pay_file(Stand& stand, Cluster& cluster, const std::string& account, int number);
+
 }  // namespace settled::bench

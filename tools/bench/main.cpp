@@ -161,7 +161,7 @@ int main(int argc, char** argv) {
       ->check(CLI::Range(0.5, 600.0));
   app.add_option("--against", against,
                  "folder of another build's settled, to compare with: http-single, http-batch, two-phase, "
-                 "latency; 5 rounds of 4 s")
+                 "payments, bulk, latency; 5 rounds of 4 s")
       ->check(CLI::ExistingDirectory);
   app.add_option("--folder", folder, "where data and logs go (default: a new one under /tmp)");
   app.add_flag("--keep", options.keep, "keep that folder and its databases");
@@ -178,9 +178,9 @@ int main(int argc, char** argv) {
     return app.exit(e) == 0 ? exit_ok : exit_usage;
   }
   if (!against.empty() && chosen(options).size() < options.cases.size()) {
-    std::fprintf(
-        stderr,
-        "--against compares http-single, http-batch, two-phase, latency and sustained, no other case.\n");
+    std::fprintf(stderr,
+                 "--against compares http-single, http-batch, two-phase, payments, bulk, latency and "
+                 "sustained, no other case.\n");
     return exit_usage;
   }
   try {

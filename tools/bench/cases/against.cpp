@@ -13,8 +13,9 @@ constexpr double cpu_ratio_max = 1.05;
 
 struct LoadShape {
   int connections = 256;
-  int batch = 0;           // orders per request; 0: a single order
-  bool over_http = false;  // each order goes to a bank that answers after 50 ms
+  int batch = 0;                             // orders per request; 0: a single order
+  bool over_http = false;                    // each order goes to a bank that answers after 50 ms
+  std::optional<PaymentKind> payments = {};  // in place of orders between banks
 };
 
 /// One side of the comparison: settled with a ledger and a bank of its own, and the orders for it.
@@ -26,7 +27,9 @@ struct Side {
                                                 std::vector<std::string>{"--response-delay-ms", "50"})
                        : nullptr),
         stand(lab, name + '-' + label,
-              bank ? bank->connector("bank", 1'000) + "[settlement]\nmax_in_flight = 200000\n" : "",
+              bank ? bank->connector("bank", 1'000) + bank->wallet_connectors(1'000) +
+                         "[settlement]\nmax_in_flight = 200000\n"
+                   : "",
               other_build ? lab.book_of_other_build() : "",
               other_build ? lab.options.against : lab.options.program_folder),
         orders(stand.orders()) {}
@@ -34,6 +37,7 @@ struct Side {
   const std::unique_ptr<Bank> bank;  // declared before `stand`, so settled ends first
   Stand stand;
   Orders orders;
+  std::string account;  // a shop or an employer, if the case has one
 };
 
 class Sides {
@@ -88,7 +92,9 @@ std::vector<Result> cpu_per_settlement(Lab& lab, const std::string& name, const 
   const auto run = [&](Side& side) {
     auto load = side.stand.load(shape.connections, orders == 0 ? lab.options.seconds : 600);
     load.stop_after = orders;
-    return side.stand.drive(load, side.orders, shape.batch);
+    if (!shape.payments) return side.stand.drive(load, side.orders, shape.batch);
+    if (side.account.empty()) side.account = open_floats_and_shop(side.stand);
+    return drive_payments(side.stand, load, side.orders, *shape.payments, side.account);
   };
   orders = std::max<std::uint64_t>(1, run(sides.old()).traffic.acknowledged);
   sides.round([&](Side& side) { return &side == &sides.old() ? 0 : run(side).cpu_us; });  // warm up, too
@@ -120,6 +126,31 @@ std::vector<Result> batch(Lab& lab) {
 }
 std::vector<Result> over_http(Lab& lab) { return cpu_per_settlement(lab, "two-phase", {.over_http = true}); }
 
+std::vector<Result> at_operators(Lab& lab) {
+  auto results =
+      cpu_per_settlement(lab, "payments", {.over_http = true, .payments = PaymentKind::collection});
+  std::ranges::move(
+      cpu_per_settlement(lab, "two-operators", {.over_http = true, .payments = PaymentKind::two_operators}),
+      std::back_inserter(results));
+  return results;
+}
+
+std::vector<Result> from_a_file(Lab& lab) {
+  Sides sides(lab, "bulk");
+  int number = 0;
+  const auto rounds = lab.rounds([&] {
+    ++number;
+    return sides.round([&](Side& side) {
+      if (side.account.empty()) side.account = open_payroll_accounts(side.stand);
+      return pay_file(side.stand, lab.cluster(), side.account, number).cpu_us;
+    });
+  });
+  auto result = at_most(by_turns("bulk", "us of CPU", rounds), cpu_ratio_max,
+                        "CPU for a payment of a file of 100,000 rows");
+  result.broken = sides.faults();
+  return {result.settle()};
+}
+
 std::vector<Result> p99_at_half_load(Lab& lab) {
   Sides sides(lab, "latency");
   double most = 0;
@@ -150,6 +181,8 @@ const std::vector<Case>& cases_against() {
       {"http-single", "CPU for a settlement, one order per POST", true, single},
       {"http-batch", "CPU for a settlement, 1,000 orders per POST", true, batch},
       {"two-phase", "CPU for a settlement at a bank over HTTP that answers after 50 ms", true, over_http},
+      {"payments", "CPU for a collection, and for a payment over two operators", false, at_operators},
+      {"bulk", "CPU for a payment of a file", false, from_a_file},
       {"latency", "p99 at half of the most", true, p99_at_half_load},
       {"sustained", "five minutes with the books sealed, against a burst of the other build", false,
        sustained},

@@ -26,43 +26,6 @@ std::string file_of(int number) {
   return text;
 }
 
-struct Paid {
-  double checked_s = 0, per_s = 0, cpu_us = 0, grown_mib = 0;
-  std::int64_t payments = 0;
-};
-
-Paid pay(Stand& stand, Cluster& cluster, const std::string& account, int number) {
-  Paid out;
-  const auto web = stand.server().web();
-  const auto text = file_of(number);
-  const auto before = stand.server().resident_bytes();
-  const auto begun = now_us();
-  const auto job = must(web->post("/api/v1/bulk?account=" + account, text), 202);
-  out.checked_s = static_cast<double>(now_us() - begun) / 1e6;
-  out.payments = job.json()["payments"].get<std::int64_t>();
-  const double cpu = stand.server().cpu_s() + cluster.cpu_s();
-  const auto path = "/api/v1/bulk/" + job.text("id");
-  must(web->post(path + "/approve", R"({"digest":")" + job.text("digest") + "\"}"), 200);
-  auto most = before;
-  while (web->get(path).text("state") != "DONE") {
-    if (now_us() - begun > 600'000'000) throw std::runtime_error("the file is not paid after ten minutes");
-    most = std::max(most, stand.server().resident_bytes());
-    sleep_ms(200);
-  }
-  out.cpu_us = (stand.server().cpu_s() + cluster.cpu_s() - cpu) * 1e6 / static_cast<double>(out.payments);
-  out.grown_mib = static_cast<double>(most - before) / 1'048'576;
-  const auto id = BulkId::from(job.text("id"));
-  const auto took_us =
-      cluster.count(stand.database(),
-                    "select (extract(epoch from max(finalized_at) - min(created_at)) * 1000000)::bigint from "
-                    "settlement_transactions where job = '" +
-                        to_string(id.value().uuid) + "'");
-  out.per_s =
-      static_cast<double>(out.payments) * 1e6 / static_cast<double>(std::max<std::int64_t>(1, took_us));
-  stand.acknowledged += static_cast<std::uint64_t>(out.payments);
-  return out;
-}
-
 struct SavedPayroll {
   std::string csv, xlsx;
 };
@@ -93,10 +56,46 @@ double check_s(Stand& stand, const std::string& account, const std::string& file
 }
 }  // namespace
 
+std::string open_payroll_accounts(Stand& stand) {
+  for (int i = 0; i < wallets; ++i) stand.open_account("wallet", phone(i), "XOF");
+  return stand.open_account("vostro", "PAIESNDA", "XOF");
+}
+
+PaidFile pay_file(Stand& stand, Cluster& cluster, const std::string& account, int number) {
+  PaidFile out;
+  const auto web = stand.server().web();
+  const auto text = file_of(number);
+  const auto before = stand.server().resident_bytes();
+  const auto begun = now_us();
+  const auto job = must(web->post("/api/v1/bulk?account=" + account, text), 202);
+  out.checked_s = static_cast<double>(now_us() - begun) / 1e6;
+  out.payments = job.json()["payments"].get<std::int64_t>();
+  const double cpu = stand.server().cpu_s() + cluster.cpu_s();
+  const auto path = "/api/v1/bulk/" + job.text("id");
+  must(web->post(path + "/approve", R"({"digest":")" + job.text("digest") + "\"}"), 200);
+  auto most = before;
+  while (web->get(path).text("state") != "DONE") {
+    if (now_us() - begun > 600'000'000) throw std::runtime_error("the file is not paid after ten minutes");
+    most = std::max(most, stand.server().resident_bytes());
+    sleep_ms(200);
+  }
+  out.cpu_us = (stand.server().cpu_s() + cluster.cpu_s() - cpu) * 1e6 / static_cast<double>(out.payments);
+  out.grown_mib = static_cast<double>(most - before) / 1'048'576;
+  const auto id = BulkId::from(job.text("id"));
+  const auto took_us =
+      cluster.count(stand.database(),
+                    "select (extract(epoch from max(finalized_at) - min(created_at)) * 1000000)::bigint from "
+                    "settlement_transactions where job = '" +
+                        to_string(id.value().uuid) + "'");
+  out.per_s =
+      static_cast<double>(out.payments) * 1e6 / static_cast<double>(std::max<std::int64_t>(1, took_us));
+  stand.acknowledged += static_cast<std::uint64_t>(out.payments);
+  return out;
+}
+
 std::vector<Result> files(Lab& lab) {
   Stand stand(lab, "files");
-  for (int i = 0; i < wallets; ++i) stand.open_account("wallet", phone(i), "XOF");
-  const auto account = stand.open_account("vostro", "PAIESNDA", "XOF");
+  const auto account = open_payroll_accounts(stand);
   constexpr int few = 25'000, many = 250'000;
   const auto usual = saved_payroll(rows), small = saved_payroll(few), large = saved_payroll(many);
   stand.server().take_peak_mib();
@@ -122,14 +121,13 @@ std::vector<Result> files(Lab& lab) {
 
 std::vector<Result> bulk(Lab& lab) {
   Stand stand(lab, "bulk");
-  for (int i = 0; i < wallets; ++i) stand.open_account("wallet", phone(i), "XOF");
-  const auto account = stand.open_account("vostro", "PAIESNDA", "XOF");
+  const auto account = open_payroll_accounts(stand);
   auto orders = stand.orders();
   int number = 0;
   const auto rounds = lab.rounds([&] {
     Round round;
     round["reference"] = stand.drive(stand.load(4, 2 * lab.options.seconds), orders, 1000).completed_per_s;
-    const auto paid = pay(stand, lab.cluster(), account, ++number);
+    const auto paid = pay_file(stand, lab.cluster(), account, ++number);
     round["ours"] = paid.per_s;
     round["cpu_us"] = paid.cpu_us;
     round["check_s"] = paid.checked_s;

@@ -73,30 +73,42 @@ std::vector<Result> transfers(Lab& lab) {
   return {result.settle()};
 }
 
+std::string open_floats_and_shop(Stand& stand) {
+  for (const char* code : {"MTN-GH", "TELECEL-GH"}) stand.open_account("nostro", code, "GHS");
+  return stand.open_account("wallet", "+233551112223", "GHS");
+}
+
+Stand::Run drive_payments(Stand& stand, const Load& load, Orders& orders, PaymentKind kind,
+                          const std::string& shop) {
+  const unsigned legs = kind == PaymentKind::collection ? 1 : 2;
+  const std::string parties =
+      kind == PaymentKind::collection
+          ? R"("payer_msisdn":"+23324##0####","type":"collect","account":")" + shop + '"'
+          : R"("payer_msisdn":"+23320##0####","type":"transfer","payee_msisdn":"+23324##0####")";
+  RequestText text(stand.server().api_key(), "/api/v1/payments/initiate",
+                   R"({"amount":"1##","currency":"GHS",)" + parties + '}');
+  auto run = stand.drive(load, orders, text);
+  stand.acknowledged += (legs - 1) * run.traffic.acknowledged;
+  run.completed_per_s /= legs;
+  run.cpu_us *= legs;
+  return run;
+}
+
 std::vector<Result> payments(Lab& lab) {
   const Bank bank(lab.options.program_folder, lab.options.folder / "operators",
                   {"--response-delay-ms", "50"});
   Stand stand(lab, "payments",
               bank.connector("bank", 1'000) + bank.wallet_connectors(1'000) +
                   "[settlement]\nmax_in_flight = 10000\n");
-  for (const char* code : {"MTN-GH", "TELECEL-GH"}) stand.open_account("nostro", code, "GHS");
-  const auto shop =
-      R"("type":"collect","account":")" + stand.open_account("wallet", "+233551112223", "GHS") + '"';
-  const auto payment = [&](const std::string& prefix, const std::string& rest) {
-    return RequestText(
-        stand.server().api_key(), "/api/v1/payments/initiate",
-        R"({"amount":"1##","currency":"GHS","payer_msisdn":")" + prefix + R"(##0####",)" + rest + '}');
-  };
+  const auto shop = open_floats_and_shop(stand);
   struct Kind {
     const char *name, *note;
-    RequestText text;
-    unsigned legs;
+    PaymentKind kind;
     double bar;
   };
-  Kind kinds[] = {{"payments", "collections at MTN, which answers 202 and is asked later",
-                   payment("+23324", shop), 1, 0.8},
-                  {"payments.two-operators", "from Telecel to MTN",
-                   payment("+23320", R"("type":"transfer","payee_msisdn":"+23324##0####")"), 2, 0.4}};
+  constexpr Kind kinds[] = {
+      {"payments", "collections at MTN, which answers 202 and is asked later", PaymentKind::collection, 0.8},
+      {"payments.two-operators", "from Telecel to MTN", PaymentKind::two_operators, 0.4}};
   auto orders = stand.orders();
   stand.drive(stand.load(256, 1.5), orders);  // warm up
   // What is still in flight at the end has cost its work and does not count. That is up to four seconds of
@@ -105,11 +117,10 @@ std::vector<Result> payments(Lab& lab) {
   const auto rounds = lab.rounds([&] {
     const auto reference = stand.drive(load, orders);
     Round round{{"reference", reference.completed_per_s}, {"reference_us", reference.cpu_us}};
-    for (Kind& kind : kinds) {
-      const auto run = stand.drive(load, orders, kind.text);
-      stand.acknowledged += (kind.legs - 1) * run.traffic.acknowledged;
-      round[kind.name] = run.completed_per_s / kind.legs;
-      round[kind.name + std::string("_us")] = run.cpu_us * kind.legs;
+    for (const Kind& kind : kinds) {
+      const auto run = drive_payments(stand, load, orders, kind.kind, shop);
+      round[kind.name] = run.completed_per_s;
+      round[kind.name + std::string("_us")] = run.cpu_us;
     }
     return round;
   });
