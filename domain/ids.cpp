@@ -1,5 +1,7 @@
 #include "domain/ids.hpp"
 
+#include "text/encoding/hex.hpp"
+
 namespace settled {
 namespace {
 constexpr std::string_view base32_digits = "0123456789abcdefghjkmnpqrstvwxyz";
@@ -9,15 +11,6 @@ constexpr int base32_value(char c) {
   const auto at = base32_digits.find(c);
   return at == std::string_view::npos ? -1 : static_cast<int>(at);
 }
-// A table, because the processor cannot predict which digits of an id are letters.
-constexpr auto hex_values = [] {
-  std::array<int, 256> values{};
-  values.fill(-1);
-  for (const std::string_view digits : {"0123456789abcdef", "0123456789ABCDEF"})
-    for (int value = 0; const char digit : digits) values.at(static_cast<unsigned char>(digit)) = value++;
-  return values;
-}();
-constexpr int hex_value(char c) { return hex_values[static_cast<unsigned char>(c)]; }
 }  // namespace
 
 Uuid make_uuid_v7(std::int64_t unix_ms, std::uint64_t random_high, std::uint64_t random_low) {
@@ -50,16 +43,12 @@ std::string to_string(const Uuid& id) {
 std::optional<Uuid> uuid_from(std::string_view text) {
   if (text.size() != 36) return std::nullopt;
   Uuid id;
-  std::size_t byte = 0;
-  for (std::size_t i = 0; i < 36;) {
-    if (i == 8 || i == 13 || i == 18 || i == 23) {
-      if (text[i++] != '-') return std::nullopt;
-      continue;
-    }
-    const int high = hex_value(text[i]), low = hex_value(text[i + 1]);
-    if (high < 0 || low < 0) return std::nullopt;
-    id.bytes[byte++] = static_cast<std::uint8_t>(high << 4 | low);
-    i += 2;
+  std::size_t byte = 0, at = 0;
+  for (const std::size_t group : {4U, 2U, 2U, 2U, 6U}) {
+    if (at > 0 && text[at++] != '-') return std::nullopt;
+    if (!read_hex(text.substr(at, 2 * group), std::span(id.bytes).subspan(byte, group))) return std::nullopt;
+    byte += group;
+    at += 2 * group;
   }
   return id;
 }

@@ -1,5 +1,7 @@
 #include "text/encoding/hex.hpp"
 
+#include <array>
+
 namespace settled {
 namespace {
 constexpr std::string_view lower = "0123456789abcdef", upper = "0123456789ABCDEF";
@@ -9,12 +11,15 @@ void append(std::string& out, unsigned char byte, std::string_view digits) {
   out += digits[byte & 15U];
 }
 
-int value_of(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
-}
+// A table, because the processor cannot predict which digits of an id are letters.
+constexpr auto hex_values = [] {
+  std::array<int, 256> values{};
+  values.fill(-1);
+  for (const std::string_view digits : {"0123456789abcdef", "0123456789ABCDEF"})
+    for (int value = 0; const char digit : digits) values.at(static_cast<unsigned char>(digit)) = value++;
+  return values;
+}();
+constexpr int hex_value(char c) { return hex_values[static_cast<unsigned char>(c)]; }
 }  // namespace
 
 std::string hex_of(std::span<const std::uint8_t> bytes) {
@@ -27,7 +32,7 @@ std::string hex_of(std::span<const std::uint8_t> bytes) {
 bool read_hex(std::string_view hex, std::span<std::uint8_t> bytes) {
   if (hex.size() != 2 * bytes.size()) return false;
   for (std::size_t i = 0; i < bytes.size(); ++i) {
-    const int high = value_of(hex[2 * i]), low = value_of(hex[2 * i + 1]);
+    const int high = hex_value(hex[2 * i]), low = hex_value(hex[2 * i + 1]);
     if (high < 0 || low < 0) return false;
     bytes[i] = static_cast<std::uint8_t>(high << 4 | low);
   }
