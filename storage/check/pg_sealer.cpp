@@ -47,7 +47,7 @@ class Sealer {
     if (const auto waiting = ask(unproved_periods); !waiting.empty()) {
       const int oldest = waiting.front();
       if (oldest == stuck_at_ && Steady::now() < next_try_) return false;
-      if (!sealing_->prove(oldest) && sealing_->judge_in_sql(oldest) == Sealing::Judged::wrong) on_fault_();
+      if (!sealing_->prove(oldest) && sealing_->is_wrong_in_sql(oldest)) on_fault_();
       if (!ask([&](auto& tx) { return is_proved(tx, oldest); })) {
         stuck_at_ = oldest;
         next_try_ = Steady::now() + std::chrono::seconds(30);

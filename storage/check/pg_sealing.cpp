@@ -55,7 +55,7 @@ bool Sealing::prove(int period, bool again) {
   return true;
 }
 
-Sealing::Judged Sealing::judge_in_sql(int period) {
+bool Sealing::is_wrong_in_sql(int period) {
   const std::lock_guard turn(*settings_.turn);
   pqxx::transaction<pqxx::repeatable_read> tx(*db_);
   keep_partitions_in_place(tx);
@@ -65,13 +65,13 @@ Sealing::Judged Sealing::judge_in_sql(int period) {
   if (tx.exec_params(is_usual, period, end_of_period(tx, period - 1).seq, events_of_pass_max,
                      accounts_of_pass_max)
           .empty())
-    return Judged::not_here;
+    return false;
   const bool right = tx.exec(select_findings(sql_checks(), scope_of_period(tx, period), 1)).empty();
   tx.commit();
 
   log_verdict(period, right);
   if (right) note_right(period, std::nullopt);
-  return right ? Judged::right : Judged::wrong;
+  return !right;
 }
 
 void Sealing::note_verdict(int period, bool right) {

@@ -35,9 +35,8 @@ class Sealing {
   /// Proves it in one pass, and seals it if it may. False: the rules in SQL must judge it.
   /// `again`: also if it is proved already.
   bool prove(int period, bool again = false);
-  enum class Judged : std::uint8_t { right, wrong, not_here };
   /// Asks those rules about a new period of the usual size, and seals it if it is right.
-  Judged judge_in_sql(int period);
+  bool is_wrong_in_sql(int period);
   /// Records what those rules have found, and seals what is right.
   void note_verdict(int period, bool right);
 
