@@ -65,7 +65,7 @@ void gather(HealthSelf self, const std::shared_ptr<Gathering>& all) {
   show_what_was_lost(sources.lost_in_restore(), all->report);
   for (const auto& name : sources.parked_actors())
     all->report.items.push_back(
-        {"actor:" + name, false, "parked after too many failures: settlectl actors restart " + name});
+        {"actor:" + name, false, "parked after too many failures: settlectl server actor restart " + name});
   if (auto disk = sources.disk_trouble(); !disk.empty())
     all->report.items.push_back({"disk", false, std::move(disk)});
   if (auto why = sources.secrets_trouble(); !why.empty())

@@ -399,7 +399,7 @@ class Loader {
   template <class Target>
   void entry(const std::string& name, const Setting<Target>& key, const Target& target) {
     auto source = sources_.find(name);
-    // There are a hundred of these, and `settlectl actors` shows them better.
+    // There are a hundred of these, and `settlectl server actor` shows them better.
     if (source == sources_.end() && name.starts_with("supervision.")) return;
     out_.entries.push_back(
         {name, key.show(target), source == sources_.end() ? "default" : source->second, key.allowed});

@@ -12,9 +12,11 @@ as_it_stands() { # text
 describe() { # the words of a command
   local help word
   help=$("$program" "$@" --help)
+  [[ $help != *--help-all* ]] || help=$("$program" --help-all)
   (($# == 0)) || echo ".SS $name $*"
   as_it_stands "$help"
-  sed -n '/^Subcommands:/,/^$/s/^  \([a-z][a-z-]*\).*/\1/p' <<<"$help" | while read -r word; do describe "$@" "$word"; done
+  sed -En '/^(Subcommands|Verbs|Commands):/,/^$/s/^  (settlectl )?([a-z][a-z-]*)(  .*)?$/\2/p' <<<"$help" |
+    while read -r word; do describe "$@" "$word"; done
 }
 
 version=$("$program" --version)
@@ -33,5 +35,5 @@ The configuration of the service.
 /var/lib/settled
 Its data folder.
 .SH SEE ALSO
-The manual in share/doc/settled/docs, beginning with install.md.
+The manual in share/doc/settled/docs, beginning with README.md.
 PAGE

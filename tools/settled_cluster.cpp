@@ -25,7 +25,7 @@ void run_until_a_signal(const fs::path& folder, const sigset_t& ends) {
   fmt::print(
       "The key for the console is in {0}/api_key. In another terminal:\n"
       "  {1}/settlectl --data-dir {0}/node2 demo\n"
-      "  {1}/settlectl --data-dir {0}/node2 cluster\n"
+      "  {1}/settlectl --data-dir {0}/node2 server cluster\n"
       "A node that you kill starts again within 15 s. Ctrl-C stops all, and removes the data.\n"
       "cluster ready\n",
       folder.string(), programs.string());

@@ -21,8 +21,17 @@ struct Line {
   std::function<int(const std::vector<std::string>& words)> run_another;
 };
 
-/// Adds a subcommand. The examples are shown below its help.
-CLI::App* command(CLI::App& parent, const char* name, const char* what, const std::string& examples);
+/// Adds a command, such as "list" or "bank incident". The examples are shown below its help. A noun without
+/// any shows those of its verbs.
+CLI::App* command(CLI::App& parent, const char* name, const char* what, const std::string& examples = {});
+/// Gives a noun the verb "list", which is also what the noun does alone.
+void add_list(CLI::App& noun, Line& line, const std::function<int()>& list);
+
+std::vector<const CLI::App*> commands_below(const CLI::App& parent);
+/// Null: it has none of this name.
+const CLI::App* command_named(const CLI::App& parent, const std::string& name);
+/// "settlectl bank incident".
+std::string full_name(const CLI::App& command);
 
 /// If this command is chosen, `run(context, flags)` is what the program does. Returns the command.
 template <class Command, class Flags, class Run>
@@ -31,38 +40,44 @@ Command* run_with(Command* c, Line& line, const std::shared_ptr<Flags>& o, Run r
 }
 
 // The commands for operators, by group.
-void add_actions(CLI::App& app, Line& line);  // unknowns, actions, held, decide, cancel, compensate
-void add_breaks(CLI::App& app, Line& line);   // breaks, locks
-void add_outages(CLI::App& app, Line& line);  // bank, incidents, resolve
+void add_accounts(CLI::App& app, Line& line);
+void add_settlements(CLI::App& app, Line& line);
+void add_watch(CLI::App& app, Line& line);
+void add_verify(CLI::App& app, Line& line);
+/// The verb "show", for the nouns that have none of their own.
+void add_plain_shows(CLI::App& app, Line& line);
+void add_actions(CLI::App& app, Line& line);
+void add_breaks(CLI::App& app, Line& line);
+void add_outages(CLI::App& app, Line& line);
 void add_actors(CLI::App& app, Line& line);
 void add_cluster(CLI::App& app, Line& line);
-void add_office(CLI::App& app, Line& line);  // activity, overview, liquidity, balances, audit, preview
+void add_office(CLI::App& app, Line& line);
 void add_connectors(CLI::App& app, Line& line);
 void add_directory(CLI::App& app, Line& line);
-void add_checks(CLI::App& app, Line& line);   // invariants, jobs, recovery
-void add_rules(CLI::App& app, Line& line);    // windows, calendars, banks
-void add_records(CLI::App& app, Line& line);  // participant, client, record
+void add_checks(CLI::App& app, Line& line);
+void add_rules(CLI::App& app, Line& line);
+void add_records(CLI::App& app, Line& line);
 void add_keys(CLI::App& app, Line& line);
 void add_approvals(CLI::App& app, Line& line);
-void add_netting(CLI::App& app, Line& line);    // net
-void add_transfers(CLI::App& app, Line& line);  // send, refund, transfers
-void add_payments(CLI::App& app, Line& line);   // pay, payment
+void add_netting(CLI::App& app, Line& line);
+void add_transfers(CLI::App& app, Line& line);
+void add_payments(CLI::App& app, Line& line);
 void add_payouts(CLI::App& app, Line& line);
 void add_webhooks(CLI::App& app, Line& line);
 void add_nats(CLI::App& app, Line& line);
 void add_listen(CLI::App& app, Line& line);
 void add_merchant(CLI::App& app, Line& line);
 void add_bank_files(CLI::App& app, Line& line);
-void add_status(CLI::App& app, Line& line);          // find, report
-void add_hub(CLI::App& app, Line& line);             // hub
-void add_bulk(CLI::App& app, Line& line);            // bulk
-void add_statements(CLI::App& app, Line& line);      // statement
-void add_reconciliation(CLI::App& app, Line& line);  // reconcile, proof, match
+void add_status(CLI::App& app, Line& line);
+void add_hub(CLI::App& app, Line& line);
+void add_bulk(CLI::App& app, Line& line);
+void add_statements(CLI::App& app, Line& line);
+void add_reconciliation(CLI::App& app, Line& line);
 
 // The commands around an installation, in install/.
 void add_demo(CLI::App& app, Line& line);
-void add_doctor(CLI::App& app, Line& line);  // doctor, ready
-void add_backup(CLI::App& app, Line& line);  // backup, restore
+void add_doctor(CLI::App& app, Line& line);
+void add_backup(CLI::App& app, Line& line);
 void add_load(CLI::App& app, Line& line);
 void add_secrets(CLI::App& app, Line& line);
 void add_evidence(CLI::App& app, Line& line);

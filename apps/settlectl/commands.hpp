@@ -28,7 +28,7 @@ struct WatchOptions {
   std::string kind, after;
   std::size_t count = 0;  // end after so many events; 0: never
 };
-int watch(const Context& context, const WatchOptions& options);
+int follow_events(const Context& context, const WatchOptions& options);
 
 struct AccountOpenOptions {
   std::string kind, bank, msisdn, owner, currency, name, floor, external_id;

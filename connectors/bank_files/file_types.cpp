@@ -44,7 +44,7 @@ std::shared_ptr<Connector> make_file_connector(const Own& own, std::shared_ptr<c
     throw WrongSetting("proxy", "SFTP cannot go through a proxy. Leave it out");
   if (const auto& name = own.rules.calendar;
       !name.empty() && !find_calendar(rules_from(*context.records()).calendars, name))
-    throw WrongSetting("calendar", "there is no calendar " + name + ". settlectl calendars lists them");
+    throw WrongSetting("calendar", "there is no calendar " + name + ". settlectl calendar lists them");
   FileChannel channel{
       .connector = std::move(context.name),
       .bank = own.payouts.bank,

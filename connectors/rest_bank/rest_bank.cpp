@@ -94,7 +94,8 @@ auto inquiry_by_reference(const std::shared_ptr<const RestBankLine>& line, const
   };
 }
 
-/// The payee as the order names it. `settlectl settle` keeps the creditor of a pain.001 in the metadata.
+/// The payee as the order names it. `settlectl settlement send` keeps the creditor of a pain.001 in the
+/// metadata.
 void append_beneficiary(JsonObject& json, const SettlementOrder& order) {
   if (collects(order) || reverses(order) || (order.metadata.empty() && !order.payee.id)) return;
   const auto metadata = json_value_from(order.metadata).value_or(JsonValue{});

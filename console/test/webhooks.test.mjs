@@ -218,7 +218,7 @@ describe("webhooks", () => {
     assert.match(await printed(keys.shop, "webhook", "test", hook.id), /webhook.test .* delivered/);
   });
 
-  it("is forwarded to a local port by settlectl listen", async () => {
+  it("is forwarded to a local port by settlectl webhook listen", async () => {
     const local = await newReceiver();
     const child = settlectl(keys.shop, "listen", `${local.port}/events`, "--types", "payment.*", "--count", "1");
     const output = text(child.stdout);

@@ -10,7 +10,7 @@ Objection plan_refund(const PlanFacts&, Draft& draft) {
   const Settlement& paid = draft.original;
   if (at_operators(paid.order) && !claim_refund(s.order, paid, paid.order.owner))
     return Refusal{Errc::illegal_transition, input::subject, say_account("no_transfer"),
-                   verbatim("POST /api/v1/refunds, settlectl pay refund")};
+                   verbatim("POST /api/v1/refunds, settlectl payment refund")};
   if (auto refusal = claim_refund(s.order, paid, paid.order.payee_owner)) return refusal;
   if (paid.order.flow != Flow::transfer || paid.status != Status::COMPLETED)
     return Refusal{

@@ -59,7 +59,7 @@ BOOST_FIXTURE_TEST_CASE(a_funding_a_file_and_an_action_each_wait_for_a_signature
   const auto job =
       nlohmann::json::parse(run_settlectl(it, "bulk " + file + " --json --account " + vostro).out);
   shows("status", 1,
-        {"second person: 2", "salaries.csv", "settlectl bulk " + job.at("id").get<std::string>()});
+        {"second person: 2", "salaries.csv", "settlectl bulk show " + job.at("id").get<std::string>()});
 
   const auto paid =
       made("/api/v1/settlements", order_body("rent", "ABIDCIAB", "DAKRSNDA", "100", "XOF"), "rent");

@@ -140,8 +140,8 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "Lignes avec des erreurs : {count}. Elles ne sont pas payées."},
     {"bulk_ctl_more", "… and {count} more: --out has all rows",
      "… et {count} de plus : --out contient toutes les lignes"},
-    {"bulk_ctl_next", "To have it paid: settlectl bulk {job} --approve",
-     "Pour le faire payer : settlectl bulk {job} --approve"},
+    {"bulk_ctl_next", "To have it paid: settlectl bulk approve {job}",
+     "Pour le faire payer : settlectl bulk approve {job}"},
     {"bulk_ctl_result", "{paid} paid, {failed} failed, {doubt} in doubt, {left} not sent. {state}.",
      "Payés : {paid}. Échoués : {failed}. En doute : {doubt}. Non envoyés : {left}. {state}."},
 });

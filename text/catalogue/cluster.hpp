@@ -15,8 +15,8 @@ inline constexpr auto cluster_catalogue = std::to_array<Phrase>({
     {"cluster_no_standby", "no standby can take over", "aucun nœud de secours ne peut prendre le relais"},
     {"cluster_not_standby", "{node} is no standby that can take over",
      "{node} n'est pas un nœud de secours qui peut prendre le relais"},
-    {"cluster_see_nodes", "a node that `settlectl cluster` shows as a standby",
-     "un nœud que « settlectl cluster » montre comme nœud de secours"},
+    {"cluster_see_nodes", "a node that `settlectl server cluster` shows as a standby",
+     "un nœud que « settlectl server cluster » montre comme nœud de secours"},
 
     // What is wrong with a node
     {"node_stops", "it is stopping", "il s'arrête"},
@@ -39,7 +39,7 @@ inline constexpr auto cluster_catalogue = std::to_array<Phrase>({
     {"node_outsider", "a process outside the cluster owns the ledger. Stop it",
      "un processus extérieur au cluster détient le grand livre. Arrêtez-le"},
 
-    // settlectl cluster
+    // settlectl server cluster
     {"col_node", "node", "nœud"},
     {"col_node_role", "role", "rôle"},
     {"col_node_address", "address", "adresse"},
@@ -63,8 +63,8 @@ inline constexpr auto cluster_catalogue = std::to_array<Phrase>({
     {"replica_hidden", "{name} is connected. To see its lag, grant pg_monitor to our role.",
      "{name} est connectée. Pour voir son retard, accordez pg_monitor à notre rôle."},
     {"handed_over", "{from} has handed the ledger over to {to}.", "{from} a passé le grand livre à {to}."},
-    {"not_handed_over", "{node} has not taken over within 90 s. See settlectl cluster, and its log.",
-     "{node} n'a pas pris le relais en 90 s. Voir settlectl cluster, et son journal."},
+    {"not_handed_over", "{node} has not taken over within 90 s. See settlectl server cluster, and its log.",
+     "{node} n'a pas pris le relais en 90 s. Voir settlectl server cluster, et son journal."},
 });
 
 /// say_cluster("id", values…)

@@ -24,11 +24,12 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
     {"download_cut", "The statement is incomplete, because the connection has ended. Ask for it again.",
      "Le relevé est incomplet, car la connexion a été coupée. Demandez-le à nouveau."},
 
-    // settlectl evidence
+    // settlectl evidence export
     {"evidence_of_what", "Name a payment by its id (set_…), or a period: --from 2026-11-01 --to 2026-11-30",
      "Indiquez un paiement par son identifiant (set_…), ou une période : --from 2026-11-01 --to 2026-11-30"},
     {"evidence_in_archive",
      "This is archived, in whole or in part. The files of its month are its evidence: settlectl evidence "
+     "export "
      "check MANIFEST",
      "Ces données sont archivées, en tout ou en partie. Les fichiers de leur mois en sont la preuve : "
      "settlectl evidence check MANIFEST"},
@@ -96,9 +97,9 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
     {"seal_not_signed", "seal {number} has a wrong signature", "la signature du sceau {number} est fausse"},
     {"anchor_awaited",
      "this node has not read the anchor in the archive, so it cannot tell a forged history. On the node that "
-     "owns the ledger, run `settlectl jobs run history`, and try again there",
+     "owns the ledger, run `settlectl server job run history`, and try again there",
      "ce nœud n'a pas lu l'ancre dans l'archive, et ne peut donc pas déceler un historique falsifié. Sur le "
-     "nœud qui tient le grand livre, lancez `settlectl jobs run history`, puis réessayez-y"},
+     "nœud qui tient le grand livre, lancez `settlectl server job run history`, puis réessayez-y"},
     {"seal_replaced",
      "seal {number} in the database is not the one that this node has seen. See docs/runbook.md#history",
      "le sceau {number} de la base n'est pas celui que ce nœud a vu. Voir docs/runbook.fr.md#history"},

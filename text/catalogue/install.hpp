@@ -68,7 +68,7 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "Étape omise : elle demande le bac à sable d'un serveur sur cette machine."},
     {"demo_console", "The console: {url}", "La console : {url}"},
 
-    // settlectl backup, restore and quarantine.
+    // settlectl server backup, restore and quarantine.
     {"backup_exists", "{file} exists already, and was not touched. Name a new file, or a folder.",
      "{file} existe déjà et n'a pas été touché. Indiquez un nouveau fichier, ou un dossier."},
     {"backup_folder", "{folder} cannot be written: {why}. Name a file in a folder that this user may write.",
@@ -93,9 +93,9 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "{file} est tronqué, abîmé ou n'est pas une sauvegarde ({why}). Rien n'a été restauré. Recopiez-le, ou "
      "prenez une sauvegarde antérieure."},
     {"backup_of_another",
-     "{file} has no ledger of settled. Nothing was restored. Name a file of settlectl backup.",
+     "{file} has no ledger of settled. Nothing was restored. Name a file of settlectl server backup.",
      "{file} ne contient pas de grand livre de settled. Rien n'a été restauré. Indiquez un fichier de "
-     "settlectl backup."},
+     "settlectl server backup."},
     {"backup_too_new",
      "{file} has schema {schema}, and this version knows up to {known}. Nothing was restored. Install a "
      "newer settled.",
@@ -119,9 +119,9 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "base. Suivez le guide d'exploitation, Une sauvegarde a été restaurée."},
     {"no_quarantine_follows",
      "You have stated that nothing is lost. settled will send payments at once, unless its data folder has "
-     "seen later events. If you are not sure, run settlectl quarantine first.",
+     "seen later events. If you are not sure, run settlectl server quarantine first.",
      "Vous avez déclaré que rien n'est perdu. settled enverra aussitôt des paiements, sauf si son dossier de "
-     "données a vu des événements ultérieurs. Dans le doute, exécutez d'abord settlectl quarantine."},
+     "données a vu des événements ultérieurs. Dans le doute, exécutez d'abord settlectl server quarantine."},
     {"marked", "The database is marked. A settled that runs on it now still sends payments: restart it.",
      "La base est marquée. Un settled qui tourne déjà sur elle envoie encore des paiements : redémarrez-le."},
     {"no_ledger_to_mark",
@@ -234,16 +234,16 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "La banque de chaque connecteur a un nostro approvisionné. Nostros : {count}."},
     {"window_open", "{currency} is open until {time} UTC.", "{currency} est ouvert jusqu'au {time} UTC."},
     {"window_none",
-     "{currency} has no window, so its orders cannot leave. Define one: settlectl windows set FILE",
+     "{currency} has no window, so its orders cannot leave. Define one: settlectl calendar window set FILE",
      "{currency} n'a pas de fenêtre, ses ordres ne peuvent donc pas partir. Définissez-en une : settlectl "
-     "windows set FICHIER"},
+     "calendar window set FICHIER"},
     {"window_closed",
      "{currency} is closed until {time} UTC, and its orders wait ({reason}). For other hours: settlectl "
-     "windows set FILE",
+     "calendar window set FILE",
      "{currency} est fermé jusqu'au {time} UTC, et ses ordres attendent ({reason}). Pour d'autres horaires : "
-     "settlectl windows set FICHIER"},
+     "settlectl calendar window set FICHIER"},
 
-    // settlectl load.
+    // settlectl server load.
     {"load_refused",
      "{url} is in production, and a load test moves real money. Nothing was sent. Use staging, or add "
      "--production.",
@@ -277,8 +277,9 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"load_missing", "{id} was acknowledged, and is not in the ledger.",
      "{id} a été accepté, et n'est pas dans le grand livre."},
     {"load_books_unchecked",
-     "The books were not checked. With an operator's key: settlectl jobs run check_invariants",
-     "Les comptes n'ont pas été vérifiés. Avec une clé d'opérateur : settlectl jobs run check_invariants"},
+     "The books were not checked. With an operator's key: settlectl server job run check_invariants",
+     "Les comptes n'ont pas été vérifiés. Avec une clé d'opérateur : settlectl server job run "
+     "check_invariants"},
     {"demo_payout", "A payout to an IBAN: our file, the bank's status report, its statement, and the proof",
      "Un virement vers un IBAN : notre fichier, le compte rendu de la banque, son relevé et le "
      "rapprochement"},

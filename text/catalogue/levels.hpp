@@ -36,10 +36,10 @@ inline constexpr auto level_catalogue = std::to_array<Phrase>({
      "les sceaux ne couvrent ni le compte du bénéficiaire ni l'obligation"},
     // What level 2 stops.
     {"stops_test_key",
-     "the key {key} of {client} is a test key, which level 2 refuses. Make a new one: settlectl key create "
+     "the key {key} of {client} is a test key, which level 2 refuses. Make a new one: settlectl key add "
      "{client} --two-people",
      "la clé {key} de {client} est une clé de test, que le niveau 2 refuse. Créez-en une autre : settlectl "
-     "key create {client} --two-people"},
+     "key add {client} --two-people"},
     {"stops_lone_key",
      "the key {key} of {client} was made by {maker} alone, so at level 2 it only reads. Replace it: "
      "settlectl key rotate {key} --two-people",

@@ -191,12 +191,13 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"head_closing", "at the end", "à la fin"},
     {"head_agrees", "payments and entries agree", "paiements et écritures concordent"},
 
-    // settlectl pay, settlectl payment.
+    // settlectl payment, settlectl payment show.
     {"ctl_same_key", "No definite answer. To try again without paying twice: --key {key}",
      "Pas de réponse certaine. Pour réessayer sans payer deux fois : --key {key}"},
-    {"ctl_approve_on_phone", "The customer approves it on the phone. Follow it: settlectl payment {id}",
-     "Le client l'approuve sur son téléphone. Pour le suivre : settlectl payment {id}"},
-    {"ctl_follow_payment", "Follow it: settlectl payment {id}", "Pour le suivre : settlectl payment {id}"},
+    {"ctl_approve_on_phone", "The customer approves it on the phone. Follow it: settlectl payment show {id}",
+     "Le client l'approuve sur son téléphone. Pour le suivre : settlectl payment show {id}"},
+    {"ctl_follow_payment", "Follow it: settlectl payment show {id}",
+     "Pour le suivre : settlectl payment show {id}"},
     {"ctl_legs", "Where the money went", "Le trajet de l'argent"},
     {"ctl_route", "Why this way (0 to 1000)", "Pourquoi ce chemin (de 0 à 1000)"},
     {"ctl_chosen", "chosen", "choisi"},

@@ -15,8 +15,9 @@ inline constexpr auto webhook_catalogue = std::to_array<Phrase>({
      "l'adresse contient un nom d'utilisateur. La signature prouve qui envoie"},
     {"host_not_public", "{host} is not on the public internet", "{host} n'est pas sur l'internet public"},
     {"url_without_tls", "the address uses plain HTTP", "l'adresse utilise HTTP sans chiffrement"},
-    {"a_public_url", "https:// and a public host. For a program on your own machine: settlectl listen",
-     "https:// et un hôte public. Pour un programme sur votre machine : settlectl listen"},
+    {"a_public_url",
+     "https:// and a public host. For a program on your own machine: settlectl webhook listen",
+     "https:// et un hôte public. Pour un programme sur votre machine : settlectl webhook listen"},
     {"a_url_in_development", "https://…, or http:// to this machine",
      "https://…, ou http:// vers cette machine"},
 
@@ -51,7 +52,7 @@ inline constexpr auto webhook_catalogue = std::to_array<Phrase>({
     {"col_last_answer", "last answer", "dernière réponse"},
     {"col_next_try", "next try", "prochain essai"},
     {"ctl_merchant_exists",
-     "The name {name} is or was in use. Choose another. For one more key of it: settlectl key create CLIENT",
+     "The name {name} is or was in use. Choose another. For one more key of it: settlectl key add CLIENT",
      "Le nom {name} est ou a été utilisé. Choisissez-en un autre. Pour une clé de plus : settlectl key "
      "create CLIENT"},
     {"ctl_merchant_ready",

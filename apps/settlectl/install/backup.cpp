@@ -1,5 +1,5 @@
-// settlectl backup, restore: pg_dump and pg_restore, with checks before and after them.
-// settlectl quarantine: marks a database that has gone back in time in another way.
+// settlectl server backup, restore: pg_dump and pg_restore, with checks before and after them.
+// settlectl server quarantine: marks a database that has gone back in time in another way.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/install/local_installation.hpp"
@@ -340,9 +340,9 @@ void add_backup(CLI::App& app, Line& line) {
     return c;
   };
   auto* backup =
-      add(command(app, "backup", "Write the whole ledger to a file, and read it back",
-                  "  settlectl backup books.dump\n"
-                  "  settlectl backup /var/backups/settled\n\n"
+      add(command(app, "server backup", "Write the whole ledger to a file, and read it back",
+                  "  settlectl server backup books.dump\n"
+                  "  settlectl server backup /var/backups/settled\n\n"
                   "Payments go on meanwhile. FILE.sha256 gets the checksum. No file is overwritten.\n"),
           "The new file, or a folder for one that is named after the time", back_up);
   backup
@@ -351,18 +351,19 @@ void add_backup(CLI::App& app, Line& line) {
       ->check(CLI::ExistingFile);
   backup->add_flag("--replica", o->replica, "The database may be a standby, which lacks the last commits")
       ->needs("--database-url");
-  add(command(app, "restore", "Fill an empty database from a backup, and check its books",
-              "  settlectl restore books.dump\n"
-              "  settlectl restore books.dump --database-url postgresql:///trial\n"
-              "  settlectl restore books.dump --nothing-lost\n\n"
+  add(command(app, "server restore", "Fill an empty database from a backup, and check its books",
+              "  settlectl server restore books.dump\n"
+              "  settlectl server restore books.dump --database-url postgresql:///trial\n"
+              "  settlectl server restore books.dump --nothing-lost\n\n"
               "All of it is restored, or nothing. A database that has tables is refused.\n"
               "settled then starts in quarantine, because the banks may have made later payments.\n"),
-      "Of settlectl backup, or of pg_dump -Fc", restore)
+      "Of settlectl server backup, or of pg_dump -Fc", restore)
       ->add_flag("--nothing-lost", o->nothing_lost,
                  "No quarantine: settled was stopped before this backup, and has not run since");
-  add(command(app, "quarantine", "Mark a database that has gone back in time, so that settled sends nothing",
-              "  settlectl quarantine\n"
-              "  settlectl quarantine --database-url postgresql:///copy\n\n"
+  add(command(app, "server quarantine",
+              "Mark a database that has gone back in time, so that settled sends nothing",
+              "  settlectl server quarantine\n"
+              "  settlectl server quarantine --database-url postgresql:///copy\n\n"
               "Run it before settled starts on a snapshot, a point in time or a replica that was behind.\n"
               "Only settled --lift-quarantine ends the quarantine.\n"),
       nullptr, set_quarantine);

@@ -64,7 +64,7 @@ class Demo {
     step(say_install("demo_balances"));
     show({"account", "list"});
     step(say_install("demo_timeline"));
-    if (!completed_.empty()) show({"timeline", completed_});
+    if (!completed_.empty()) show({"settlement", "timeline", completed_});
     const int code = check_the_books();
     reconcile_one_nostro();
     print(say_install("demo_console", client_.url() + "/console"));
@@ -125,7 +125,7 @@ class Demo {
   }
 
   void settle(const char* example, const char* result) {
-    show({"settle", examples_ / example, "--yes", "--out", results_ / result}, exit_pending);
+    show({"settlement", "send", examples_ / example, "--yes", "--out", results_ / result}, exit_pending);
     constexpr std::size_t id = 2, status = 3;
     for (const Words& row : rows_of(results_ / result)) {
       if (row.size() <= status || row[id].empty()) continue;
@@ -140,14 +140,15 @@ class Demo {
       open({"wallet", number, "XOF"});
     open_and_fund(context_, client_, {"wallet", "+221775550101", "XOF", "100000"}, "demo-1-wallet");
     for (const Words& row : rows_of(examples_ / "transfers-2026-11-20.csv"))
-      show({"send", row.at(1), row.at(2), row.at(3), row.at(4), "--purpose", row.at(5), "--key", row.at(0)});
+      show({"transfer", "send", row.at(1), row.at(2), row.at(3), row.at(4), "--purpose", row.at(5), "--key",
+            row.at(0)});
   }
 
   void pay_over_two_operators() {
     step(say_install("demo_operators"));
     open({"nostro", "MTN-GH", "GHS", "100000.00", "our cedis at MTN"});
     open({"nostro", "TELECEL-GH", "GHS", "100000.00", "our cedis at Telecel"});
-    show({"pay", "send", "120", "GHS", "+233245550505", "+233205550606", "--wait", "--key",
+    show({"payment", "send", "120", "GHS", "+233245550505", "+233205550606", "--wait", "--key",
           "demo-1-operators"});
   }
 
@@ -160,10 +161,10 @@ class Demo {
     for (const json& job : all_pages(client_, "/api/v1/bulk?limit=200"))
       if (const auto state = text(job, "state");
           text(job, "file_name") == name && (state == "DONE" || state == "RUNNING")) {
-        show({"bulk", text(job, "id"), "--watch"});
+        show({"bulk", "show", text(job, "id"), "--watch"});
         return;
       }
-    show({"bulk", examples_ / name, "--account", employer, "--approve"});
+    show({"bulk", "send", examples_ / name, "--account", employer, "--approve"});
   }
 
   /// The whole circle: payout, file, status report, statement, reconciled.
@@ -193,15 +194,15 @@ class Demo {
     }
     for (int waited = 0; waited < context_.timeout_seconds && !compared(); ++waited)
       std::this_thread::sleep_for(std::chrono::seconds(1));
-    show({"bank-files"});
-    show({"proof", treasury}, exit_failed);
+    show({"bank", "files"});
+    show({"account", "proof", treasury}, exit_failed);
   }
 
   int check_the_books() {
     step(say_install("demo_verify"));
     // From another machine, the server checks them itself.
     if (const auto local = read_endpoint(context_); !local || local->http != client_.url())
-      return show({"jobs", "run", "check_invariants"}, exit_failed);
+      return show({"server", "job", "run", "check_invariants"}, exit_failed);
     const auto file = results_ / "acknowledged.txt";
     std::ofstream(file) << acknowledged_;
     return show({"verify", "--acknowledged", file}, exit_pending);
@@ -230,8 +231,8 @@ class Demo {
       const auto now = rfc3339(Micros{std::time(nullptr)} * 1'000'000);
       show({"statement", "fetch", nostro, "--date", now.substr(0, now.find('T'))});
     }
-    show({"proof", nostro}, exit_failed);
-    show({"breaks"});
+    show({"account", "proof", nostro}, exit_failed);
+    show({"break", "list"});
   }
 
   const Line& line_;

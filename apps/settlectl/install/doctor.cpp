@@ -1,4 +1,4 @@
-// settlectl doctor, ready: can this installation pay, and if not, what is to be done.
+// settlectl doctor, server ready: can this installation pay, and if not, what is to be done.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/install/checkup.hpp"
@@ -91,8 +91,9 @@ void add_doctor(CLI::App& app, Line& line) {
                    "Also write this file for a supporter, without secrets, names or numbers")
       ->expected(0, 1)
       ->default_str("settled-support.json");
-  command(app, "ready", "Ask once whether the server takes orders; for the health check of a container",
-          "  settlectl ready\n\nIt needs no key. Exit codes: 0 ready, 1 not ready or away.\n")
+  command(app, "server ready",
+          "Ask once whether the server takes orders; for the health check of a container",
+          "  settlectl server ready\n\nIt needs no key. Exit codes: 0 ready, 1 not ready or away.\n")
       ->callback([&line] { line.run = [&line] { return ready(line.context); }; });
 }
 }  // namespace settled::ctl

@@ -205,14 +205,14 @@ int print_seal_key(const Context& context) {
 void add_evidence(CLI::App& app, Line& line) {
   const auto o = std::make_shared<EvidenceFlags>();
   const std::string checking = "  settlectl evidence check FILE --key KEY\n";
-  auto* evidence = command(
-      app, "evidence", "Export a payment or a period for an auditor, and check such a file",
-      "  settlectl evidence set_01j9…\n  settlectl evidence --from 2026-11-01 --to 2026-11-30\n" + checking);
-  auto* id = evidence->add_option("ID", o->id, "Of a settlement, payment, transfer or payout");
-  evidence->add_option("--from", o->from, "The first day or moment, in UTC")->excludes(id);
-  evidence->add_option("--to", o->to, "The last day, or a moment")->excludes(id);
-  evidence->add_option("--out", o->file, "A new file. If its name ends in .zst, it is compressed");
-  evidence->add_option("--database-url", o->database_url, "Default: that of endpoint.json");
+  auto* evidence = app.get_subcommand("evidence");
+  auto* out = command(app, "evidence export", "Export a payment or a period for an auditor",
+                      "  settlectl evidence export set_01j9…\n  settlectl evidence export --from 2026-11-01 "
+                      "--to 2026-11-30\n");
+  auto* id = out->add_option("ID", o->id, "Of a settlement, payment, transfer or payout");
+  out->add_option("--from", o->from, "The first day or moment, in UTC")->excludes(id);
+  out->add_option("--to", o->to, "The last day, or a moment")->excludes(id);
+  out->add_option("--out", o->file, "A new file. If its name ends in .zst, it is compressed");
 
   auto* check =
       command(*evidence, "check",
@@ -224,6 +224,8 @@ void add_evidence(CLI::App& app, Line& line) {
   auto* again = command(*evidence, "reseal", "Accept a history whose seals were replaced. Needs SECRET_KEY",
                         "  settlectl evidence reseal --reason 'rows corrected, see report 12'\n");
   again->add_option("--reason", o->reason, "Is kept with the former seal, in the table reseals")->required();
+  for (auto* c : {out, again, key})
+    c->add_option("--database-url", o->database_url, "Default: that of endpoint.json");
   evidence->callback([=, &line] {
     line.run = [=, &line] {
       if (check->parsed()) return check_evidence(line.context, o->file, o->key);

@@ -1,4 +1,5 @@
-// settlectl load: a load test of a running installation. This file plans it and reports; load_run.hpp sends.
+// settlectl server load: a load test of a running installation. This file plans it and reports; load_run.hpp
+// sends.
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/install/load_run.hpp"
 #include "apps/settlectl/install/practice.hpp"
@@ -192,10 +193,10 @@ int load(const Context& context, const LoadFlags& o) {
 void add_load(CLI::App& app, Line& line) {
   const auto o = std::make_shared<LoadFlags>();
   auto* c = command(
-      app, "load", "Load test: send payments for a while, then check that each one is booked",
-      "  settlectl load --clients 64 --duration 30\n"
-      "  settlectl load --rate 200 --mix settlement=60,transfer=30,collect=5,disburse=5 --json\n"
-      "  settlectl load --rate 20 --from-bank ABIDCIAB --to-bank DAKRSNDA\n\n"
+      app, "server load", "Load test: send payments for a while, then check that each one is booked",
+      "  settlectl server load --clients 64 --duration 30\n"
+      "  settlectl server load --rate 200 --mix settlement=60,transfer=30,collect=5,disburse=5 --json\n"
+      "  settlectl server load --rate 20 --from-bank ABIDCIAB --to-bank DAKRSNDA\n\n"
       "The payments are real. In development it opens and funds accounts of its own; elsewhere name them.\n"
       "Exit codes: 0 all are paid; 1 an error, a failed or missing payment, or wrong books; 2 some are "
       "open.\n");

@@ -1,4 +1,4 @@
-// settlectl secret: the local store that stands in for Vault in development.
+// settlectl connector secret: the local store that stands in for Vault in development.
 #include "text/catalogue/secrets.hpp"
 
 #include "apps/settlectl/command_line.hpp"
@@ -30,11 +30,12 @@ int put_secret(const Context& context, std::string name) try {
 }  // namespace
 
 void add_secrets(CLI::App& app, Line& line) {
-  const std::string example = "  settlectl secret put bank/dakar#hmac < hmac.txt\n";
-  auto* secret = command(app, "secret", "The local store that stands in for Vault in development", example);
+  const std::string example = "  settlectl connector secret set bank/dakar#hmac < hmac.txt\n";
+  auto* secret =
+      command(app, "connector secret", "The local store that stands in for Vault in development", example);
   secret->require_subcommand(1);
   const auto name = std::make_shared<std::string>();
-  auto* put = command(*secret, "put", "Store or rotate a secret, from standard input", example);
+  auto* put = command(*secret, "set", "Store or rotate a secret, from standard input", example);
   put->add_option("NAME", *name, "PATH#KEY")->required();
   put->callback([&line, name] { line.run = [&line, name] { return put_secret(line.context, *name); }; });
 }

@@ -1,4 +1,5 @@
-// settlectl xml: signs a document with a key of the installation, and checks the signature of a bank's.
+// settlectl connector xml: signs a document with a key of the installation, and checks the signature of a
+// bank's.
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -63,9 +64,9 @@ void verify_document(const Context&, const XmlFlags& o) {
 }  // namespace
 
 void add_xml(CLI::App& app, Line& line) {
-  const std::string signing = "  settlectl xml sign pain001.xml --key hsm:payments > signed.xml\n",
-                    verifying = "  settlectl xml verify pain002.xml --certificate bank.pem\n";
-  auto* xml = command(app, "xml", "Make and check XML signatures", signing + verifying);
+  const std::string signing = "  settlectl connector xml sign pain001.xml --key hsm:payments > signed.xml\n",
+                    verifying = "  settlectl connector xml verify pain002.xml --certificate bank.pem\n";
+  auto* xml = command(app, "connector xml", "Make and check XML signatures", signing + verifying);
   xml->require_subcommand(1);
   const auto o = std::make_shared<XmlFlags>();
   const auto add = [&](CLI::App* one, void (*work)(const Context&, const XmlFlags&)) {

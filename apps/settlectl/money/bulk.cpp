@@ -2,13 +2,16 @@
 #include "text/catalogue/bulk.hpp"
 
 #include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/input_file.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "formats/orders/payroll.hpp"
 #include "port/limits.hpp"
+#include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/office.hpp"
+#include "text/catalogue/titles.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/time.hpp"
 
@@ -211,38 +214,88 @@ int bulk(const Context& context, const BulkFlags& o) {
   if (state == "REFUSED") return exit_data;
   return state == "CHECKED" ? (number(job, "wrong") > 0 ? exit_failed : exit_ok) : exit_code(job);
 }
+
+int list_files(const Context& context) {
+  ApiClient client(context);
+  print_list(context, all_pages(client, path + "?limit=50", 50), say_ctl("ctl_none_yet"),
+             {{"id", "id"},
+              {heading("col_name"), "file_name"},
+              {heading("col_status"), "state"},
+              {right(heading("col_amount")), [](const json& job) { return sum_of(job, "needed"); }}});
+  return exit_ok;
+}
+
+void add_correction_flags(CLI::App& c, BulkFlags& o) {
+  c.add_option("--pay-at", o.pay_at, "Send no row before this day or time, in UTC");
+  c.add_option("--set", o.set, "Correct a cell of a draft: --set 7 amount 150000")->allow_extra_args(false);
+  c.add_option("--drop", o.drop, "Leave this row of a draft out")->allow_extra_args(false);
+}
+
+void add_approval_flags(CLI::App& c, BulkFlags& o) {
+  c.add_flag("--no-wait", o.no_wait, "End when it is approved");
+  c.add_flag("--allow-repeat", o.allow_repeat, "Although approved files pay the same");
+}
+
+void add_result_flags(CLI::App& c, BulkFlags& o) {
+  c.add_flag("--watch", o.watch, "Follow it to the end");
+  c.add_option("--out", o.out, "Write the result: all rows in their order, as CSV");
+}
+
+void add_verbs_of_a_job(CLI::App& noun, Line& line, const std::shared_ptr<BulkFlags>& o) {
+  const struct {
+    const char *name, *what, *example = "";
+    bool BulkFlags::*deed = nullptr;
+    void (*add_flags)(CLI::App&, BulkFlags&) = nullptr;
+  } verbs[] = {
+      {"show", "One file, with the rows that have a problem", " --out result.csv"},
+      {"set", "Correct a draft", " --set 7 amount 150000 --drop 9", nullptr, add_correction_flags},
+      {"approve", "Have exactly the file that is shown paid, and wait for the end", "", &BulkFlags::approve,
+       add_approval_flags},
+      {"pause", "Send no further row until it is resumed", "", &BulkFlags::pause},
+      {"resume", "Go on after a pause", "", &BulkFlags::resume},
+      {"stop", "Send no further row, for good, and cancel those that have not left", "", &BulkFlags::stop},
+      {"rerun", "Make a new job of the rows that have provably paid nothing", "", &BulkFlags::rerun}};
+  const auto is_job = [](const std::string& id) {
+    return std::string(id.starts_with("blk_") ? "" : "begins with blk_. See: settlectl bulk list");
+  };
+  for (const auto& verb : verbs) {
+    auto* c = command(noun, verb.name, verb.what,
+                      std::string("  settlectl bulk ") + verb.name + " blk_01j9…" + verb.example + '\n');
+    c->add_option("ID", o->file)->required()->check(is_job);
+    if (verb.add_flags) verb.add_flags(*c, *o);
+    add_result_flags(*c, *o);
+    run_with(c, line, o, [deed = verb.deed](const Context& context, BulkFlags& flags) {
+      if (deed) flags.*deed = true;
+      return bulk(context, flags);
+    });
+  }
+}
 }  // namespace
 
 void add_bulk(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BulkFlags>();
+  auto* noun = command(app, "bulk", "Files of salaries or other payments");
+  add_list(*noun, line, [&line] { return list_files(line.context); });
   auto* c = command(
-      app, "bulk", "Pay a file of salaries or other payments to wallets",
-      "  settlectl bulk salaries.xlsx --account acc_01j9…\n"
-      "  settlectl bulk blk_01j9… --approve --out result.csv\n"
-      "  settlectl bulk blk_01j9… --rerun\n\n"
+      *noun, "send", "Upload a file, and have it checked",
+      "  settlectl bulk send salaries.xlsx --account acc_01j9…\n\n"
       "The file is checked first, and all errors of all rows are shown. Nothing is paid before a\n"
       "person has approved it. It is .xlsx, CSV or pain.001, with at most 250,000 rows and 128 MiB. Its\n"
       "titles are English or French: msisdn, amount, id_type, currency, reference, purpose, name.\n");
-  c->add_option("FILE", o->file, "The file, or the id of one that was sent before: blk_…")->required();
+  c->add_option("FILE", o->file)->required();
   c->add_option("--account", o->account, "The account that pays: acc_…, or the number of its wallet");
   c->add_option("--policy", o->policy, "If a row cannot be paid: continue, stop_on_error or all_or_nothing");
   c->add_option("--country", o->country, "The country code of numbers that have none, such as 221");
   c->add_option("--pay-to", o->pay_to, "Which one is paid in a row that has both: msisdn or bank_account");
   c->add_option("--replaces", o->replaces, "The file that this one corrects: blk_…. It is stopped");
-  c->add_option("--pay-at", o->pay_at, "Send no row before this day or time, in UTC");
-  c->add_option("--set", o->set, "Correct a cell of a draft: --set 7 amount 150000")->allow_extra_args(false);
-  c->add_option("--drop", o->drop, "Leave this row of a draft out")->allow_extra_args(false);
-  c->add_flag("--approve", o->approve,
-              "Have it paid, and wait for the end. You approve exactly the file that is shown");
-  c->add_flag("--no-wait", o->no_wait, "End when it is approved");
-  c->add_flag("--allow-repeat", o->allow_repeat, "Although approved files pay the same");
-  c->add_flag("--watch", o->watch, "Follow it to the end");
-  c->add_flag("--pause", o->pause, "Send no further row until --resume");
-  c->add_flag("--resume", o->resume);
-  c->add_flag("--stop", o->stop, "Send no further row, for good, and cancel those that have not left");
-  c->add_flag("--rerun", o->rerun, "Make a new job of the rows that have provably paid nothing");
-  c->add_option("--out", o->out, "Write the result: all rows in their order, as CSV");
+  c->add_flag("--approve", o->approve, "Approve it at once, and wait for the end");
+  for (const auto add_flags : {add_correction_flags, add_approval_flags, add_result_flags}) add_flags(*c, *o);
   add_reading_flags(*c, o->reading, false);
-  c->callback([&line, o] { line.run = [&line, o] { return bulk(line.context, *o); }; });
+  // For the released "bulk ID --pause" and its like.
+  for (auto* flag : {c->add_flag("--pause", o->pause), c->add_flag("--resume", o->resume),
+                     c->add_flag("--stop", o->stop), c->add_flag("--rerun", o->rerun)})
+    flag->group("");
+  run_with(c, line, o, bulk);
+  add_verbs_of_a_job(*noun, line, o);
 }
 }  // namespace settled::ctl

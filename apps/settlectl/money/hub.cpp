@@ -97,13 +97,13 @@ int show(const Context& context, const HubFlags& o) {
 
 void add_hub(CLI::App& app, Line& line) {
   const auto o = std::make_shared<HubFlags>();
-  auto* hub =
-      command(app, "hub", "Settlements of the hub: who has settled, who is missing, how much time is left",
-              "  settlectl hub\n"
-              "  settlectl hub 32\n"
-              "  settlectl hub --all --json\n");
-  hub->add_option("ID", o->id, "The hub's number; left out: all that are open");
-  hub->add_flag("--all", o->all, "Also those that are over");
-  hub->callback([&line, o] { line.run = [&line, o] { return show(line.context, *o); }; });
+  auto* list = command(app, "hub list", "The open settlements of the hub", "  settlectl hub list --all\n");
+  list->add_option("ID", o->id)->group("");  // for the released "hub ID"
+  list->add_flag("--all", o->all, "Also those that are over");
+  auto* one = command(app, "hub show", "Who has settled, who is missing, how much time is left",
+                      "  settlectl hub show 32\n");
+  one->add_option("ID", o->id, "The hub's number")->required();
+  for (auto* c : {list, one})
+    c->callback([&line, o] { line.run = [&line, o] { return show(line.context, *o); }; });
 }
 }  // namespace settled::ctl

@@ -1,4 +1,5 @@
-// settlectl net: shows the net of many obligations, or of the orders that wait, and settles them at once.
+// settlectl settlement net: shows the net of many obligations, or of the orders that wait, and settles them
+// at once.
 #include "domain/settlements/netting.hpp"
 
 #include "apps/settlectl/client/api_json.hpp"
@@ -185,12 +186,13 @@ int net(const Context& context, const NettingFlags& o) {
 void add_netting(CLI::App& app, Line& line) {
   const auto o = std::make_shared<NettingFlags>();
   auto* c = command(
-      app, "net", "Settle a file of obligations, or the orders that wait, by their net, all or nothing",
-      "  settlectl net obligations.csv --dry-run\n"
-      "  settlectl net obligations.csv --dry-run --without NIAMNENE\n"
-      "  settlectl net obligations.csv\n"
-      "  settlectl net --window-currency XOF --value-date 2026-11-23 --dry-run\n"
-      "  settlectl net --window-currency XOF --bank ABIDCIAB --bank DAKRSNDA\n\n"
+      app, "settlement net",
+      "Settle a file of obligations, or the orders that wait, by their net, all or nothing",
+      "  settlectl settlement net obligations.csv --dry-run\n"
+      "  settlectl settlement net obligations.csv --dry-run --without NIAMNENE\n"
+      "  settlectl settlement net obligations.csv\n"
+      "  settlectl settlement net --window-currency XOF --value-date 2026-11-23 --dry-run\n"
+      "  settlectl settlement net --window-currency XOF --bank ABIDCIAB --bank DAKRSNDA\n\n"
       "Columns: obligation_id, from_bank (who owes), to_bank, amount, currency. The same file is\n"
       "booked once. With --window-currency the orders are taken that wait for their window or for funds and\n"
       "whose banks both have a vostro here; they are COMPLETED then. Exit codes: 0 booked, or feasible; 1 a "

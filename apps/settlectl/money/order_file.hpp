@@ -1,4 +1,4 @@
-// Reads a file of orders, a sheet or pain.001, into rows for `settlectl settle`.
+// Reads a file of orders, a sheet or pain.001, into rows for `settlectl settlement send`.
 #pragma once
 #include "domain/beneficiaries/bank_directory.hpp"
 #include "domain/bulk/file_choices.hpp"

@@ -1,4 +1,4 @@
-// settlectl pay, payment: money from and to wallets at operators, such as MTN MoMo.
+// settlectl payment: money from and to wallets at operators, such as MTN MoMo.
 #include "text/catalogue/payments.hpp"
 
 #include "apps/settlectl/client/api_json.hpp"
@@ -162,7 +162,7 @@ int pay(const Context& context, const PaymentFlags& o, const char* type) {
 int refund_payment(const Context& context, const PaymentFlags& o, bool in_part) {
   ApiClient client(context);
   fetch(client, "/api/v1/payments/" +
-                    percent_encoded(o.id));  // a transfer between our wallets has `settlectl refund`
+                    percent_encoded(o.id));  // a transfer between our wallets has `settlectl transfer refund`
   json body{{"payment", o.id}};
   if (in_part) body["amount"] = o.amount;
   if (!o.reason.empty()) body["reason"] = o.reason;
@@ -187,7 +187,7 @@ int list_payments(const Context& context, const PaymentFlags& o) {
 
 void add_refund_and_list(CLI::App& parent, Line& line, const std::shared_ptr<PaymentFlags>& o) {
   auto* back = command(parent, "refund", "Give a collection or a transfer back, in full or in part",
-                       "  settlectl pay refund set_01j9… --amount 10 --wait\n");
+                       "  settlectl payment refund set_01j9… --amount 10 --wait\n");
   back->add_option("ID", o->id)->required();
   const auto* amount = back->add_option("--amount", o->amount, "Without it: all that is left");
   back->add_option("--reason", o->reason, "For the record");
@@ -200,7 +200,7 @@ void add_refund_and_list(CLI::App& parent, Line& line, const std::shared_ptr<Pay
   });
 
   auto* many = command(parent, "list", "The newest payments",
-                       "  settlectl pay list --outcome failed --since 2026-12-01\n");
+                       "  settlectl payment list --outcome failed --since 2026-12-01\n");
   many->add_option("--outcome", o->outcome, "pending, in_doubt, succeeded, failed or reversed");
   many->add_option("--type", o->type, "collect, disburse or transfer");
   many->add_option("--since", o->since, "A day or a time");
@@ -225,23 +225,23 @@ CLI::App* add_way_to_pay(CLI::App& parent, Line& line, const std::shared_ptr<Pay
 
 void add_payments(CLI::App& app, Line& line) {
   const auto o = std::make_shared<PaymentFlags>();
-  auto* p = command(app, "pay", "Move money from and to wallets at operators, such as MTN MoMo",
-                    "  settlectl pay collect 50 GHS +233241234567 --account acc_01j9…\n"
-                    "  settlectl pay disburse 50 GHS +233201234567 --account acc_01j9…\n"
-                    "  settlectl pay send 50 GHS +233241234567 +233201234567 --wait\n\n"
-                    "To send money between two wallets of this ledger: settlectl send\n");
+  auto* p = command(app, "payment", "Move money from and to wallets at operators, such as MTN MoMo",
+                    "  settlectl payment collect 50 GHS +233241234567 --account acc_01j9…\n"
+                    "  settlectl payment disburse 50 GHS +233201234567 --account acc_01j9…\n"
+                    "  settlectl payment send 50 GHS +233241234567 +233201234567 --wait\n\n"
+                    "To send money between two wallets of this ledger: settlectl transfer send\n");
   p->require_subcommand(1);
   auto* collect = add_way_to_pay(*p, line, o, "collect", "collect", "A customer pays to an account here",
-                                 "  settlectl pay collect 50 GHS +233241234567 --account acc_01j9…\n");
+                                 "  settlectl payment collect 50 GHS +233241234567 --account acc_01j9…\n");
   collect->add_option("FROM", o->from, "The customer's phone number with its country code")->required();
   collect->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
   auto* disburse = add_way_to_pay(*p, line, o, "disburse", "disburse", "An account here pays a customer",
-                                  "  settlectl pay disburse 50 GHS +233201234567 --account acc_01j9…\n");
+                                  "  settlectl payment disburse 50 GHS +233201234567 --account acc_01j9…\n");
   disburse->add_option("TO", o->to, "The customer's phone number with its country code")->required();
   disburse->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
   auto* send =
       add_way_to_pay(*p, line, o, "send", "transfer", "One customer pays another one, over their operators",
-                     "  settlectl pay send 50 GHS +233241234567 +233201234567\n");
+                     "  settlectl payment send 50 GHS +233241234567 +233201234567\n");
   send->add_option("FROM", o->from, "The payer's phone number with its country code")->required();
   send->add_option("TO", o->to, "The payee's")->required();
   for (CLI::App* from : {collect, send})
@@ -253,10 +253,10 @@ void add_payments(CLI::App& app, Line& line) {
 
   add_refund_and_list(*p, line, o);
 
-  auto* one =
-      command(app, "payment", "A payment over operators: its state, where the money went, and why that way",
-              "  settlectl payment set_01j9…\n\n"
-              "Exit codes: 0 paid or given back, 1 not paid, 2 still open.\n");
+  auto* one = command(app, "payment show",
+                      "A payment over operators: its state, where the money went, and why that way",
+                      "  settlectl payment show set_01j9…\n\n"
+                      "Exit codes: 0 paid or given back, 1 not paid, 2 still open.\n");
   one->add_option("ID", o->id)->required();
   one->callback([&line, o] { line.run = [&line, o] { return show(line.context, *o); }; });
 }

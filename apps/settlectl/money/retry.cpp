@@ -1,4 +1,4 @@
-// settlectl retry: sends orders again that expired while their bank was away.
+// settlectl settlement retry: sends orders again that expired while their bank was away.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/money/settle_rows.hpp"
 #include "apps/settlectl/terminal.hpp"

@@ -1,4 +1,4 @@
-// settlectl settle FILE.
+// settlectl settlement send FILE.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/money/settle_rows.hpp"

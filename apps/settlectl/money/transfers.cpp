@@ -1,4 +1,4 @@
-// settlectl send, refund, transfers: money between wallets.
+// settlectl transfer: money between wallets.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
@@ -92,9 +92,9 @@ void add_transfers(CLI::App& app, Line& line) {
   const auto does = [&line, o](CLI::App* c, int (*run)(const Context&, const TransferFlags&)) {
     c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
   };
-  auto* s = command(app, "send", "Send money from one wallet to another",
-                    "  settlectl send 5000 XOF +221771234567 +2250701020304\n"
-                    "  settlectl send 5000 XOF +221771234567 +2250701020304 --quote\n");
+  auto* s = command(app, "transfer send", "Send money from one wallet to another",
+                    "  settlectl transfer send 5000 XOF +221771234567 +2250701020304\n"
+                    "  settlectl transfer send 5000 XOF +221771234567 +2250701020304 --quote\n");
   s->add_option("AMOUNT", o->amount)->required();
   s->add_option("CURRENCY", o->currency)->required();
   s->add_option("FROM", o->from, "The sender's phone number with its country code")->required();
@@ -104,9 +104,10 @@ void add_transfers(CLI::App& app, Line& line) {
   s->add_flag("--quote", o->quote, "Only say what it would cost");
   does(s, send);
 
-  auto* r = command(app, "refund", "Give a transfer back, in full or in part",
-                    "  settlectl refund set_01j9…\n"
-                    "  settlectl refund set_01j9… --amount 1000 --currency XOF --reason 'wrong number'\n");
+  auto* r =
+      command(app, "transfer refund", "Give a transfer back, in full or in part",
+              "  settlectl transfer refund set_01j9…\n"
+              "  settlectl transfer refund set_01j9… --amount 1000 --currency XOF --reason 'wrong number'\n");
   r->add_option("ID", o->id, "The transfer: its id, or its transfer_id")->required();
   r->add_option("--amount", o->amount, "Without it: all that is left")
       ->needs(r->add_option("--currency", o->currency));
@@ -114,8 +115,8 @@ void add_transfers(CLI::App& app, Line& line) {
   r->add_option("--key", o->key, "Idempotency key: the same key never refunds twice");
   does(r, refund);
 
-  auto* l = command(app, "transfers", "List transfers between wallets, newest first",
-                    "  settlectl transfers --from +221771234567\n");
+  auto* l = command(app, "transfer list", "List transfers between wallets, newest first",
+                    "  settlectl transfer list --from +221771234567\n");
   l->add_option("--from", o->from, "Only of this sender");
   l->add_option("--to", o->to, "Only to this receiver");
   l->add_option("--currency", o->currency);

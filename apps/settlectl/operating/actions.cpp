@@ -1,4 +1,4 @@
-// settlectl unknowns, actions, held, decide, cancel, compensate: decisions, most of which need two people.
+// settlectl doubt, action, and the decisions about a settlement. Most of them need two people.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
@@ -198,8 +198,8 @@ void add_approve(CLI::App& parent, Line& line) {
   const auto o = std::make_shared<ActionFlags>();
   auto* c =
       command(parent, "approve", "Approve what another person asked for",
-              "  settlectl unknowns approve set_01j9… --as-approver\n"
-              "  settlectl actions approve act_01j9… --digest 5f2c…\n\n"
+              "  settlectl doubt approve set_01j9… --as-approver\n"
+              "  settlectl action approve act_01j9… --digest 5f2c…\n\n"
               "Shows what is approved and asks, unless --digest names exactly what you have read. Needs the\n"
               "key of another person than the one who asked. Exit codes: 0 approved, 1 not confirmed,\n"
               "65 refused (nothing waits, another digest), 77 the same person.\n");
@@ -212,25 +212,24 @@ void add_approve(CLI::App& parent, Line& line) {
 void add_actions(CLI::App& app, Line& line) {
   const auto u = std::make_shared<ActionFlags>();
   auto* unknowns = command(
-      app, "unknowns", "Settlements whose outcome nobody knows; resolve them with a second person",
-      "  settlectl unknowns\n"
-      "  settlectl unknowns resolve set_01j9… --verdict executed --reason 'statement of 21 Nov, line 14'\n"
-      "  settlectl unknowns approve set_01j9… --as-approver\n");
+      app, "doubt", "Settlements whose outcome nobody knows; resolve them with a second person",
+      "  settlectl doubt\n"
+      "  settlectl doubt resolve set_01j9… --verdict executed --reason 'statement of 21 Nov, line 14'\n"
+      "  settlectl doubt approve set_01j9… --as-approver\n");
   unknowns->require_subcommand(0, 1);
   unknowns->callback([&line, u, unknowns] {
     if (unknowns->get_subcommands().empty()) line.run = [&line] { return list_unknowns(line.context, ""); };
   });
-  auto* list = command(*unknowns, "list", "The list (as without a word)",
-                       "  settlectl unknowns list --settlement set_01j9…\n");
+  auto* list = command(*unknowns, "list", "List them", "  settlectl doubt list --settlement set_01j9…\n");
   list->add_option("--settlement", u->settlement, "Only this one");
   list->callback(
       [&line, u] { line.run = [&line, u] { return list_unknowns(line.context, u->settlement); }; });
   const auto r = std::make_shared<ActionFlags>();
   auto* resolve = command(
       *unknowns, "resolve", "Say what became of one; takes effect when a second person approves",
-      "  settlectl unknowns resolve set_01j9… --verdict executed --reason 'on the statement' \\\n"
+      "  settlectl doubt resolve set_01j9… --verdict executed --reason 'on the statement' \\\n"
       "    --bank-reference BP-7719\n"
-      "  settlectl unknowns resolve set_01j9… --verdict not_executed --reason 'the bank says so in "
+      "  settlectl doubt resolve set_01j9… --verdict not_executed --reason 'the bank says so in "
       "writing'\n\n"
       "executed completes the settlement, not_executed gives the hold back. Exit codes: 0 asked for,\n"
       "65 refused (no doubt there, resolved already).\n");
@@ -248,35 +247,31 @@ void add_actions(CLI::App& app, Line& line) {
   add_approve(*unknowns, line);
 
   const auto a = std::make_shared<ActionFlags>();
-  auto* actions = command(app, "actions", "What one person asked for and a second one approves",
-                          "  settlectl actions\n"
-                          "  settlectl actions --state all --settlement set_01j9…\n"
-                          "  settlectl actions approve act_01j9… --as-approver\n");
-  actions->require_subcommand(0, 1);
+  auto* actions = command(app, "action", "What one person asked for and a second one approves",
+                          "  settlectl action\n"
+                          "  settlectl action --state all --settlement set_01j9…\n"
+                          "  settlectl action approve act_01j9… --as-approver\n");
   actions->add_option("--state", a->state, "pending (default), approved, superseded, rejected or all");
   actions->add_option("--settlement", a->settlement, "Only about this one");
-  actions->callback([&line, a, actions] {
-    if (actions->get_subcommands().empty())
-      line.run = [&line, a] { return list_actions(line.context, a->state, a->settlement); };
-  });
+  add_list(*actions, line, [&line, a] { return list_actions(line.context, a->state, a->settlement); });
   add_approve(*actions, line);
   auto* reject = command(*actions, "reject", "Reject a request, or withdraw your own",
-                         "  settlectl actions reject act_01j9… --reason 'not on the statement'\n");
+                         "  settlectl action reject act_01j9… --reason 'not on the statement'\n");
   reject->add_option("ID", a->id, "The request")->required();
   need_reason(reject, a);
   reject->callback(
       [&line, a] { line.run = [&line, a] { return reject_action(line.context, a->id, a->reason); }; });
 
-  auto* held =
-      command(app, "held", "Orders that wait for two people: a blocked party, or a rule against fraud",
-              "  settlectl held\n");
+  auto* held = command(app, "settlement held",
+                       "Orders that wait for two people: a blocked party, or a rule against fraud",
+                       "  settlectl settlement held\n");
   held->callback([&line] { line.run = [&line] { return list_held(line.context); }; });
 
   const auto d = std::make_shared<ActionFlags>();
-  auto* decide =
-      command(app, "decide", "Release or reject an order held for compliance, with a second person",
-              "  settlectl decide set_01j9… --verdict release --reason 'another person of this name'\n\n"
-              "Exit codes: 0 asked for, 65 refused (not held, decided already).\n");
+  auto* decide = command(
+      app, "settlement decide", "Release or reject an order held for compliance, with a second person",
+      "  settlectl settlement decide set_01j9… --verdict release --reason 'another person of this name'\n\n"
+      "Exit codes: 0 asked for, 65 refused (not held, decided already).\n");
   decide->add_option("ID", d->id, "The settlement")->required();
   decide->add_option("--verdict", d->verdict, "release or reject")->required();
   need_reason(decide, d);
@@ -288,11 +283,11 @@ void add_actions(CLI::App& app, Line& line) {
   });
 
   const auto c = std::make_shared<ActionFlags>();
-  auto* back =
-      command(app, "compensate", "Give the money of a COMPLETED settlement back, with a second person",
-              "  settlectl compensate set_01j9… --reason 'paid to the wrong bank'\n\n"
-              "Moves money in our books only: the bank is not asked to give anything back. Exit codes:\n"
-              "0 asked for, 65 refused (not COMPLETED, compensated already).\n");
+  auto* back = command(
+      app, "settlement compensate", "Give the money of a COMPLETED settlement back, with a second person",
+      "  settlectl settlement compensate set_01j9… --reason 'paid to the wrong bank'\n\n"
+      "Moves money in our books only: the bank is not asked to give anything back. Exit codes:\n"
+      "0 asked for, 65 refused (not COMPLETED, compensated already).\n");
   back->add_option("ID", c->id, "The settlement")->required();
   need_reason(back, c);
   back->callback([&line, c] {
@@ -302,8 +297,8 @@ void add_actions(CLI::App& app, Line& line) {
   });
 
   auto* recall =
-      command(app, "recall", "Ask a bank to send a payment back, with a second person",
-              "  settlectl recall set_01j9… --code DUPL --reason 'the invoice was paid twice'\n\n"
+      command(app, "settlement recall", "Ask a bank to send a payment back, with a second person",
+              "  settlectl settlement recall set_01j9… --code DUPL --reason 'the invoice was paid twice'\n\n"
               "The payer gets what comes back, when it comes back. Exit codes: 0 asked for, 65 refused.\n");
   recall->add_option("ID", c->id, "The settlement, such as a slice of a payout")->required();
   recall->add_option("--code", c->verdict, "For the bank: CUST, DUPL, TECH, FRAD, AC03 or AM09")
@@ -317,8 +312,8 @@ void add_actions(CLI::App& app, Line& line) {
   });
 
   const auto k = std::make_shared<ActionFlags>();
-  auto* stop = command(app, "cancel", "Cancel an order of which nothing has left",
-                       "  settlectl cancel set_01j9… --reason 'sent twice by the client'\n\n"
+  auto* stop = command(app, "settlement cancel", "Cancel an order of which nothing has left",
+                       "  settlectl settlement cancel set_01j9… --reason 'sent twice by the client'\n\n"
                        "Exit codes: 0 cancelled, 65 refused (its bank may have seen it, or it has ended).\n");
   stop->add_option("ID", k->id, "The settlement")->required();
   need_reason(stop, k);

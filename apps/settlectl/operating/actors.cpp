@@ -1,4 +1,4 @@
-// settlectl actors: the supervision tree of the service.
+// settlectl server actor: the supervision tree of the service.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -48,14 +48,12 @@ int change_actor(const Context& context, const std::string& name, const std::str
 }  // namespace
 
 void add_actors(CLI::App& app, Line& line) {
-  auto* actors = command(app, "actors", "The actors of the service, with their restarts and last errors",
-                         "  settlectl actors\n"
-                         "  settlectl actors restart bank_watch\n\n"
-                         "Exit codes: 0 none is parked, 1 one is parked.\n");
-  actors->require_subcommand(0, 1);
-  actors->callback([&line, actors] {
-    if (actors->get_subcommands().empty()) line.run = [&line] { return list_actors(line.context); };
-  });
+  auto* actors =
+      command(app, "server actor", "The actors of the service, with their restarts and last errors",
+              "  settlectl server actor\n"
+              "  settlectl server actor restart bank_watch\n\n"
+              "Exit codes: 0 none is parked, 1 one is parked.\n");
+  add_list(*actors, line, [&line] { return list_actors(line.context); });
   const auto add = [&](const std::string& verb, CLI::App* one) {
     const auto name = std::make_shared<std::string>();
     one->add_option("NAME", *name, "An actor of the list")->required();
@@ -64,8 +62,8 @@ void add_actors(CLI::App& app, Line& line) {
     });
   };
   add("restart", command(*actors, "restart", "Start an actor that is parked",
-                         "  settlectl actors restart bank_watch\n"));
+                         "  settlectl server actor restart bank_watch\n"));
   add("kill", command(*actors, "kill", "Make an actor fail, to rehearse its policy (development only)",
-                      "  settlectl actors kill intake\n"));
+                      "  settlectl server actor kill intake\n"));
 }
 }  // namespace settled::ctl

@@ -1,4 +1,4 @@
-// settlectl approvals: the payments that wait for a participant's own second person.
+// settlectl participant approval: the payments that wait for a participant's own second person.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -63,17 +63,20 @@ int reject_own(const Context& context, const OwnApprovalFlags& o) {
 
 void add_approvals(CLI::App& app, Line& line) {
   const auto o = std::make_shared<OwnApprovalFlags>();
-  auto* group = app.add_subcommand("approvals", "Payments that wait for a participant's own second person");
+  auto* group =
+      command(app, "participant approval", "Payments that wait for a participant's own second person");
   group->require_subcommand(1)->fallthrough();
   const auto add = [&](const char* name, const char* what, const char* example, auto run) {
     return run_with(command(*group, name, what, example), line, o, run);
   };
-  add("list", "Oldest first, in words", "  settlectl approvals list\n", list_own_approvals);
-  auto* approve = add("approve", "Let one go", "  settlectl approvals approve set_01j9…\n", approve_own);
+  add("list", "Oldest first, in words", "  settlectl participant approval list\n", list_own_approvals);
+  auto* approve =
+      add("approve", "Let one go", "  settlectl participant approval approve set_01j9…\n", approve_own);
   approve->add_option("ID", o->id)->required();
   approve->add_option("--digest", o->digest, "Of what you have read: approves without asking");
-  auto* reject = add("reject", "End one",
-                     "  settlectl approvals reject set_01j9… --reason 'not our supplier'\n", reject_own);
+  auto* reject =
+      add("reject", "End one",
+          "  settlectl participant approval reject set_01j9… --reason 'not our supplier'\n", reject_own);
   reject->add_option("ID", o->id)->required();
   reject->add_option("--reason", o->reason)->required();
 }

@@ -1,4 +1,4 @@
-// settlectl breaks, locks: lists the breaks and the holds, and closes breaks.
+// settlectl break, account holds: lists the breaks and the holds, and closes breaks.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
@@ -90,26 +90,16 @@ int list_locks(const Context& context, const BreakFlags& o) {
 
 void add_breaks(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BreakFlags>();
-  auto* breaks = command(app, "breaks", "Where the books and a bank disagree, or a doubt lasts too long",
-                         "  settlectl breaks\n"
-                         "  settlectl breaks --state all --json\n"
-                         "  settlectl breaks close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n");
-  breaks->require_subcommand(0, 1);
-  const auto narrow = [&o](CLI::App* c) {
-    c->add_option("--state", o->state, "open (default), closed or all");
-    c->add_option("--settlement", o->settlement, "Only of this one");
-  };
-  narrow(breaks);
-  breaks->callback([&line, o, breaks] {
-    if (breaks->get_subcommands().empty()) line.run = [&line, o] { return list_breaks(line.context, *o); };
-  });
-  auto* list =
-      command(*breaks, "list", "The list (as without a word)", "  settlectl breaks list --state closed\n");
-  narrow(list);
-  list->callback([&line, o] { line.run = [&line, o] { return list_breaks(line.context, *o); }; });
+  auto* breaks = command(app, "break", "Where the books and a bank disagree, or a doubt lasts too long",
+                         "  settlectl break\n"
+                         "  settlectl break --state all --json\n"
+                         "  settlectl break close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n");
+  breaks->add_option("--state", o->state, "open (default), closed or all");
+  breaks->add_option("--settlement", o->settlement, "Only of this one");
+  add_list(*breaks, line, [&line, o] { return list_breaks(line.context, *o); });
   auto* close = command(
       *breaks, "close", "Close one, and book its difference",
-      "  settlectl breaks close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n\n"
+      "  settlectl break close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n\n"
       "A second person approves the booking of a statement's break, and in production the end of any\n"
       "break about money.\n"
       "Exit codes: 0 closed or asked for, 65 refused.\n");
@@ -120,16 +110,16 @@ void add_breaks(CLI::App& app, Line& line) {
                     "break: the account that gets its item in suspense");
   close->callback([&line, o] { line.run = [&line, o] { return close_break(line.context, *o); }; });
   auto* note = command(*breaks, "note", "Add a note to an open one, for colleagues",
-                       "  settlectl breaks note brk_01j9… --text 'called the bank, case 7719'\n\n"
+                       "  settlectl break note brk_01j9… --text 'called the bank, case 7719'\n\n"
                        "Exit codes: 0 noted, 65 refused (not open).\n");
   note->add_option("ID", o->id, "brk_…")->required();
   note->add_option("--text", o->text, "1 to 500 characters")->required();
   note->callback([&line, o] { line.run = [&line, o] { return note_break(line.context, *o); }; });
 
   const auto l = std::make_shared<BreakFlags>();
-  auto* locks = command(app, "locks", "Who holds what on which account, and why",
-                        "  settlectl locks\n"
-                        "  settlectl locks --account acc_01j9… --state all\n");
+  auto* locks = command(app, "account holds", "Who holds what on which account, and why",
+                        "  settlectl account holds\n"
+                        "  settlectl account holds --account acc_01j9… --state all\n");
   locks->add_option("--state", l->state, "held (default), posted, released, expired or all");
   locks->add_option("--settlement", l->settlement, "Only of this one");
   locks->add_option("--account", l->account, "Only on this account");

@@ -1,4 +1,4 @@
-// settlectl invariants, jobs, recovery: the service's own checks and jobs.
+// settlectl server invariants, job, recovery: the service's own checks and jobs.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
@@ -117,31 +117,27 @@ int recovery(const Context& context) {
 }  // namespace
 
 void add_checks(CLI::App& app, Line& line) {
-  auto* books = command(app, "invariants", "The last check of the books by the service itself",
-                        "  settlectl invariants\n\n"
+  auto* books = command(app, "server invariants", "The last check of the books by the service itself",
+                        "  settlectl server invariants\n\n"
                         "Exit codes: 0 all hold, 1 one is broken and nothing is sent, or the\n"
                         "last check is missing, too old or could not run.\n");
   books->callback([&line] { line.run = [&line] { return invariants(line.context); }; });
 
-  auto* jobs = command(app, "jobs", "What the service does again and again, and its last runs",
-                       "  settlectl jobs\n"
-                       "  settlectl jobs run check_invariants\n");
-  jobs->require_subcommand(0, 1);
-  jobs->callback([&line, jobs] {
-    if (jobs->get_subcommands().empty()) line.run = [&line] { return list_jobs(line.context); };
-  });
-  auto* list = command(*jobs, "list", "The list (as without a word)", "  settlectl jobs list --json\n");
-  list->callback([&line] { line.run = [&line] { return list_jobs(line.context); }; });
+  auto* jobs = command(app, "server job", "What the service does again and again, and its last runs",
+                       "  settlectl server job\n"
+                       "  settlectl server job run check_invariants\n");
+  add_list(*jobs, line, [&line] { return list_jobs(line.context); });
   const auto name = std::make_shared<std::string>();
   auto* now = command(*jobs, "run", "Run one now and wait for it",
-                      "  settlectl jobs run check_invariants\n\n"
+                      "  settlectl server job run check_invariants\n\n"
                       "Exit codes: 0 it ran, 1 it ran and failed, 65 there is no such job.\n");
   now->add_option("NAME", *name, "A job of the list")->required();
   now->callback([&line, name] { line.run = [&line, name] { return run_job(line.context, *name); }; });
 
-  auto* start = command(app, "recovery", "What the last start found unfinished, and what is left of it",
-                        "  settlectl recovery --json\n\n"
-                        "Exit codes: 0 done, 2 under way.\n");
+  auto* start =
+      command(app, "server recovery", "What the last start found unfinished, and what is left of it",
+              "  settlectl server recovery --json\n\n"
+              "Exit codes: 0 done, 2 under way.\n");
   start->callback([&line] { line.run = [&line] { return recovery(line.context); }; });
 }
 }  // namespace settled::ctl

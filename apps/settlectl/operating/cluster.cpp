@@ -1,4 +1,4 @@
-// settlectl cluster: the nodes, and the hand-over of the ledger.
+// settlectl server cluster: the nodes, and the hand-over of the ledger.
 #include "text/catalogue/cluster.hpp"
 
 #include "apps/settlectl/client/api_client.hpp"
@@ -86,16 +86,16 @@ int hand_ledger_over(const Context& context, const std::string& to) {
 }  // namespace
 
 void add_cluster(CLI::App& app, Line& line) {
-  auto* cluster = command(app, "cluster", "The nodes with their roles, versions and lag",
-                          "  settlectl cluster\n"
-                          "  settlectl cluster handover\n\n"
+  auto* cluster = command(app, "server cluster", "The nodes with their roles, versions and lag",
+                          "  settlectl server cluster\n"
+                          "  settlectl server cluster handover\n\n"
                           "Exit codes: 0 there are an owner and a standby, 1 one of them is missing.\n");
   cluster->require_subcommand(0, 1);
   cluster->callback([&line, cluster] {
     if (cluster->get_subcommands().empty()) line.run = [&line] { return show_cluster(line.context); };
   });
   auto* handover = command(*cluster, "handover", "Pass the ledger to another node; requests wait meanwhile",
-                           "  settlectl cluster handover --to node2\n");
+                           "  settlectl server cluster handover --to node2\n");
   const auto to = std::make_shared<std::string>();
   handover->add_option("--to", *to, "A node's name. Default: the fittest standby");
   handover->callback([&line, to] { line.run = [&line, to] { return hand_ledger_over(line.context, *to); }; });

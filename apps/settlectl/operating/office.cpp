@@ -139,37 +139,40 @@ void with_options(CLI::App* c, Line& line, int (*run)(const Context&, Parameters
 }  // namespace
 
 void add_office(CLI::App& app, Line& line) {
-  with_options(command(app, "activity", "List or export payments of all kinds",
-                       "  settlectl activity --outcome failed\n"
-                       "  settlectl activity --created-from 2026-12-01 --format xlsx > december.xlsx\n"),
-               line, show_activity,
-               {{"type", "Such as collect, payout or refund"},
-                {"outcome", "Such as pending, succeeded or failed"},
-                {"created_from", "A day or a time"},
-                {"created_to", "A day or a time"},
-                {"currency", "Such as XOF"},
-                {"amount_min", "At least"},
-                {"amount_max", "At most"},
-                {"msisdn", "Of payer or payee"},
-                {"bank", "Of payer or payee"},
-                {"reference", "Your own"},
-                {"limit", "1 to 200"},
-                {"format", "csv or xlsx: write all that match to standard output"}});
-  with_options(command(app, "overview", "Volume, fees and successes of a day",
-                       "  settlectl overview --date 2026-12-17\n"),
+  with_options(
+      command(app, "report activity", "List or export payments of all kinds",
+              "  settlectl report activity --outcome failed\n"
+              "  settlectl report activity --created-from 2026-12-01 --format xlsx > december.xlsx\n"),
+      line, show_activity,
+      {{"type", "Such as collect, payout or refund"},
+       {"outcome", "Such as pending, succeeded or failed"},
+       {"created_from", "A day or a time"},
+       {"created_to", "A day or a time"},
+       {"currency", "Such as XOF"},
+       {"amount_min", "At least"},
+       {"amount_max", "At most"},
+       {"msisdn", "Of payer or payee"},
+       {"bank", "Of payer or payee"},
+       {"reference", "Your own"},
+       {"limit", "1 to 200"},
+       {"format", "csv or xlsx: write all that match to standard output"}});
+  with_options(command(app, "report day", "Volume, fees and successes of a day",
+                       "  settlectl report day --date 2026-12-17\n"),
                line, show_overview, {{"date", "In UTC (default: today)"}});
-  with_options(command(app, "liquidity", "When each nostro and float will run dry",
-                       "  settlectl liquidity\n\nExit code 1: an account needs money within two hours.\n"),
-               line, show_liquidity);
-  with_options(command(app, "balances", "The balance of an account over the last days",
-                       "  settlectl balances acc_01j9… --days 7\n"),
+  with_options(
+      command(app, "account liquidity", "When each nostro and float will run dry",
+              "  settlectl account liquidity\n\nExit code 1: an account needs money within two hours.\n"),
+      line, show_liquidity);
+  with_options(command(app, "account balances", "The balance of an account over the last days",
+                       "  settlectl account balances acc_01j9… --days 7\n"),
                line, show_balances, {{"ACCOUNT", "acc_…"}, {"days", "1 to 366 (default: 30)"}});
   with_options(
-      command(app, "audit", "Who has changed or decided what", "  settlectl audit --kind record.\n"), line,
-      show_audit,
+      command(app, "report audit", "Who has changed or decided what",
+              "  settlectl report audit --kind record.\n"),
+      line, show_audit,
       {{"kind", "Only kinds that begin so"}, {"client", "Only what this client did"}, {"limit", "1 to 200"}});
-  with_options(command(app, "preview", "Which route a payment or a payout would take",
-                       "  settlectl preview < order.json\n"),
+  with_options(command(app, "payment preview", "Which route a payment or a payout would take",
+                       "  settlectl payment preview < order.json\n"),
                line, show_preview);
 }
 }  // namespace settled::ctl

@@ -1,4 +1,4 @@
-// settlectl bank, incidents, resolve: the connections to banks, what can be done about them, and their
+// settlectl bank, doubt resolve-all: the connections to banks, what can be done about them, and their
 // outages.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
@@ -194,12 +194,12 @@ int resolve(const Context& context, const OutageFlags& o) {
 
 void add_resolve(CLI::App& app, Line& line) {
   const auto o = std::make_shared<OutageFlags>();
-  auto* c =
-      command(app, "resolve", "Record a bank's answer about many payments in doubt, with one approval",
-              "  settlectl resolve --connector DAKAR --outcome executed --reason 'statement, page 3'\n"
-              "  settlectl resolve --list unpaid.txt --outcome not_executed --reason 'letter of 17 Dec'\n\n"
-              "Takes effect when a second person approves the list. A payment that has changed by then is\n"
-              "left out. Exit codes: 0 asked for, 65 refused (one of them is in no doubt).\n");
+  auto* c = command(
+      app, "doubt resolve-all", "Record a bank's answer about many payments in doubt, with one approval",
+      "  settlectl doubt resolve-all --connector DAKAR --outcome executed --reason 'statement, page 3'\n"
+      "  settlectl doubt resolve-all --list unpaid.txt --outcome not_executed --reason 'letter of 17 Dec'\n\n"
+      "Takes effect when a second person approves the list. A payment that has changed by then is\n"
+      "left out. Exit codes: 0 asked for, 65 refused (one of them is in no doubt).\n");
   c->add_option("--connector", o->name, "All that are in doubt over this connector");
   c->add_option("--list", o->file, "A file with their ids, one per line");
   c->add_option("--outcome", o->outcome, "executed or not_executed")->required();
@@ -215,13 +215,8 @@ void add_bank(CLI::App& app, Line& line) {
               "  settlectl bank check DAKAR\n"
               "  settlectl bank hold DAKAR --reason 'the bank changes its servers'\n"
               "  settlectl bank release DAKAR --reason 'the bank is ready'\n\n"
-              "A name is that of the connector in settled.toml. To suspend a bank: settlectl banks\n");
-  bank->require_subcommand(0, 1);
-  bank->callback([&line, bank] {
-    if (bank->get_subcommands().empty()) line.run = [&line] { return list_connectors(line.context); };
-  });
-  auto* list = command(*bank, "list", "The list (as without a word)", "  settlectl bank list --json\n");
-  list->callback([&line] { line.run = [&line] { return list_connectors(line.context); }; });
+              "A name is that of the connector in settled.toml. To suspend a bank: settlectl bank status\n");
+  add_list(*bank, line, [&line] { return list_connectors(line.context); });
   const struct {
     const char *name, *what, *more;
     bool reason;
@@ -245,27 +240,23 @@ void add_bank(CLI::App& app, Line& line) {
 
 void add_incidents(CLI::App& app, Line& line) {
   const auto o = std::make_shared<OutageFlags>();
-  auto* incidents = command(app, "incidents", "Outages of banks, with their owner and notes",
-                            "  settlectl incidents\n"
-                            "  settlectl incidents --state all --connector DAKAR\n"
-                            "  settlectl incidents own inc_01j9… --owner awa\n"
-                            "  settlectl incidents note inc_01j9… --text 'called the bank, case 7719'\n");
-  incidents->require_subcommand(0, 1);
+  auto* incidents = command(app, "bank incident", "Outages of banks, with their owner and notes",
+                            "  settlectl bank incident\n"
+                            "  settlectl bank incident --state all --connector DAKAR\n"
+                            "  settlectl bank incident own inc_01j9… --owner awa\n"
+                            "  settlectl bank incident note inc_01j9… --text 'called the bank, case 7719'\n");
   incidents->add_option("--state", o->state, "open (default), closed or all");
   incidents->add_option("--connector", o->name, "Only of this connector");
-  incidents->callback([&line, o, incidents] {
-    if (incidents->get_subcommands().empty())
-      line.run = [&line, o] { return list_incidents(line.context, *o); };
-  });
+  add_list(*incidents, line, [&line, o] { return list_incidents(line.context, *o); });
   auto* own = command(*incidents, "own", "Say who looks after an open one",
-                      "  settlectl incidents own inc_01j9… --owner awa\n");
+                      "  settlectl bank incident own inc_01j9… --owner awa\n");
   own->add_option("ID", o->id, "inc_…")->required();
   own->add_option("--owner", o->owner, "A person; without it nobody");
   own->callback([&line, o] {
     line.run = [&line, o] { return change_incident(line.context, o->id, "owner", {{"owner", o->owner}}); };
   });
   auto* note = command(*incidents, "note", "Add a note to an open one, for colleagues",
-                       "  settlectl incidents note inc_01j9… --text 'called the bank, case 7719'\n");
+                       "  settlectl bank incident note inc_01j9… --text 'called the bank, case 7719'\n");
   note->add_option("ID", o->id, "inc_…")->required();
   note->add_option("--text", o->note, "1 to 500 characters")->required();
   note->callback([&line, o] {

@@ -16,7 +16,7 @@ json ask_if_there(ApiClient& client, const std::string& path) {
 bool ask_signatures(ApiClient& client, std::vector<Signature>& signatures) {
   for (const auto& action : all_pages(client, "/api/v1/actions?limit=200"))
     signatures.push_back({"action", text(action, "id"), text(action, "kind") + ' ' + text(action, "id"),
-                          text(action, "requested_by"), "settlectl actions"});
+                          text(action, "requested_by"), "settlectl action"});
   const auto proposals = ask_if_there(client, "/api/v1/proposals");
   if (proposals.is_object())
     for (const auto& record : proposals.at("records")) {
@@ -29,7 +29,7 @@ bool ask_signatures(ApiClient& client, std::vector<Signature>& signatures) {
     for (const auto& file : all_pages(client, "/api/v1/bulk?limit=200"))
       if (text(file, "state") == "CHECKED")
         signatures.push_back({"file", text(file, "id"), text(file, "file_name"), text(file, "uploaded_by"),
-                              "settlectl bulk " + text(file, "id")});
+                              "settlectl bulk show " + text(file, "id")});
   return proposals.is_object() && sees_files;
 }
 

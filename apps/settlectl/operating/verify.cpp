@@ -2,6 +2,7 @@
 #include "storage/check/verify.hpp"
 
 #include "apps/settlectl/client/api_client.hpp"
+#include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/install/local_installation.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -12,6 +13,7 @@
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/titles.hpp"
 
+#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
@@ -74,7 +76,7 @@ class SandboxLog {
   std::int64_t last_ = 0;
 };
 
-/// Reads one id per line, or the column `id` of a result file of `settlectl settle`.
+/// Reads one id per line, or the column `id` of a result file of `settlectl settlement send`.
 std::vector<std::string> read_acknowledged(const std::string& path) {
   std::ifstream in(path, std::ios::binary);
   if (!in) throw Stop(exit_data, say_ctl("ctl_unreadable", path));
@@ -304,4 +306,31 @@ int verify_books(const Context& context, const VerifyOptions& options) {
   }
   return exit_code_of(verdict);
 }
+
+void add_verify(CLI::App& app, Line& line) {
+  const auto o = std::make_shared<VerifyOptions>();
+  auto* c = command(
+      app, "verify", "Check the books and compare them with the banks' own logs",
+      "  settlectl verify\n"
+      "  settlectl verify --acknowledged result.csv\n"
+      "  settlectl verify --bank-log DAKAR=http://127.0.0.1:9100\n"
+      "  settlectl verify --database-url postgresql:///settled --sandbox none --json\n\n"
+      "Reads the database and the banks' logs, not the program: a database of your own can be checked\n"
+      "while settled is down. Each payment is compared with the log of the bank that its connector leads\n"
+      "to. Payments whose bank's log is not there are counted as not compared.\n");
+  c->add_option("--database-url", o->database_url, "Default: that of endpoint.json");
+  c->add_flag("--replica", o->replica, "The database may be a standby, which lacks the last commits")
+      ->needs("--database-url");
+  c->add_option("--sandbox", o->sandbox,
+                "URL of the bank behind the connector \"sandbox\" (default: that of endpoint.json), or none");
+  c->add_flag("--all")->description("Read the sealed periods too, which is the default");
+  c->add_option("--bank-log", o->bank_logs,
+                "A connector's name and the URL of the settled-sandbox that it leads to; once for each")
+      ->type_name("CONNECTOR=URL")
+      ->allow_extra_args(false);
+  c->add_option("--acknowledged", o->acknowledged,
+                "Ids that must be recorded: one per line, or a result file");
+  run_with(c, line, o, verify_books);
+}
+
 }  // namespace settled::ctl

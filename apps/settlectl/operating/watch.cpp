@@ -1,9 +1,11 @@
-// settlectl watch: prints one line per event, and misses none when the connection breaks.
+// settlectl server watch: prints one line per event, and misses none when the connection breaks.
 #include "apps/settlectl/client/api_client.hpp"
+#include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/commands.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
 
+#include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
 #include <chrono>
@@ -86,7 +88,7 @@ class EventReader {
 };
 }  // namespace
 
-int watch(const Context& context, const WatchOptions& options) {
+int follow_events(const Context& context, const WatchOptions& options) {
   ApiClient client(context);
   EventReader events(options.count, context.json);
   events.last_id(options.after);
@@ -107,4 +109,17 @@ int watch(const Context& context, const WatchOptions& options) {
     client.look_again();
   }
 }
+
+void add_watch(CLI::App& app, Line& line) {
+  const auto o = std::make_shared<WatchOptions>();
+  auto* c = command(app, "server watch", "Follow events, one line each; goes on after a broken connection",
+                    "  settlectl server watch\n"
+                    "  settlectl server watch --kind settlement. --after 0-100\n"
+                    "  settlectl server watch --json | jq .kind\n");
+  c->add_option("--kind", o->kind, "Only kinds that begin so, such as settlement.");
+  c->add_option("--after", o->after, "Go on after this event's id, such as 0-100 (default: from now on)");
+  c->add_option("--count", o->count, "End after so many events")->check(CLI::Range(1, 1'000'000'000));
+  run_with(c, line, o, follow_events);
+}
+
 }  // namespace settled::ctl

@@ -1,4 +1,4 @@
-// settlectl bank-files: what we have written for banks, and what they have sent.
+// settlectl bank files: what we have written for banks, and what they have sent.
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/payouts/slices.hpp"
@@ -70,10 +70,10 @@ int show_bank_files(const Context& context, const BankFileFlags& o) {
 
 void add_bank_files(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BankFileFlags>();
-  auto* c = command(app, "bank-files", "Files to and from banks",
-                    "  settlectl bank-files --state quarantined\n"
-                    "  settlectl bank-files fil_01j9…\n"
-                    "  settlectl bank-files fil_01j9… --content >pain001.xml\n");
+  auto* c = command(app, "bank files", "Files to and from banks",
+                    "  settlectl bank files --state quarantined\n"
+                    "  settlectl bank files fil_01j9…\n"
+                    "  settlectl bank files fil_01j9… --content >pain001.xml\n");
   auto* id = c->add_option("ID", o->id, "One file, with the bank's answers and its payments");
   c->add_flag("--content", o->content, "Print its bytes")->needs(id);
   c->add_option("--connector", o->connector, "Only of this connector");

@@ -1,4 +1,4 @@
-// settlectl directory load, show, find.
+// settlectl bank directory load, show, find.
 #include "apps/settlectl/setup/directory.hpp"
 
 #include "apps/settlectl/client/api_json.hpp"
@@ -98,8 +98,8 @@ Directories directories_of(const Context& context) {
 void add_directory(CLI::App& app, Line& line) {
   const auto o = std::make_shared<DirectoryFlags>();
   auto* directory =
-      command(app, "directory", "The directory in which an IBAN or a clearing number finds its bank",
-              "  settlectl directory show SN\n");
+      command(app, "bank directory", "The directory in which an IBAN or a clearing number finds its bank",
+              "  settlectl bank directory show SN\n");
   directory->require_subcommand(1);
   const auto add = [&](const char* name, const char* what, const char* example, auto run) {
     return command(*directory, name, what, example)->callback([&line, o, run] {
@@ -111,7 +111,7 @@ void add_directory(CLI::App& app, Line& line) {
   };
 
   auto* load = add("load", "Propose the banks of a country, in place of those that it has",
-                   "  settlectl directory load SN banks.xlsx\n", load_directory);
+                   "  settlectl bank directory load SN banks.xlsx\n", load_directory);
   load->add_option("COUNTRY", o->country)->required();
   load->add_option("FILE", o->file, "CSV or .xlsx, with the columns code, bic and name")->required();
   load->add_option("--sheet", o->reading.sheet, "The sheet of a workbook");
@@ -120,12 +120,12 @@ void add_directory(CLI::App& app, Line& line) {
       ->allow_extra_args(false);
   load->add_option("--reason", o->reason);
 
-  add("show", "The banks of a country", "  settlectl directory show SN\n", show_directory)
+  add("show", "The banks of a country", "  settlectl bank directory show SN\n", show_directory)
       ->add_option("COUNTRY", o->country)
       ->required();
 
   auto* find = add("find", "Check an account number, and name its bank",
-                   "  settlectl directory find SN010 01520 000485000030 35\n", find_in_directory);
+                   "  settlectl bank directory find SN010 01520 000485000030 35\n", find_in_directory);
   find->add_option("NUMBER", o->number, "An IBAN, an account number of the UEMOA, or a clearing number")
       ->required();
   find->add_option("--country", o->country, "Of a clearing number");

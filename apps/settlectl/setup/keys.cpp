@@ -130,11 +130,11 @@ int list_keys(const Context& context, const KeyFlags& o) {
 
 void add_keys(CLI::App& app, Line& line) {
   const auto o = std::make_shared<KeyFlags>();
-  auto* group = app.add_subcommand("key", "Keys that prove a client to the API");
+  auto* group = command(app, "key", "Keys that prove a client to the API");
   group->require_subcommand(1)->fallthrough();
-  auto* create = command(*group, "create", "Make a key; it is shown once",
-                         "  settlectl key create abidjan-erp\n"
-                         "  settlectl key create abidjan-erp --days 90 >abidjan.key\n");
+  auto* create = command(*group, "add", "Make a key; it is shown once",
+                         "  settlectl key add abidjan-erp\n"
+                         "  settlectl key add abidjan-erp --days 90 >abidjan.key\n");
   create->add_option("CLIENT", o->client, "A name of settlectl client list")->required();
   create->add_option("--days", o->days, "It ends after so many days (default: never)")
       ->check(CLI::Range(1, 3650));

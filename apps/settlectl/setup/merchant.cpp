@@ -1,4 +1,4 @@
-// settlectl merchant add: a participant, its wallet, its client and a key.
+// settlectl participant merchant add: a participant, its wallet, its client and a key.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -72,9 +72,9 @@ int set_up_merchant(const Context& context, const MerchantFlags& o) {
 
 void add_merchant(CLI::App& app, Line& line) {
   constexpr const char* example =
-      "  settlectl merchant add bookshop --msisdn +233551112223 --currency GHS >bookshop.env\n";
+      "  settlectl participant merchant add bookshop --msisdn +233551112223 --currency GHS >bookshop.env\n";
   const auto o = std::make_shared<MerchantFlags>();
-  auto* merchant = command(app, "merchant", "Set a merchant up", example)->require_subcommand(1);
+  auto* merchant = command(app, "participant merchant", "Set a merchant up", example)->require_subcommand(1);
   auto* add = command(*merchant, "add", "Make its participant, wallet, client and key", example);
   add->add_option("NAME", o->name, "Of the participant and of its client")->required();
   add->add_option("--msisdn", o->msisdn, "The phone number of its wallet")->required();

@@ -168,7 +168,7 @@ auto end_proposal(const char* verb) {
 
 void add_participant(CLI::App& app, Line& line) {
   const auto o = std::make_shared<RecordFlags>();
-  auto* group = app.add_subcommand("participant", "Banks, wallet operators and merchants that use the API");
+  auto* group = command(app, "participant", "Banks, wallet operators and merchants that use the API");
   group->require_subcommand(1)->fallthrough();
   auto* set = command(*group, "set", "Add or change one",
                       "  settlectl participant set abidjan --bic ABIDCIAB --title \"Banque d'Abidjan\"\n");
@@ -190,7 +190,7 @@ void add_participant(CLI::App& app, Line& line) {
 
 void add_client(CLI::App& app, Line& line) {
   const auto o = std::make_shared<RecordFlags>();
-  auto* group = app.add_subcommand("client", "Systems and people that use the API, with their roles");
+  auto* group = command(app, "client", "Systems and people that use the API, with their roles");
   group->require_subcommand(1)->fallthrough();
   auto* set =
       command(*group, "set", "Add or change one",
@@ -220,7 +220,7 @@ void add_client(CLI::App& app, Line& line) {
 
 void add_record(CLI::App& app, Line& line) {
   const auto o = std::make_shared<RecordFlags>();
-  auto* group = app.add_subcommand("record", "Any setting that is a record, with its history");
+  auto* group = command(app, "record", "Any setting that is a record, with its history");
   group->require_subcommand(1)->fallthrough();
   const auto add = [&](const char* name, const char* what, const std::string& example, auto run) {
     auto* c = command(*group, name, what, "  settlectl record " + std::string(name) + ' ' + example + '\n');

@@ -1,4 +1,4 @@
-// settlectl windows, calendars, banks: the rules that operators change while the service runs.
+// settlectl calendar, bank status: the rules that operators change while the service runs.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
@@ -107,7 +107,7 @@ json file_of(const std::string& path) {
   return json::parse(content, nullptr, false);
 }
 
-/// Accepts one window, an array of windows, and the output of `settlectl windows --json` and of GET
+/// Accepts one window, an array of windows, and the output of `settlectl calendar window --json` and of GET
 /// /api/v1/windows.
 std::vector<json> windows_of(const std::string& path) {
   auto file = file_of(path);
@@ -186,7 +186,7 @@ int list_calendars(const Context& context, const WindowFlags& o) {
   return exit_ok;
 }
 
-/// Accepts one calendar as `settlectl calendars --name NAME --json` shows it, only its rules, or the output
+/// Accepts one calendar as `settlectl calendar --name NAME --json` shows it, only its rules, or the output
 /// of GET /api/v1/calendars, which must have a calendar of this name.
 json rules_of(const std::string& path, const std::string& name) {
   auto file = file_of(path);
@@ -281,40 +281,30 @@ int set_bank(const Context& context, const WindowFlags& o) {
 void add_calendars(CLI::App& app, Line& line) {
   const auto o = std::make_shared<WindowFlags>();
   const auto title = std::make_shared<std::string>();
-  auto* calendars = command(app, "calendars", "Holidays of this and the next year; change them",
-                            "  settlectl calendars --name UEMOA\n"
-                            "  settlectl calendars put UEMOA uemoa.json\n"
-                            "  settlectl calendars add UEMOA 2026-05-27 --title Tabaski\n"
-                            "  settlectl calendars drop UEMOA 2026-05-27\n");
-  calendars->require_subcommand(0, 1);
+  auto* calendars = command(app, "calendar", "Holidays of this and the next year; change them",
+                            "  settlectl calendar --name UEMOA\n"
+                            "  settlectl calendar set UEMOA uemoa.json\n"
+                            "  settlectl calendar add UEMOA 2026-05-27 --title Tabaski\n"
+                            "  settlectl calendar remove UEMOA 2026-05-27\n");
   calendars->add_option("--name", o->name, "Only this calendar");
-  calendars->callback([&line, o, calendars] {
-    if (calendars->get_subcommands().empty())
-      line.run = [&line, o] { return list_calendars(line.context, *o); };
-  });
-  for (const char* word : {"list", "show"}) {
-    const bool one = std::string_view(word) == "show";
-    auto* c = one ? command(*calendars, word, "One calendar's holidays; with --json its rules too",
-                            "  settlectl calendars show UEMOA --json >uemoa.json\n")
-                  : command(*calendars, word, "The list (as without a word)",
-                            "  settlectl calendars list --json\n");
-    if (one) c->add_option("CALENDAR", o->name, "Its name")->required();
-    c->callback([&line, o] { line.run = [&line, o] { return list_calendars(line.context, *o); }; });
-  }
-  auto* put = command(*calendars, "put", "Replace all rules of a calendar, or make a new one",
-                      "  settlectl calendars put UEMOA uemoa.json\n\n"
-                      "The file has what `settlectl calendars show NAME --json` prints, or the rules alone:\n"
+  add_list(*calendars, line, [&line, o] { return list_calendars(line.context, *o); });
+  auto* show = command(*calendars, "show", "One calendar's holidays; with --json its rules too",
+                       "  settlectl calendar show UEMOA --json >uemoa.json\n");
+  show->add_option("CALENDAR", o->name, "Its name")->required();
+  run_with(show, line, o, list_calendars);
+  auto* put = command(*calendars, "set", "Replace all rules of a calendar, or make a new one",
+                      "  settlectl calendar set UEMOA uemoa.json\n\n"
+                      "The file has what `settlectl calendar show NAME --json` prints, or the rules alone:\n"
                       "  {\"rules\":[{\"name\":\"New Year\",\"kind\":\"fixed\",\"month\":1,\"day\":1},\n"
                       "   {\"name\":\"Good Friday\",\"kind\":\"easter\",\"days\":-2}]}\n"
                       "Exit codes: 0 set, 65 refused (each field by name).\n");
   put->add_option("CALENDAR", o->name, "Its name")->required();
   put->add_option("FILE", o->file, "JSON")->required();
   put->callback([&line, o] { line.run = [&line, o] { return put_calendar(line.context, *o); }; });
-  auto* add =
-      command(*calendars, "add", "Add a holiday on one day",
-              "  settlectl calendars add \"Federal Reserve\" 2026-12-24 --title 'Closed by decree'\n");
-  auto* drop = command(*calendars, "drop", "Remove a holiday that was added on one day",
-                       "  settlectl calendars drop UEMOA 2026-05-27\n");
+  auto* add = command(*calendars, "add", "Add a holiday on one day",
+                      "  settlectl calendar add \"Federal Reserve\" 2026-12-24 --title 'Closed by decree'\n");
+  auto* drop = command(*calendars, "remove", "Remove a holiday that was added on one day",
+                       "  settlectl calendar remove UEMOA 2026-05-27\n");
   for (auto* c : {add, drop}) {
     c->add_option("CALENDAR", o->name, "Its name")->required();
     c->add_option("DATE", o->date, "YYYY-MM-DD")->required();
@@ -327,17 +317,12 @@ void add_calendars(CLI::App& app, Line& line) {
 
 void add_banks(CLI::App& app, Line& line) {
   const auto o = std::make_shared<WindowFlags>();
-  auto* banks = command(app, "banks", "What is noted about banks; suspend one",
-                        "  settlectl banks\n"
-                        "  settlectl banks set DAKRSNDA --status suspended --name 'Banque de Dakar'\n");
-  banks->require_subcommand(0, 1);
-  banks->callback([&line, banks] {
-    if (banks->get_subcommands().empty()) line.run = [&line] { return list_banks(line.context); };
-  });
-  auto* list = command(*banks, "list", "The list (as without a word)", "  settlectl banks list --json\n");
-  list->callback([&line] { line.run = [&line] { return list_banks(line.context); }; });
+  auto* banks = command(app, "bank status", "What is noted about banks; suspend one",
+                        "  settlectl bank status\n"
+                        "  settlectl bank status set DAKRSNDA --status suspended --name 'Banque de Dakar'\n");
+  add_list(*banks, line, [&line] { return list_banks(line.context); });
   auto* set = command(*banks, "set", "Suspend a bank or let it take part again",
-                      "  settlectl banks set DAKRSNDA --status suspended\n\n"
+                      "  settlectl bank status set DAKRSNDA --status suspended\n\n"
                       "New orders from or to a suspended bank are refused; orders on their way go on.\n");
   set->add_option("BIC", o->bic, "The bank")->required();
   set->add_option("--status", o->status, "active or suspended")->required();
@@ -347,26 +332,22 @@ void add_banks(CLI::App& app, Line& line) {
 }  // namespace
 
 void add_rules(CLI::App& app, Line& line) {
+  add_calendars(app, line);
   const auto o = std::make_shared<WindowFlags>();
-  auto* windows = command(app, "windows", "When rails take orders; change it while the service runs",
-                          "  settlectl windows\n"
-                          "  settlectl windows next --currency XOF --method SWIFT\n"
-                          "  settlectl windows set star-uemoa.json\n");
-  windows->require_subcommand(0, 1);
-  windows->callback([&line, windows] {
-    if (windows->get_subcommands().empty()) line.run = [&line] { return list_windows(line.context); };
-  });
-  auto* list = command(*windows, "list", "The list (as without a word)", "  settlectl windows list --json\n");
-  list->callback([&line] { line.run = [&line] { return list_windows(line.context); }; });
+  auto* windows = command(app, "calendar window", "When rails take orders; change it while the service runs",
+                          "  settlectl calendar window\n"
+                          "  settlectl calendar window next --currency XOF --method SWIFT\n"
+                          "  settlectl calendar window set star-uemoa.json\n");
+  add_list(*windows, line, [&line] { return list_windows(line.context); });
   auto* next = command(*windows, "next", "Which session an order would go into now",
-                       "  settlectl windows next --currency XOF\n\n"
+                       "  settlectl calendar window next --currency XOF\n\n"
                        "Exit codes: 0 open, 2 shut for now, 1 no window is defined.\n");
   next->add_option("--currency", o->currency, "Such as XOF")->required();
   next->add_option("--method", o->method, "LOCAL_ACH (default), SWIFT, SEPA or MOCK");
   next->callback([&line, o] { line.run = [&line, o] { return next_window(line.context, *o); }; });
   auto* set = command(
       *windows, "set", "Set windows from a file of JSON",
-      "  settlectl windows set star-uemoa.json\n\n"
+      "  settlectl calendar window set star-uemoa.json\n\n"
       "The file has one window or an array of them:\n"
       "  "
       "{\"name\":\"STAR-UEMOA\",\"currency\":\"XOF\",\"zone\":\"Africa/Abidjan\",\"weekdays\":[1,2,3,4,5],\n"
@@ -377,10 +358,10 @@ void add_rules(CLI::App& app, Line& line) {
   set->add_option("FILE", o->file, "JSON")->required();
   set->add_option("--name", o->name, "The window's name, where the file has none");
   set->callback([&line, o] { line.run = [&line, o] { return set_windows(line.context, *o); }; });
-  auto* drop = command(*windows, "drop", "Remove a window", "  settlectl windows drop STAR-UEMOA\n");
+  auto* drop =
+      command(*windows, "remove", "Remove a window", "  settlectl calendar window remove STAR-UEMOA\n");
   drop->add_option("NAME", o->name, "The window")->required();
   drop->callback([&line, o] { line.run = [&line, o] { return drop_window(line.context, *o); }; });
-  add_calendars(app, line);
   add_banks(app, line);
 }
 }  // namespace settled::ctl

@@ -198,7 +198,7 @@ int write_bytes(const Context& context, const FileFlags& o) {
 }  // namespace
 
 void add_statements(CLI::App& app, Line& line) {
-  auto* statement = app.add_subcommand("statement", "Statements of banks and wallet operators");
+  auto* statement = command(app, "statement", "Statements of banks and wallet operators");
   statement->require_subcommand(1)->fallthrough();
   add_statement_check(*statement, line);
   const auto o = std::make_shared<FileFlags>();

@@ -1,4 +1,4 @@
-// settlectl reconcile, proof, match: the comparison of our accounts with their statements.
+// settlectl statement reconcile and match, account proof: our accounts beside their statements.
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/statements/statement_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -137,11 +137,12 @@ int decide_match(const Context& context, const std::string& path, const json& bo
 }
 
 void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>& o) {
-  auto* match = app.add_subcommand("match", "Which lines of the bank and entries of ours are the same money");
+  auto* match =
+      command(app, "statement match", "Which lines of the bank and entries of ours are the same money");
   match->require_subcommand(1)->fallthrough();
-  auto* list =
-      command(*match, "list", "The last 200 suggestions or matches, each with its reason",
-              "  settlectl match list\n  settlectl match list --state matched --account acc_01j9…\n");
+  auto* list = command(*match, "list", "The last 200 suggestions or matches, each with its reason",
+                       "  settlectl statement match list\n  settlectl statement match list --state matched "
+                       "--account acc_01j9…\n");
   list->add_option("--state", o->state, "suggested (default), matched or undone");
   list->add_option("--account", o->account, "Only of this account");
   list->callback([&line, o] { line.run = [&line, o] { return list_matches(line.context, *o); }; });
@@ -149,7 +150,8 @@ void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>&
   for (const auto& [word, what] :
        {std::pair("accept", "Make a match of a suggestion"),
         std::pair("undo", "End a match, or reject a suggestion; it is not made again")}) {
-    auto* c = command(*match, word, what, std::string("  settlectl match ").append(word).append(" 4711\n"));
+    auto* c = command(*match, word, what,
+                      std::string("  settlectl statement match ").append(word).append(" 4711\n"));
     c->add_option("ID", o->id, "As match list shows it")->required();
     c->callback([&line, o, verb = word] {
       line.run = [&line, o, verb] {
@@ -159,8 +161,8 @@ void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>&
   }
 
   auto* make = command(*match, "make", "Match open lines and entries that have the same sum",
-                       "  settlectl match make acc_01j9… --lines 17 --entries 402,403\n\n"
-                       "settlectl proof lists the open items with their ids.\n");
+                       "  settlectl statement match make acc_01j9… --lines 17 --entries 402,403\n\n"
+                       "settlectl account proof lists the open items with their ids.\n");
   make->add_option("ACCOUNT", o->account, "Ours at the bank")->required();
   make->add_option("--lines", o->lines, "Of the bank")->delimiter(',');
   make->add_option("--entries", o->entries, "Of our books")->delimiter(',');
@@ -192,8 +194,8 @@ void print_reports(const json& reports) {
 void add_reconciliation(CLI::App& app, Line& line) {
   const auto o = std::make_shared<CompareFlags>();
   auto* compare =
-      command(app, "reconcile", "Compare the books with the banks' statements now",
-              "  settlectl reconcile\n  settlectl reconcile --fetch\n\n"
+      command(app, "statement reconcile", "Compare the books with the banks' statements now",
+              "  settlectl statement reconcile\n  settlectl statement reconcile --fetch\n\n"
               "Exit codes: 0 nothing needs a person; 2 there are breaks, suggestions or an unexplained\n"
               "difference; 75 a bank or an account could not be done.\n");
   compare->add_option("--account", o->account, "Only this one");
@@ -201,11 +203,11 @@ void add_reconciliation(CLI::App& app, Line& line) {
                     "First ask the banks for the statements that the accounts' rules want");
   compare->callback([&line, o] { line.run = [&line, o] { return reconcile(line.context, *o); }; });
 
-  auto* proof =
-      command(app, "proof", "From an account's balance in our books to that at the bank",
-              "  settlectl proof acc_01j9…\n"
-              "  settlectl proof acc_01j9… --date 2026-11-20 --format html --lang fr > rapprochement.html\n\n"
-              "Exit codes: 0; without --format, 1 if a difference is not explained.\n");
+  auto* proof = command(
+      app, "account proof", "From an account's balance in our books to that at the bank",
+      "  settlectl account proof acc_01j9…\n"
+      "  settlectl account proof acc_01j9… --date 2026-11-20 --format html --lang fr > rapprochement.html\n\n"
+      "Exit codes: 0; without --format, 1 if a difference is not explained.\n");
   proof->add_option("ACCOUNT", o->account, "Ours at the bank")->required();
   proof->add_option("--date", o->date, "Default: the last day that a statement has");
   proof->add_option("--format", o->format, "csv, or html to print")->check(CLI::IsMember({"csv", "html"}));

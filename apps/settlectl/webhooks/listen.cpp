@@ -1,5 +1,5 @@
-// settlectl listen: fetches the client's events, and posts them to a program on this machine as a webhook
-// would.
+// settlectl webhook listen: fetches the client's events, and posts them to a program on this machine as a
+// webhook would.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -65,9 +65,10 @@ int listen_to_events(const Context& context, const ListenFlags& o) {
 
 void add_listen(CLI::App& app, Line& line) {
   const auto o = std::make_shared<ListenFlags>();
-  auto* c = command(
-      app, "listen", "Forward your events to a program on this machine, signed as webhooks are",
-      "  settlectl listen 3000/events --types 'payment.*'\n\nEach event is posted once, without retries.\n");
+  auto* c = command(app, "webhook listen",
+                    "Forward your events to a program on this machine, signed as webhooks are",
+                    "  settlectl webhook listen 3000/events --types 'payment.*'\n\nEach event is posted "
+                    "once, without retries.\n");
   c->add_option("TO,--forward-to", o->to, "A port with a path, or a URL. Without it, events are only shown");
   c->add_option("--types", o->types, "With commas between them");
   c->add_option("--after", o->after, "Begin after this event of the log; 0 is its beginning");

@@ -1,4 +1,4 @@
-// settlectl nats: the bridge to NATS.
+// settlectl server nats: the bridge to NATS.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -23,8 +23,8 @@ int resend_to_nats(const Context& context, const std::string& from) {
 }  // namespace
 
 void add_nats(CLI::App& app, Line& line) {
-  constexpr const char* example = "  settlectl nats resend 0-1200\n";
-  auto* nats = command(app, "nats", "The events that go to NATS", example);
+  constexpr const char* example = "  settlectl server nats resend 0-1200\n";
+  auto* nats = command(app, "server nats", "The events that go to NATS", example);
   nats->require_subcommand(1);
   auto* resend = command(*nats, "resend", "Publish the events again, from this one on", example);
   const auto from = std::make_shared<std::string>();

@@ -85,7 +85,7 @@ BOOST_AUTO_TEST_CASE(a_doubt_is_ended_on_the_command_line_by_two_people) {
   check("unknowns resolve " + id + " --verdict perhaps --reason x", 65, "executed, not_executed");
   check("unknowns resolve " + id + " --verdict executed", 64, "--reason is required");
   check("unknowns resolve " + id + " --verdict executed --reason 'on the statement'", 0,
-        "settlectl actions approve act_");
+        "settlectl action approve act_");
   const auto listed = settlectl("actions --json");
   BOOST_REQUIRE(listed.code == 0);
   const std::string digest = json::parse(listed.out).at("digest");
@@ -292,7 +292,7 @@ BOOST_AUTO_TEST_CASE(the_service_tells_how_it_looks_after_itself) {
   check("breaks", 0, "");
   check("held", 0, "No order is held");
   check("--api-key nonsense held", 77, "unauthorized");
-  check("unknownz", 64, "Did you mean \"unknowns\"?");
+  check("unknownz", 64, "Did you mean \"doubt\"?");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

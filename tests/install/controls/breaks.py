@@ -336,7 +336,7 @@ class Breaks(Case):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])])
         self.house.fund(wallet, 9_000, "SLIP")
-        self.refused(self.book(nostro, "unknown_to_us"), 409, "settlectl reconcile")
+        self.refused(self.book(nostro, "unknown_to_us"), 409, "settlectl statement reconcile")
         self.awa.post("reconciliations").ok()
         self.follow_proposal(nostro, "unknown_to_us")
         self.assertEqual(self.house.balance(wallet), 9_000)

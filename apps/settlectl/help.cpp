@@ -1,0 +1,127 @@
+#include "apps/settlectl/help.hpp"
+
+#include "apps/settlectl/command_line.hpp"
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+
+#include <array>
+
+namespace settled::ctl {
+namespace {
+struct Noun {
+  std::string_view group;
+  const char *name, *what;
+};
+/// They are commands by themselves.
+constexpr std::string_view group_without_verbs = "Every day";
+constexpr Noun nouns[] = {
+    {"Every day", "status", "what needs attention"},  {"Every day", "find", "by id, name or number"},
+    {"Every day", "verify", "check the books"},       {"Every day", "doctor", "check the installation"},
+    {"Every day", "demo", "fill a trial server"},     {"Payments", "settlement", "orders between banks"},
+    {"Payments", "transfer", "between wallets here"}, {"Payments", "payment", "over mobile money"},
+    {"Payments", "payout", "to bank accounts"},       {"Payments", "bulk", "payrolls and other files"},
+    {"Payments", "hub", "a Mojaloop hub's cycles"},   {"Two people", "doubt", "outcomes nobody knows"},
+    {"Two people", "action", "decisions to approve"}, {"Books", "account", "balances and entries"},
+    {"Books", "statement", "what the banks booked"},  {"Books", "break", "where a bank disagrees"},
+    {"Books", "report", "a shift, a day, exports"},   {"Books", "evidence", "for auditors"},
+    {"Setup", "bank", "outages, files, directory"},   {"Setup", "connector", "the ways to banks"},
+    {"Setup", "calendar", "holidays and windows"},    {"Setup", "participant", "banks and merchants"},
+    {"Setup", "client", "people and systems"},        {"Setup", "key", "keys of the API"},
+    {"Setup", "record", "fees, limits, rules"},       {"Setup", "webhook", "events to your systems"},
+    {"Setup", "server", "backups, jobs, cluster"},
+};
+
+constexpr const char* exit_codes =
+    "Exit codes:\n"
+    "   0  done; every order COMPLETED, the books are right\n"
+    "   1  an order FAILED or was refused; verify or invariants found something wrong\n"
+    "   2  an order is still open, or got no definite answer (run again: nothing is paid twice)\n"
+    "  64  command line        65  file or request refused   69  server or database away\n"
+    "  70  fault of ours       73  cannot write              75  try again (429, 503)\n"
+    "  77  not allowed         78  configuration\n";
+
+/// At most 24 lines of 80 columns.
+std::string first_screen() {
+  std::array<std::vector<std::string>, 2> columns;
+  std::size_t column = 0;
+  std::string_view group;
+  for (const Noun& noun : nouns) {
+    if (noun.group != group) {
+      if (columns[0].size() > std::size(nouns) / 2) column = 1;
+      columns.at(column).emplace_back(group = noun.group);
+    }
+    columns.at(column).push_back(fmt::format("  {:<12}{}", noun.name, noun.what));
+  }
+  const auto lines = std::max(columns[0].size(), columns[1].size());
+  for (auto& one : columns) one.resize(lines);
+
+  std::string text = "Usage: settlectl [--json] [--url URL] [--api-key @FILE] NOUN VERB ...\n\n";
+  for (std::size_t i = 0; i < lines; ++i) text += fmt::format("{:<40}{}\n", columns[0][i], columns[1][i]);
+  return text +
+         "\nThe usual verbs are list, show, send, add, set, remove and approve. Examples:\n"
+         "  settlectl settlement send orders.csv\n"
+         "  settlectl payout --help               the verbs of a noun\n"
+         "  settlectl --help-all                  all options, exit codes and commands\n";
+}
+
+std::string first_example(const CLI::App& command) {
+  const auto lines = CLI::detail::split(command.get_footer(), '\n');
+  return lines.size() > 1 && !lines[1].ends_with('\\') ? lines[1] + '\n' : "";
+}
+
+class HelpPages : public CLI::Formatter {
+ public:
+  std::string make_help(const CLI::App* app, std::string name, CLI::AppFormatMode mode) const override {
+    if (!app->get_parent()) return first_screen();
+    return Formatter::make_help(app, name, mode);
+  }
+
+  std::string make_description(const CLI::App* app) const override {
+    auto text = Formatter::make_description(app);
+    if (!text.empty()) text[0] = static_cast<char>(std::toupper(text[0]));
+    return text;
+  }
+
+  std::string make_positionals(const CLI::App* app) const override {
+    auto text = Formatter::make_positionals(app);
+    // The options of a noun are those of its list.
+    if (app->get_name() != "list") return text;
+    const auto* noun = app->get_parent();
+    const auto filters =
+        noun->get_options([&](const CLI::Option* one) { return one != noun->get_help_ptr(); });
+    return filters.empty() ? text : text + make_group("Filters", false, filters);
+  }
+
+  std::string make_footer(const CLI::App* app) const override {
+    if (!app->get_footer().empty()) return Formatter::make_footer(app);
+    std::string text = "Examples:\n";
+    for (const auto* verb : commands_below(*app)) text += first_example(*verb);
+    return text;
+  }
+};
+}  // namespace
+
+void add_nouns(CLI::App& app) {
+  app.formatter(std::make_shared<HelpPages>())->get_formatter()->label("SUBCOMMAND", "VERB");
+  app.group("Verbs");
+  for (const Noun& noun : nouns) {
+    auto* added = command(app, noun.name, noun.what);
+    if (noun.group != group_without_verbs) added->require_subcommand(1);
+  }
+}
+
+std::string whole_help(const CLI::App& app) {
+  auto text =
+      "Finds the server by SETTLED_URL and SETTLED_API_KEY, else by endpoint.json of the data folder.\n" +
+      CLI::Formatter().make_groups(&app, CLI::AppFormatMode::Normal) + '\n' + exit_codes + "\nCommands:\n";
+  for (std::vector left{&app}; !left.empty();) {
+    const auto* one = left.back();
+    left.pop_back();
+    const auto below = commands_below(*one);
+    left.insert(left.end(), below.rbegin(), below.rend());
+    if (one != &app) text += fmt::format("  {:<40}  {}\n", full_name(*one), one->get_description());
+  }
+  return text;
+}
+}  // namespace settled::ctl

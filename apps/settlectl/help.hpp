@@ -1,0 +1,16 @@
+// The nouns of settlectl in their groups, and the help that shows them.
+#pragma once
+#include <string>
+
+namespace CLI {
+class App;
+}
+
+namespace settled::ctl {
+
+/// Before any command is added.
+void add_nouns(CLI::App& app);
+/// The options of the whole program, its exit codes, and a line for each command.
+std::string whole_help(const CLI::App& app);
+
+}  // namespace settled::ctl
