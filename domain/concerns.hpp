@@ -53,7 +53,7 @@ struct ConcernRow {
   ConcernKind kind;
   std::string_view name;
   Urgency severity;
-  std::string_view section;  // of docs/runbook.md
+  std::string_view section;  // of docs/operate/runbook.md
   Text title, remedy;
 };
 std::span<const ConcernRow> concern_rows();

@@ -1,4 +1,4 @@
-// Foresees when an account of ours at a bank or an operator runs dry (docs/liquidity.md). It is an estimate,
+// Foresees when an account of ours at a bank or an operator runs dry (docs/guides/reconciliation.md). It is an estimate,
 // and moves no money.
 #pragma once
 #include "domain/account.hpp"

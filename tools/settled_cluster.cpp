@@ -41,7 +41,7 @@ void run_until_a_signal(const fs::path& folder, const sigset_t& ends) {
 
 int main(int argc, char**) try {
   if (argc > 1) {
-    std::fputs("settled-cluster takes no arguments. See docs/cluster.md.\n", stderr);
+    std::fputs("settled-cluster takes no arguments. See docs/operate/cluster.md.\n", stderr);
     return EX_USAGE;
   }
   sigset_t ends;

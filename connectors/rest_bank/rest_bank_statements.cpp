@@ -1,4 +1,4 @@
-// The two calls about statements (docs/rest-bank.md).
+// The two calls about statements (docs/reference/connectors.md).
 #include "connectors/rest_bank/bank_answer.hpp"
 #include "connectors/rest_bank/rest_bank_line.hpp"
 #include "security/hmac.hpp"

@@ -1,4 +1,4 @@
-// Files over HTTPS. docs/bank-files.md has the four calls.
+// Files over HTTPS. docs/reference/bank-files.md has the four calls.
 #include "connectors/failed_call.hpp"
 #include "connectors/http_client.hpp"
 #include "connectors/transports/file_transport.hpp"

@@ -1,4 +1,4 @@
-// The public API as the console uses it. docs/api.md describes it.
+// The public API as the console uses it. docs/reference/api.md describes it.
 import { signal } from "@preact/signals";
 // `./dev lint` makes this file of /openapi.json. The build needs no types.
 import type { components } from "./openapi";

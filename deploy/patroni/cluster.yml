@@ -1,5 +1,5 @@
 # What all three members of settled's PostgreSQL share. Put it into a folder beside a member.yml, and run `patroni FOLDER`.
-# docs/cluster.md shows a member.yml. Its values win over these.
+# docs/operate/cluster.md shows a member.yml. Its values win over these.
 scope: settled
 # A primary that cannot renew its key resets its machine before another one is promoted.
 watchdog: {mode: required}

@@ -1,11 +1,11 @@
-# Alerts of settled, for Prometheus 2.42 and later. docs/operations.md, "Alerts", says how to install them.
+# Alerts of settled, for Prometheus 2.42 and later. docs/operate/monitoring.md, "Alerts", says how to install them.
 #
 # severity: "page" wakes a person. "ticket" waits until the morning.
 #
 # Each alert has these annotations:
 #   summary, summary_fr   what is wrong, in English and in French
 #   console               the view of the console that shows it. The external label `settled_url` is its address
-#   runbook               what to do. docs/runbook.fr.md has the same sections in French
+#   runbook               what to do. docs/fr/runbook.md has the same sections in French
 #
 # `promtool test rules alerts_test.yml` tests them. tests/tree/monitoring_test.cpp checks that each metric, view and
 # section exists.
@@ -21,7 +21,7 @@ groups:
           summary: "A person is needed at once: {{ $labels.kind }}. settlectl status has the cause and the remedy."
           summary_fr: "Il faut quelqu'un immédiatement : {{ $labels.kind }}. settlectl status donne la cause et le remède."
           console: "{{ $externalLabels.settled_url }}/console/todo"
-          runbook: docs/runbook.md#first
+          runbook: docs/operate/runbook.md#first
 
       - alert: SettledConcernWaits
         expr: settled_concerns{severity="attention",kind!~"connector|in_doubt"} > 0
@@ -31,7 +31,7 @@ groups:
           summary: "This has waited for a person for an hour: {{ $labels.kind }}. settlectl status has the cause and the remedy."
           summary_fr: "Ceci attend quelqu'un depuis une heure : {{ $labels.kind }}. settlectl status donne la cause et le remède."
           console: "{{ $externalLabels.settled_url }}/console/todo"
-          runbook: docs/runbook.md#first
+          runbook: docs/operate/runbook.md#first
 
       - alert: SettledConcernLasts
         expr: settled_concerns{severity="notice",kind!~"renewal|delivery"} > 0
@@ -41,7 +41,7 @@ groups:
           summary: "This has lasted for four hours: {{ $labels.kind }}. settlectl status has the cause and the remedy."
           summary_fr: "Ceci dure depuis quatre heures : {{ $labels.kind }}. settlectl status donne la cause et le remède."
           console: "{{ $externalLabels.settled_url }}/console/todo"
-          runbook: docs/runbook.md#first
+          runbook: docs/operate/runbook.md#first
 
   - name: settled-money
     rules:
@@ -52,7 +52,7 @@ groups:
           summary: No payment is sent. The books are not right, or they could not be checked.
           summary_fr: Aucun paiement ne part. Les comptes ne sont pas justes, ou n'ont pas pu être vérifiés.
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#books
+          runbook: docs/operate/runbook.md#books
 
       - alert: SettledBooksWrong
         expr: settled_invariant_violations > 0
@@ -61,7 +61,7 @@ groups:
           summary: "The books break the rule {{ $labels.name }}, {{ $value }} times. No payment is sent."
           summary_fr: "Les comptes enfreignent la règle {{ $labels.name }}, {{ $value }} fois. Aucun paiement ne part."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#books
+          runbook: docs/operate/runbook.md#books
 
       # A check of large books takes long, and the next one then comes later.
       - alert: SettledBooksNotChecked
@@ -71,7 +71,7 @@ groups:
           summary: "The books were last checked {{ $value | humanizeDuration }} ago."
           summary_fr: "La dernière vérification des comptes date de {{ $value | humanizeDuration }}."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#books
+          runbook: docs/operate/runbook.md#books
 
       - alert: SettledMoneyInDoubt
         expr: settled_unknown > 0
@@ -81,7 +81,7 @@ groups:
           summary: "{{ $value }} payments over {{ $labels.rail }} are in doubt. The bank may have made them: do not send them again."
           summary_fr: "{{ $value }} paiements via {{ $labels.rail }} sont en doute. La banque les a peut-être exécutés : ne les renvoyez pas."
           console: "{{ $externalLabels.settled_url }}/console/doubt?connector={{ $labels.rail }}"
-          runbook: docs/runbook.md#bank-silent
+          runbook: docs/operate/runbook.md#bank-silent
 
       # Below settlement.unknown_limit_s, which is 3,600 s by default.
       - alert: SettledDoubtNeedsPeople
@@ -91,7 +91,7 @@ groups:
           summary: "A payment has been in doubt for {{ $value | humanizeDuration }}. After one hour, two people must decide."
           summary_fr: "Un paiement est en doute depuis {{ $value | humanizeDuration }}. Après une heure, deux personnes doivent décider."
           console: "{{ $externalLabels.settled_url }}/console/doubt"
-          runbook: docs/runbook.md#bank-silent
+          runbook: docs/operate/runbook.md#bank-silent
 
       - alert: SettledMoneyNeedsPeople
         expr: settled_open_breaks{kind=~"stuck_in_transit|late_success|late_refusal|contradiction|no_verdict|payer_owes"} > 0
@@ -100,7 +100,7 @@ groups:
           summary: "Open breaks of the kind {{ $labels.kind }}: {{ $value }}. Money is stuck, or the books and a bank disagree."
           summary_fr: "Écarts ouverts de la sorte {{ $labels.kind }} : {{ $value }}. De l'argent est bloqué, ou les comptes et une banque ne sont pas d'accord."
           console: "{{ $externalLabels.settled_url }}/console/breaks"
-          runbook: docs/runbook.md#breaks
+          runbook: docs/operate/runbook.md#breaks
 
       - alert: SettledStatementsUnmatched
         expr: settled_statement_unmatched_ratio > 0.01
@@ -110,7 +110,7 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the lines of the statements of {{ $labels.bank_profile }} match nothing in our books."
           summary_fr: "{{ $value | humanizePercentage }} des lignes des relevés de {{ $labels.bank_profile }} ne correspondent à rien dans nos livres."
           console: "{{ $externalLabels.settled_url }}/console/statements"
-          runbook: docs/runbook.md#statements
+          runbook: docs/operate/runbook.md#statements
 
       - alert: SettledPaymentsWillFail
         expr: increase(settled_failures_ahead_total[10m]) > 0
@@ -119,7 +119,7 @@ groups:
           summary: "Payments will fail soon unless {{ $labels.rail }} takes them. They have not been sent."
           summary_fr: "Des paiements vont bientôt échouer si {{ $labels.rail }} ne les prend pas. Ils ne sont pas partis."
           console: "{{ $externalLabels.settled_url }}/console/waiting?connector={{ $labels.rail }}"
-          runbook: docs/runbook.md#bank-silent
+          runbook: docs/operate/runbook.md#bank-silent
 
       - alert: SettledPaymentsWait
         expr: settled_waiting_for_rail > 0 unless settled_held == 1
@@ -129,7 +129,7 @@ groups:
           summary: "{{ $value }} payments have waited for {{ $labels.rail }} for 15 minutes. Their money is reserved."
           summary_fr: "{{ $value }} paiements attendent {{ $labels.rail }} depuis 15 minutes. Leur argent est réservé."
           console: "{{ $externalLabels.settled_url }}/console/waiting?connector={{ $labels.rail }}"
-          runbook: docs/runbook.md#bank-slow
+          runbook: docs/operate/runbook.md#bank-slow
 
       # Orders without reserved money. The limit is settlement.max_waiting, which is 100,000 by default.
       - alert: SettledOrdersWait
@@ -139,7 +139,7 @@ groups:
           summary: "{{ $value }} orders wait for a window, for funds or for a person. From 100,000 on, orders are refused."
           summary_fr: "{{ $value }} ordres attendent une session, des fonds ou une personne. À partir de 100 000, les ordres sont refusés."
           console: "{{ $externalLabels.settled_url }}/console/waiting"
-          runbook: docs/runbook.md#tuning
+          runbook: docs/operate/runbook.md#tuning
 
   - name: settled-banks
     rules:
@@ -152,7 +152,7 @@ groups:
           summary: "{{ $labels.connector }} does not answer. Payments to it are paused, and their money stays reserved."
           summary_fr: "{{ $labels.connector }} ne répond pas. Ses paiements sont suspendus, et leur argent reste réservé."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
-          runbook: docs/runbook.md#bank-silent
+          runbook: docs/operate/runbook.md#bank-silent
 
       # The target is fewer than 5 a day.
       - alert: SettledBreakerTrips
@@ -162,7 +162,7 @@ groups:
           summary: "{{ $labels.connector }} stopped answering {{ $value | printf \"%.0f\" }} times in 24 hours."
           summary_fr: "{{ $labels.connector }} a cessé de répondre {{ $value | printf \"%.0f\" }} fois en 24 heures."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
-          runbook: docs/runbook.md#bank-slow
+          runbook: docs/operate/runbook.md#bank-slow
 
       - alert: SettledRunsDry
         expr: settled_liquidity_to_add > 0
@@ -172,7 +172,7 @@ groups:
           summary: "Our account at {{ $labels.bank }} will run dry. Add {{ $value | humanize }} {{ $labels.currency }} within two hours."
           summary_fr: "Notre compte chez {{ $labels.bank }} va être à sec. Ajoutez {{ $value | humanize }} {{ $labels.currency }} dans les deux heures."
           console: "{{ $externalLabels.settled_url }}/console/liquidity"
-          runbook: docs/runbook.md#runs-dry
+          runbook: docs/operate/runbook.md#runs-dry
 
       - alert: SettledBankSlow
         expr: molam_bank_connector_latency_seconds{quantile="0.95"} > 5
@@ -182,7 +182,7 @@ groups:
           summary: "{{ $labels.connector }} needs more than {{ $value | humanizeDuration }} for 5 of 100 answers."
           summary_fr: "{{ $labels.connector }} met plus de {{ $value | humanizeDuration }} pour 5 réponses sur 100."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
-          runbook: docs/runbook.md#bank-slow
+          runbook: docs/operate/runbook.md#bank-slow
 
       - alert: SettledBankFails
         expr: >
@@ -194,7 +194,7 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.connector }} get no clear answer."
           summary_fr: "{{ $value | humanizePercentage }} des appels à {{ $labels.connector }} n'ont pas de réponse claire."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
-          runbook: docs/runbook.md#bank-wrong
+          runbook: docs/operate/runbook.md#bank-wrong
 
       - alert: SettledRailFull
         expr: settled_room == 0
@@ -204,7 +204,7 @@ groups:
           summary: "{{ $labels.rail }} has too many payments on their way. New orders for it are refused."
           summary_fr: "{{ $labels.rail }} a trop de paiements en route. Ses nouveaux ordres sont refusés."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.rail }}"
-          runbook: docs/runbook.md#bank-slow
+          runbook: docs/operate/runbook.md#bank-slow
 
       - alert: SettledOperatorRefuses
         expr: |
@@ -217,7 +217,7 @@ groups:
           summary: "More than half of the payments over {{ $labels.operator }} fail."
           summary_fr: "Plus de la moitié des paiements via {{ $labels.operator }} échouent."
           console: "{{ $externalLabels.settled_url }}/console/wallets"
-          runbook: docs/runbook.md#bank-wrong
+          runbook: docs/operate/runbook.md#bank-wrong
 
       - alert: SettledFloatRunsOut
         expr: predict_linear(nostro_balance{bank=~".+-.+"}[1h], 2 * 3600) < 0
@@ -227,7 +227,7 @@ groups:
           summary: "At this rate, our {{ $labels.currency }} at {{ $labels.bank }} are used up within two hours. Send money there."
           summary_fr: "À ce rythme, nos {{ $labels.currency }} chez {{ $labels.bank }} seront épuisés d'ici deux heures. Approvisionnez ce compte."
           console: "{{ $externalLabels.settled_url }}/console/wallets"
-          runbook: docs/runbook.md#connect
+          runbook: docs/operate/runbook.md#connect
 
       - alert: SettledHoldForgotten
         expr: settled_held == 1
@@ -237,7 +237,7 @@ groups:
           summary: "People have held {{ $labels.rail }} for 4 hours. Its payments wait until somebody releases it."
           summary_fr: "{{ $labels.rail }} est bloqué par des personnes depuis 4 heures. Ses paiements attendent le déblocage."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.rail }}"
-          runbook: docs/runbook.md#bank-silent
+          runbook: docs/operate/runbook.md#bank-silent
 
   - name: settled-service
     rules:
@@ -249,7 +249,7 @@ groups:
           summary: settled does not answer. No order is taken, and no payment is sent.
           summary_fr: settled ne répond pas. Aucun ordre n'est pris, et aucun paiement ne part.
           console: "{{ $externalLabels.settled_url }}/console"
-          runbook: docs/runbook.md#down
+          runbook: docs/operate/runbook.md#down
 
       - alert: SettledNotReady
         expr: settled_ready == 0
@@ -259,7 +259,7 @@ groups:
           summary: settled has started, but it still asks the banks about payments from before. It takes no orders yet.
           summary_fr: settled a démarré, mais il interroge encore les banques sur des paiements d'avant. Il ne prend pas encore d'ordres.
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#down
+          runbook: docs/operate/runbook.md#down
 
       - alert: SettledDatabaseAway
         expr: settled_database_up == 0 or max without (kind, severity) (settled_concerns{kind="database"}) > 0
@@ -269,7 +269,7 @@ groups:
           summary: The database does not answer. Orders wait, and after 10 s they are refused.
           summary_fr: La base de données ne répond pas. Les ordres attendent, et après 10 s ils sont refusés.
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#database
+          runbook: docs/operate/runbook.md#database
 
       - alert: SettledDiskFull
         expr: settled_disk_free_bytes / settled_disk_size_bytes < 0.05
@@ -278,7 +278,7 @@ groups:
           summary: "The disk with the data folder has {{ $value | humanizePercentage }} left. Without room, no order can be recorded."
           summary_fr: "Il reste {{ $value | humanizePercentage }} du disque des données. Sans place, aucun ordre ne peut être enregistré."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#disk
+          runbook: docs/operate/runbook.md#disk
 
       - alert: SettledDiskFilling
         expr: predict_linear(settled_disk_free_bytes[6h], 86400) < 0 or settled_disk_free_bytes / settled_disk_size_bytes < 0.15
@@ -288,7 +288,7 @@ groups:
           summary: The disk with the data folder has little room left, or at this rate it will be full within a day.
           summary_fr: Il reste peu de place sur le disque des données, ou à ce rythme il sera plein en moins d'un jour.
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#disk
+          runbook: docs/operate/runbook.md#disk
 
       - alert: SettledCertificateEnds
         expr: settled_certificate_expiry_timestamp_seconds - time() < 14 * 86400
@@ -297,7 +297,7 @@ groups:
           summary: The certificate of the port ends within 14 days. Renew it.
           summary_fr: Le certificat du port expire dans moins de 14 jours. Renouvelez-le.
           console: "{{ $externalLabels.settled_url }}/console"
-          runbook: docs/runbook.md#secrets
+          runbook: docs/operate/runbook.md#secrets
 
       - alert: SettledCertificateEndsNow
         expr: settled_certificate_expiry_timestamp_seconds - time() < 2 * 86400
@@ -306,7 +306,7 @@ groups:
           summary: The certificate of the port ends within two days. After that, no client can connect.
           summary_fr: Le certificat du port expire dans moins de deux jours. Ensuite, aucun client ne pourra se connecter.
           console: "{{ $externalLabels.settled_url }}/console"
-          runbook: docs/runbook.md#secrets
+          runbook: docs/operate/runbook.md#secrets
 
       - alert: SettledSecretOld
         expr: settled_secret_age_seconds >= 90 * 86400
@@ -315,7 +315,7 @@ groups:
           summary: "{{ $labels.connector }}: {{ $labels.setting }} is 90 days old. Rotate it."
           summary_fr: "{{ $labels.connector }} : {{ $labels.setting }} a 90 jours. Changez-le."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
-          runbook: docs/runbook.md#secrets
+          runbook: docs/operate/runbook.md#secrets
 
       - alert: SettledConnectorCertificateEnds
         expr: settled_connector_certificate_expiry_timestamp_seconds - time() < 14 * 86400
@@ -324,7 +324,7 @@ groups:
           summary: "{{ $labels.connector }}: {{ $labels.setting }} ends within 14 days. Renew it."
           summary_fr: "{{ $labels.connector }} : {{ $labels.setting }} expire dans moins de 14 jours. Renouvelez-le."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
-          runbook: docs/runbook.md#secrets
+          runbook: docs/operate/runbook.md#secrets
 
       - alert: SettledSecretsUnreadable
         expr: settled_secrets_readable == 0
@@ -334,7 +334,7 @@ groups:
           summary: "A secret cannot be read. Payments go on only while its copy in memory is valid."
           summary_fr: "Un secret est illisible. Les paiements ne continuent que tant que sa copie en mémoire est valable."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
-          runbook: docs/runbook.md#secrets
+          runbook: docs/operate/runbook.md#secrets
 
       - alert: SettledHistoryFailing
         expr: settled_job_failing{name=~"history|archive"} == 1
@@ -344,7 +344,7 @@ groups:
           summary: "The job {{ $labels.name }} fails. A seal or a file of the archive may have been changed."
           summary_fr: "La tâche {{ $labels.name }} échoue. Un sceau ou un fichier d'archive a peut-être été modifié."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#history
+          runbook: docs/operate/runbook.md#history
 
       - alert: SettledNatsFailing
         expr: settled_nats_failing == 1
@@ -354,7 +354,7 @@ groups:
           summary: "Events do not reach NATS. They wait, and payments go on."
           summary_fr: "Les événements n'arrivent pas à NATS. Ils attendent, et les paiements continuent."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
-          runbook: docs/runbook.md#nats
+          runbook: docs/operate/runbook.md#nats
 
       - alert: SettledConnectorNotSetUp
         expr: settled_connectors_not_set_up > 0
@@ -364,7 +364,7 @@ groups:
           summary: "A connector cannot use its newest settings or secrets."
           summary_fr: "Un connecteur ne peut pas utiliser ses derniers réglages ou secrets."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
-          runbook: docs/runbook.md#secrets
+          runbook: docs/operate/runbook.md#secrets
 
       - alert: SettledCommitsSlow
         expr: histogram_quantile(0.95, sum by (instance, le) (rate(settled_commit_seconds_bucket[5m]))) > 0.25
@@ -374,7 +374,7 @@ groups:
           summary: "The database needs {{ $value | humanizeDuration }} to record orders. Normal is less than 20 ms."
           summary_fr: "La base de données met {{ $value | humanizeDuration }} pour enregistrer des ordres. La normale est moins de 20 ms."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#tuning
+          runbook: docs/operate/runbook.md#tuning
 
       - alert: SettledOverloaded
         expr: rate(settled_shed_total[5m]) > 0
@@ -384,7 +384,7 @@ groups:
           summary: "{{ $value | printf \"%.1f\" }} requests a second are refused for lack of room (503). Clients must send them again."
           summary_fr: "{{ $value | printf \"%.1f\" }} requêtes par seconde sont refusées faute de place (503). Les clients doivent les renvoyer."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#tuning
+          runbook: docs/operate/runbook.md#tuning
 
       - alert: SettledPartRestarts
         expr: increase(settled_restarts_total[15m]) > 3
@@ -393,7 +393,7 @@ groups:
           summary: "{{ $labels.actor }} has failed {{ $value | printf \"%.0f\" }} times in 15 minutes, and was started again."
           summary_fr: "{{ $labels.actor }} a échoué {{ $value | printf \"%.0f\" }} fois en 15 minutes, et a été relancé."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#down
+          runbook: docs/operate/runbook.md#down
 
       - alert: SettledRestarts
         expr: changes(process_start_time_seconds{job="settled"}[1h]) > 2
@@ -402,7 +402,7 @@ groups:
           summary: "settled has started {{ $value }} times within an hour."
           summary_fr: "settled a démarré {{ $value }} fois en une heure."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#down
+          runbook: docs/operate/runbook.md#down
 
   # The target: settled takes orders for 99.9 % of the time, which allows 43 minutes a month without it.
   - name: settled-uptime
@@ -422,7 +422,7 @@ groups:
           summary: "settled was away for {{ $value | humanizePercentage }} of the last hour. The target is 0.1 % of a month."
           summary_fr: "settled était absent pendant {{ $value | humanizePercentage }} de la dernière heure. L'objectif est 0,1 % d'un mois."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#down
+          runbook: docs/operate/runbook.md#down
 
       # At this rate, they are over in ten days.
       - alert: SettledUptimeSlow
@@ -432,7 +432,7 @@ groups:
           summary: "settled was away for {{ $value | humanizePercentage }} of the last 24 hours. The target is 0.1 % of a month."
           summary_fr: "settled était absent pendant {{ $value | humanizePercentage }} des dernières 24 heures. L'objectif est 0,1 % d'un mois."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#down
+          runbook: docs/operate/runbook.md#down
 
   - name: settled-cluster
     rules:
@@ -451,7 +451,7 @@ groups:
           summary: No node owns the ledger. No order is taken, and no payment is sent.
           summary_fr: Aucun nœud ne détient le grand livre. Aucun ordre n'est pris, et aucun paiement ne part.
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#cluster
+          runbook: docs/operate/runbook.md#cluster
 
       - alert: SettledNoStandby
         expr: max by (job) (settled_cluster_standbys and settled_cluster_owner == 1) == 0
@@ -461,7 +461,7 @@ groups:
           summary: No node could take over if the owner is lost.
           summary_fr: Aucun nœud ne pourrait prendre le relais si le propriétaire est perdu.
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#cluster
+          runbook: docs/operate/runbook.md#cluster
 
       - alert: SettledNodeUnfit
         expr: >
@@ -473,7 +473,7 @@ groups:
           summary: "The node {{ $labels.instance }} is away, cut off, or not fit to take over."
           summary_fr: "Le nœud {{ $labels.instance }} est absent, isolé, ou inapte à prendre le relais."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#cluster
+          runbook: docs/operate/runbook.md#cluster
 
       - alert: SettledNoReplica
         expr: max by (job) (settled_cluster_lacks_replica) == 1
@@ -483,7 +483,7 @@ groups:
           summary: PostgreSQL has no standby. No order is acknowledged until it has one.
           summary_fr: PostgreSQL n'a pas de réplique. Aucun ordre n'est acquitté tant qu'il n'en a pas.
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#cluster
+          runbook: docs/operate/runbook.md#cluster
 
       - alert: SettledReplicationLag
         expr: max by (job) (settled_cluster_replication_lag_seconds) > 30
@@ -493,7 +493,7 @@ groups:
           summary: "A standby of PostgreSQL is {{ $value | humanizeDuration }} behind. A failover would wait for it."
           summary_fr: "Une réplique de PostgreSQL a {{ $value | humanizeDuration }} de retard. Une bascule devrait l'attendre."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#cluster
+          runbook: docs/operate/runbook.md#cluster
 
       - alert: SettledNodeCertificateEnds
         expr: (settled_cluster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
@@ -502,4 +502,4 @@ groups:
           summary: "The certificate that {{ $labels.instance }} shows to other nodes ends within 14 days. Renew it."
           summary_fr: "Le certificat que {{ $labels.instance }} montre aux autres nœuds expire sous 14 jours. Renouvelez-le."
           console: "{{ $externalLabels.settled_url }}/console/books"
-          runbook: docs/runbook.md#cluster
+          runbook: docs/operate/runbook.md#cluster

@@ -73,7 +73,7 @@ tests:
               summary: '209 payments over DAKAR are in doubt. The bank may have made them: do not send them again.'
               summary_fr: '209 paiements via DAKAR sont en doute. La banque les a peut-être exécutés : ne les renvoyez pas.'
               console: https://settled.example/console/doubt?connector=DAKAR
-              runbook: docs/runbook.md#bank-silent
+              runbook: docs/operate/runbook.md#bank-silent
 
   - name: Orders of a held bank wait without an alert, until the hold seems forgotten
     interval: 1m

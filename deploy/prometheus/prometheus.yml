@@ -1,4 +1,4 @@
-# For compose.yaml. docs/operations.md has the form for production.
+# For compose.yaml. docs/operate/monitoring.md has the form for production.
 global:
   scrape_interval: 15s
   external_labels: {settled_url: "http://127.0.0.1:8086"}

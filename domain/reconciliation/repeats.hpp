@@ -1,6 +1,6 @@
 // One line or two? A bank tells of one booking several times: in an advice, during the day, in the statement,
 // and in exports whose periods overlap. But round amounts are the rule, so amount and day prove nothing.
-// docs/reconciliation.md has the rules for users.
+// docs/guides/reconciliation.md has the rules for users.
 #pragma once
 #include "domain/reconciliation/open_items.hpp"
 

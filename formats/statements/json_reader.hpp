@@ -1,4 +1,4 @@
-// A statement as the JSON of docs/rest-bank.md.
+// A statement as the JSON of docs/reference/connectors.md.
 #pragma once
 #include "formats/statements/statement_builder.hpp"
 

@@ -1,4 +1,4 @@
-// Reads a file of bank statements in any of its formats, with little memory. docs/statements.md has the rules
+// Reads a file of bank statements in any of its formats, with little memory. docs/reference/statements.md has the rules
 // for users.
 #pragma once
 #include "domain/bulk/file_bytes.hpp"

@@ -99,7 +99,7 @@ Quarantine BooksSeen::quarantine_of(const std::string& sign, std::int64_t last_e
           ". It looks like a restored backup. Lost is all that was recorded " + period +
           ": orders, fundings, accounts, decisions, settings, and new or revoked keys. Banks are asked "
           "about everything in flight; nothing is sent. Import the banks' statements: each payment that the "
-          "books have lost becomes a break unknown_to_us (docs/runbook.md). Then start with "
+          "books have lost becomes a break unknown_to_us (docs/operate/runbook.md). Then start with "
           "--lift-quarantine " +
           number + ".",
       .number_was_set = lift_ == name};

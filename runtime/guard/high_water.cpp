@@ -84,7 +84,7 @@ std::optional<Quarantine> HighWater::quarantine() const {
     return Quarantine{.why =
                           "quarantine 0: " + quarantine_file_.string() +
                           " is of an earlier version, or damaged. Nothing is sent. Compare with the banks' "
-                          "statements (docs/runbook.md), then start with --lift-quarantine 0."};
+                          "statements (docs/operate/runbook.md), then start with --lift-quarantine 0."};
   quarantine.number_was_set = set == "set";
   quarantine.why.assign(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
   return quarantine;

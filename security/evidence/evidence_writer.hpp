@@ -1,5 +1,5 @@
 // Writes a file of evidence: lines with tabs between their values, and a signature at the end.
-// docs/evidence.md has the format.
+// docs/operate/retention.md has the format.
 #pragma once
 #include "security/digest.hpp"
 #include "security/evidence/hash_tree.hpp"

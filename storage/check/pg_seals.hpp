@@ -1,4 +1,4 @@
-// The periods of the history, and how far the check has proved them (docs/history.md). A period is *closed*
+// The periods of the history, and how far the check has proved them (docs/operate/retention.md). A period is *closed*
 // when its end is recorded, and *sealed* when all rules have held for it. They are numbered from 1, and
 // sealed in this order.
 #pragma once

@@ -1,4 +1,4 @@
-// Moves the oldest month out of the database (docs/archive.md).
+// Moves the oldest month out of the database (docs/operate/retention.md).
 //
 //   1. Choose what must stay: all that later periods, open work or reconciliation need.
 //   2. Export the sealed periods and the other rows, and read each file back.

@@ -716,9 +716,9 @@ BOOST_AUTO_TEST_CASE(every_flag_of_a_key_is_on_the_command_line_and_every_remedy
       if (entry.path().extension() == ".cpp")
         look(entry.path(), {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()});
     }
-  std::ifstream page(root / "docs/configuration.md");
+  std::ifstream page(root / "docs/reference/settings.md");
   for (std::string line; std::getline(page, line);)
-    if (line.starts_with("- Flags: ")) look("docs/configuration.md", line);
+    if (line.starts_with("- Flags: ")) look("docs/reference/settings.md", line);
   BOOST_TEST(found > 10U);  // a pattern that finds nothing would find nothing wrong
 }
 

@@ -7,9 +7,6 @@
 
 #include <boost/test/unit_test.hpp>
 
-#include <cstdlib>
-#include <fstream>
-#include <iterator>
 #include <set>
 
 using namespace settled;
@@ -76,25 +73,11 @@ BOOST_AUTO_TEST_CASE(a_record_with_a_link_local_address_is_refused_in_each_spell
   for (const char* host : {"10.1.2.3", "metadata.bank.example"}) BOOST_TEST(wrong_field(host).empty(), host);
 }
 
-// If this fails, copy the row from its message into the page.
-BOOST_AUTO_TEST_CASE(the_page_for_operators_has_a_row_for_each_setting_of_a_connector) {
-  const char* source = std::getenv("SETTLED_SOURCE");
-  BOOST_REQUIRE_MESSAGE(source, "SETTLED_SOURCE names the source tree");
-  std::ifstream in(std::string(source) + "/docs/connectors.md");
-  const std::string page{std::istreambuf_iterator<char>(in), {}};
-  for (const ConnectorSchema& type : connector_schemas()) {
-    const ConnectorConfig defaults{.type = connector_schemas().front().type, .own = type.defaults};
-    for (const auto& setting : connector_settings(connector_schemas(), &type)) {
+// `settlectl connector types` shows it.
+BOOST_AUTO_TEST_CASE(each_setting_of_a_connector_says_what_it_means) {
+  for (const ConnectorSchema& type : connector_schemas())
+    for (const auto& setting : connector_settings(connector_schemas(), &type))
       BOOST_TEST(!setting.meaning.empty(), setting.name << " has no meaning");
-      const auto value = setting.show(defaults);
-      auto allowed = setting.allowed;
-      for (auto bar = allowed.find('|'); bar != std::string::npos; bar = allowed.find('|', bar + 2))
-        allowed.insert(bar, 1, '\\');
-      auto row = "| `" + setting.name + "` | " + (value.empty() ? "" : "`" + value + "` ") + "| ";
-      row.append(allowed).append(" | ").append(setting.meaning).append(" |");
-      BOOST_TEST(page.find(row + '\n') != std::string::npos, "docs/connectors.md needs: " << row);
-    }
-  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

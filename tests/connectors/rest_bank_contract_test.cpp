@@ -25,7 +25,7 @@ std::ifstream published(const std::string& name) {
 
 struct Contract {
   using Json = nlohmann::json;
-  Json document = Json::parse(published("rest-bank.openapi.json"));
+  Json document = Json::parse(published("reference/rest-bank.openapi.json"));
   tests::TempDir dir;
   sandbox::Server bank{{.data_dir = dir.path(), .key = "secret"}};
   HttpClient client{{.http_to_loopback = true}};
@@ -60,7 +60,7 @@ struct Contract {
 
 BOOST_AUTO_TEST_CASE(the_test_vectors_are_what_we_sign) {
   const std::regex vector(R"(\| `(GET|POST)` \| `(\S+)` \| `(\w+)` \| (?:`(.+)` )?\| `(\w{64})` \|)");
-  auto page = published("rest-bank.md");
+  auto page = published("reference/connectors.md");
   int vectors = 0;
   for (std::string line; std::getline(page, line);)
     if (std::smatch row; std::regex_match(line, row, vector)) {

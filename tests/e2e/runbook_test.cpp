@@ -1,4 +1,4 @@
-// Runs every command of docs/runbook.md, in the situation of its section. The French page has the same
+// Runs every command of docs/operate/runbook.md, in the situation of its section. The French page has the same
 // commands.
 //
 // Of a block "```sh", each line is a command. "```sh no-test" is left out, and a block with another name is
@@ -182,7 +182,7 @@ class Duty {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(both_languages_have_the_same_commands_in_the_same_order) {
-  const auto english = blocks_of("runbook.md"), french = blocks_of("runbook.fr.md");
+  const auto english = blocks_of("operate/runbook.md"), french = blocks_of("fr/runbook.md");
   BOOST_REQUIRE(english.size() == french.size());
   for (std::size_t n = 0; n < english.size(); ++n) {
     BOOST_TEST(english[n].section == french[n].section);
@@ -200,7 +200,7 @@ BOOST_AUTO_TEST_CASE(each_command_does_what_the_runbook_needs) {
   Duty duty;
   int run = 0, left_out = 0;
   std::string section;
-  for (const Block& block : blocks_of("runbook.md")) {
+  for (const Block& block : blocks_of("operate/runbook.md")) {
     if (section != block.section) duty.prepare(section = block.section);
     if (block.kind != "sh") {
       duty.write(block);

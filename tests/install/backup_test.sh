@@ -142,7 +142,7 @@ test_a_backup_of_a_later_version_is_refused_before_anything_is_written() {
 }
 
 run_runbook() { # the name of a block
-  blocks_of runbook.md "\`\`\`sh $1" | sed "s|/var/backups/pg|$PWD/pg|g; s|TIME|${2:-}|" >steps
+  blocks_of operate/runbook.md "\`\`\`sh $1" | sed "s|/var/backups/pg|$PWD/pg|g; s|TIME|${2:-}|" >steps
   [[ -s steps ]]
   as_postgres env PGDATA="$PWD/pg/data" PGHOST="$PWD/pg" PGPORT="$pg_port" PGUSER=admin PGDATABASE=postgres HOME="$PWD/pg" \
     bash -e steps >>postgres.log 2>&1
@@ -164,7 +164,7 @@ test_the_runbook_restores_the_ledger_to_a_point_in_time() {
 
   run_runbook point-in-time "$moment"
   eventually is_promoted
-  blocks_of runbook.md '```sh mark' >steps
+  blocks_of operate/runbook.md '```sh mark' >steps
   ends_with 0 bash -e steps
   said 'is marked'
   start_development

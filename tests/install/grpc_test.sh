@@ -8,7 +8,7 @@ test_a_client_executes_follows_reads_balances_and_reconciles_as_over_rest() {
   export JWT_SECRET_KEY SETTLED_JWT_ENABLED=true
   start_development
   ends_with 0 settlectl demo
-  blocks_of api/grpc.md '```python' | sed "s/127.0.0.1:50056/$(grpc_address)/" >example.py
+  blocks_of reference/api.md '```python' | sed "s/127.0.0.1:50056/$(grpc_address)/" >example.py
   ends_with 0 python3 example.py
   said COMPLETED
   grpc_client Calls

@@ -2,9 +2,9 @@
 # The guide for merchants, and the command that sets one up.
 
 test_the_commands_of_the_guide_collect_tell_and_refund() {
-  diff <(blocks_of merchants.md '```sh') <(blocks_of fr/merchants.md '```sh')
+  diff <(blocks_of start/merchants.md '```sh') <(blocks_of fr/merchants.md '```sh')
   start_development
-  blocks_of merchants.md '```sh' | sed "s#3000/#$(free_port)/#" >guide.sh
+  blocks_of start/merchants.md '```sh' | sed "s#3000/#$(free_port)/#" >guide.sh
   ends_with 0 bash -e guide.sh
   said '"status":"CONFIRMED"' payment.succeeded '"balance":"20.00"' '"decline":"no_funds"'
 }

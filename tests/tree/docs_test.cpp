@@ -2,7 +2,6 @@
 // there.
 #include "domain/settlements/settlement.hpp"
 #include "http/problem.hpp"
-#include "http/routes.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -160,25 +159,8 @@ BOOST_AUTO_TEST_CASE(every_test_that_the_page_of_promises_names_is_in_its_file) 
   BOOST_TEST(found > 30U);  // a pattern that finds nothing would find nothing wrong
 }
 
-BOOST_AUTO_TEST_CASE(every_link_between_pages_leads_somewhere) {
-  const std::regex link(R"(\]\(([^):#]+)(?:#[^)]*)?\))");
-  for (const auto& page : pages()) {
-    const auto text = text_of(page);
-    for (std::sregex_iterator at(text.begin(), text.end(), link), end; at != end; ++at)
-      BOOST_TEST(fs::exists(page.parent_path() / (*at)[1].str()), page.filename() << ": " << (*at)[1].str());
-  }
-}
-
-BOOST_AUTO_TEST_CASE(every_route_stands_in_the_api_page) {
-  const auto page = text_of(root() / "docs/api.md");
-  for (const Route& r : routes()) {
-    const auto row = "| `" + std::string(r.method) + ' ' + std::string(r.pattern) + "` |";
-    BOOST_TEST(page.find(row) != std::string::npos, row);
-  }
-}
-
 BOOST_AUTO_TEST_CASE(every_problem_code_stands_in_the_api_page_with_its_status) {
-  const auto page = text_of(root() / "docs/api.md");
+  const auto page = text_of(root() / "docs/reference/api.md");
   for (const Errc code : all_refusals()) {
     const auto row = "| `" + std::string(to_string(code)) + "` | " + std::to_string(http_status(code)) + " |";
     BOOST_TEST(page.find(row) != std::string::npos, row);

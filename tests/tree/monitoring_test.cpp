@@ -64,19 +64,19 @@ BOOST_AUTO_TEST_CASE(each_metric_that_an_alert_or_the_dashboard_names_exists) {
 }
 
 BOOST_AUTO_TEST_CASE(each_metric_stands_in_the_operations_page) {
-  const auto page = text_of("docs/operations.md");
+  const auto page = text_of("docs/operate/monitoring.md");
   for (const auto& name : metrics()) BOOST_TEST(page.find('`' + name + '`') != std::string::npos, name);
 }
 
 BOOST_AUTO_TEST_CASE(each_alert_speaks_two_languages_and_leads_to_a_view_and_to_a_section_of_the_runbook) {
   const auto views = text_of("console/src/frame/views.ts");
-  const auto english = text_of("docs/runbook.md"), french = text_of("docs/runbook.fr.md");
+  const auto english = text_of("docs/operate/runbook.md"), french = text_of("docs/fr/runbook.md");
   for (const auto& alert : alerts()) {
     const auto name = alert.substr(0, alert.find('\n'));
     for (const char* part : {"severity: ", " summary: ", " summary_fr: "})
       BOOST_TEST(alert.find(part) != std::string::npos, name << " has no" << part);
     const auto view = found(alert, R"re(settled_url \}\}/console/?(\w*))re");
-    const auto section = found(alert, R"re(runbook: docs/runbook\.md#([\w-]+))re");
+    const auto section = found(alert, R"re(runbook: docs/operate/runbook\.md#([\w-]+))re");
     BOOST_REQUIRE_MESSAGE(view.size() == 1U && section.size() == 1U, name);
     BOOST_TEST((view.begin()->empty() || views.find(' ' + *view.begin() + ": ") != std::string::npos),
                name << ": the console has no view " << *view.begin());
@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(each_alert_speaks_two_languages_and_leads_to_a_view_and_to_
 }
 
 BOOST_AUTO_TEST_CASE(each_kind_of_concern_has_its_row_in_the_manual_and_its_section_in_both_runbooks) {
-  const auto page = text_of("docs/concerns.md");
+  const auto page = text_of("docs/operate/monitoring.md");
   std::string with_own_alert = "|";
   for (const auto& kinds : found(text_of("deploy/prometheus/alerts.yml"), R"re(kind!~"([^"]+)")re"))
     with_own_alert += kinds + '|';
@@ -99,7 +99,7 @@ BOOST_AUTO_TEST_CASE(each_kind_of_concern_has_its_row_in_the_manual_and_its_sect
         .append(with_own_alert.find('|' + name + '|') == std::string::npos ? ") | " : ") * | ")
         .append(to_string(row.severity));
     BOOST_TEST(page.find(line) != std::string::npos, line);
-    for (const char* runbook : {"docs/runbook.md", "docs/runbook.fr.md"})
+    for (const char* runbook : {"docs/operate/runbook.md", "docs/fr/runbook.md"})
       BOOST_TEST(text_of(runbook).find("<a id=\"" + section + "\">") != std::string::npos,
                  runbook << " lacks " << section);
   }

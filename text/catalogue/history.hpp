@@ -101,13 +101,13 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "ce nœud n'a pas lu l'ancre dans l'archive, et ne peut donc pas déceler un historique falsifié. Sur le "
      "nœud qui tient le grand livre, lancez `settlectl server job run history`, puis réessayez-y"},
     {"seal_replaced",
-     "seal {number} in the database is not the one that this node has seen. See docs/runbook.md#history",
-     "le sceau {number} de la base n'est pas celui que ce nœud a vu. Voir docs/runbook.fr.md#history"},
+     "seal {number} in the database is not the one that this node has seen. See docs/operate/runbook.md#history",
+     "le sceau {number} de la base n'est pas celui que ce nœud a vu. Voir docs/fr/runbook.md#history"},
     {"archive_not_ours",
      "the database says that seal {number} is archived, and no node has signed that. See "
-     "docs/runbook.md#history",
+     "docs/operate/runbook.md#history",
      "selon la base, le sceau {number} est archivé, et aucun nœud ne l'a signé. Voir "
-     "docs/runbook.fr.md#history"},
+     "docs/fr/runbook.md#history"},
     {"no_evidence_meanwhile", "No evidence is exported: {cause}", "Aucune preuve n'est exportée : {cause}"},
     {"resealed", "The nodes now take the seals of this database, and sign the periods that have none.",
      "Les nœuds acceptent désormais les sceaux de cette base, et signent les périodes qui n'en ont pas."},

@@ -1,4 +1,4 @@
-// Who may call the sandbox's bank, and how the bank signs its answers (docs/rest-bank.md).
+// Who may call the sandbox's bank, and how the bank signs its answers (docs/reference/connectors.md).
 #pragma once
 #include "security/signing/verifier.hpp"
 #include "tools/sandbox/http_server.hpp"

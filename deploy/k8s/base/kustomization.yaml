@@ -1,4 +1,4 @@
-# Apply an overlay, not this folder: kubectl apply -k deploy/k8s/production (docs/kubernetes.md).
+# Apply an overlay, not this folder: kubectl apply -k deploy/k8s/production (docs/operate/cluster.md).
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

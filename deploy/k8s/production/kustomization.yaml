@@ -5,7 +5,7 @@ resources: [../base]
 images:
   - {name: settled, newName: registry.example/settled, newTag: 0.2.0}
 patches:
-  # Each node may become the owner, so each gets what an owner needs (docs/performance.md).
+  # Each node may become the owner, so each gets what an owner needs (docs/reference/performance.md).
   - target: {kind: Deployment}
     patch: |
       - {op: replace, path: /spec/template/spec/topologySpreadConstraints/0/whenUnsatisfiable, value: DoNotSchedule}

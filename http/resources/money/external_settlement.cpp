@@ -1,5 +1,5 @@
 // Settlements of a payment scheme's hub: participants say that they have settled, and people see who is
-// missing. The first two routes have the hub's style of names, in camel case (docs/api/hub.md).
+// missing. The first two routes have the hub's style of names, in camel case (docs/guides/hub.md).
 #include "domain/access/mandate.hpp"
 #include "http/call.hpp"
 #include "http/json/body.hpp"

@@ -1,5 +1,5 @@
 // Payments from and to wallets at operators, such as MTN MoMo: start, follow, cancel and refund them. They
-// have other names and states than settlements (docs/api/wallets.md).
+// have other names and states than settlements (docs/guides/wallets.md).
 #include "text/catalogue/payments.hpp"
 
 #include "api/payments.hpp"

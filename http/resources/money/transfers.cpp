@@ -1,5 +1,5 @@
 // Transfers between wallets: send, refund, look up. They have other names and states
-// than settlements (docs/api/wallets.md).
+// than settlements (docs/guides/wallets.md).
 #include "api/transfers.hpp"
 
 #include "domain/settlements/kinds.hpp"

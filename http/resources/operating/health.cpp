@@ -55,7 +55,7 @@ Task in_short(Call&) {
 void concern_shape(Shape out, const Concern& one, Lang lang) {
   const ConcernRow& row = row_of(one.kind);
   out.named("Concern");
-  out.text("kind", row.name, {.says = "docs/concerns.md lists them. More may come.", .like = "grave_break"});
+  out.text("kind", row.name, {.says = "docs/operate/monitoring.md lists them. More may come.", .like = "grave_break"});
   out.text("severity", to_string(row.severity),
            {.says = "page wakes a person, attention needs one now, and a notice can wait.",
             .one_of = "page|attention|notice"});
@@ -66,7 +66,7 @@ void concern_shape(Shape out, const Concern& one, Lang lang) {
   out.number("count", one.count);
   out.list("sums", one.sums, [&](const Money& sum) { out.money(sum); });
   out.text("remedy", row.remedy.in(lang));
-  out.text("runbook", fmt::format("docs/runbook{}.md#{}", lang == Lang::fr ? ".fr" : "", row.section));
+  out.text("runbook", fmt::format("docs/{}/runbook.md#{}", lang == Lang::fr ? "fr" : "operate", row.section));
 }
 
 void concerns_shape(Shape out, const ConcernList& list, Lang lang) {

@@ -1,4 +1,4 @@
-// The files that we have written for banks, and those that they have sent (docs/bank-files.md).
+// The files that we have written for banks, and those that they have sent (docs/reference/bank-files.md).
 #include "text/catalogue/banks/bank_files.hpp"
 
 #include "http/answers.hpp"

@@ -1,4 +1,4 @@
-// Payouts to accounts at banks, and their dead letters (docs/payouts.md).
+// Payouts to accounts at banks, and their dead letters (docs/guides/payouts.md).
 #include "api/payouts.hpp"
 
 #include "http/answers.hpp"

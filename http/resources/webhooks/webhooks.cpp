@@ -1,4 +1,4 @@
-// Webhooks, their deliveries, and the same events for a client that asks (docs/api/webhooks.md).
+// Webhooks, their deliveries, and the same events for a client that asks (docs/guides/events.md).
 #include "api/webhooks.hpp"
 
 #include "http/call.hpp"

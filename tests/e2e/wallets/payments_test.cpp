@@ -1,5 +1,5 @@
 // Payments from and to wallets at operators, over the real program. The sandbox plays the operators; the last
-// digits of a phone number say what its owner does (docs/sandbox.md).
+// digits of a phone number say what its owner does (docs/reference/sandbox.md).
 #include "tests/e2e/load.hpp"
 #include "tests/e2e/settlectl.hpp"
 #include "tests/sandbox/temp_dir.hpp"

@@ -89,12 +89,12 @@ test_a_host_with_another_key_gets_nothing_until_two_people_pin_it() {
 test_the_layout_of_the_manual_writes_the_file_of_the_manual() {
   begin_payouts
   open_treasury FILASNDA
-  blocks_of bank-files.md '```json' | ends_with 0 settlectl record set file_layout dakar - --reason 'the guide of the bank'
+  blocks_of reference/bank-files.md '```json' | ends_with 0 settlectl record set file_layout dakar - --reason 'the guide of the bank'
   ends_with 0 approve file_layout dakar
   type=ach_file sftp_bank layout=dakar
   payee='A name of more than twenty-four letters' ends_with 65 payout 1
   said beneficiary/name 'room for 24'
   ends_with 0 payout 250000
   eventually slices_are sent
-  sed -E 's/ST[0-9A-Z]{14}/ST0123456789ABCD/; s/\r$//' FILASNDA/files/outbox/* | diff - <(blocks_of bank-files.md '```text')
+  sed -E 's/ST[0-9A-Z]{14}/ST0123456789ABCD/; s/\r$//' FILASNDA/files/outbox/* | diff - <(blocks_of reference/bank-files.md '```text')
 }

@@ -85,7 +85,7 @@ test_a_sort_code_reaches_the_bank_over_swift() {
 
 test_a_layout_without_a_clearing_number_refuses_it_unless_it_only_names_the_bank() {
   begin_payouts
-  blocks_of bank-files.md '```json' | ends_with 0 settlectl record set file_layout dakar - --reason 'the guide of the bank'
+  blocks_of reference/bank-files.md '```json' | ends_with 0 settlectl record set file_layout dakar - --reason 'the guide of the bank'
   ends_with 0 approve file_layout dakar
   type=ach_file file_bank FILASNDA layout=dakar
   listed GB '601613;LONDGB2L;'

@@ -3,7 +3,7 @@ example=$SETTLED_SOURCE/examples/statement-2026-11-20.sta
 
 test_the_example_is_read_without_a_server_as_the_manual_shows_it() {
   ends_with 0 settlectl statement check "$example"
-  said "$(grep '^opening ' "$SETTLED_SOURCE/docs/statements.md")" "Boutique Teranga" "(reversal)" "Errors: 0."
+  said "$(grep '^opening ' "$SETTLED_SOURCE/docs/reference/statements.md")" "Boutique Teranga" "(reversal)" "Errors: 0."
   settlectl statement check <(cat "$example") --json >report.json
   holds '[[s[name] for name in ("currency", "opening", "closing", "balances_agree")] for s in it["statements"]] == [["XOF", "25000000", "28747050", True]] and it["ok"]'
   holds '[e["amount"] for e in it["statements"][0]["entries"]] == ["5000000", "-1250000", "-150000", "150000", "-2950"]'

@@ -1,4 +1,4 @@
-// The folders of a bank of files, in memory and over HTTP (docs/bank-files.md). Thread-safe.
+// The folders of a bank of files, in memory and over HTTP (docs/reference/bank-files.md). Thread-safe.
 #pragma once
 #include "tools/sandbox/http_server.hpp"
 
