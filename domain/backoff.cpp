@@ -1,6 +1,7 @@
 #include "domain/backoff.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 namespace settled {
 std::vector<std::string> BackoffSettings::problems() const {
@@ -15,10 +16,10 @@ std::vector<std::string> BackoffSettings::problems() const {
 
 std::chrono::milliseconds backoff(const BackoffSettings& settings, int failures, std::uint64_t random) {
   const std::int64_t longest = settings.max.count();
-  std::int64_t wait = std::min<std::int64_t>(settings.initial.count(), longest);
-  // Stops at the limit, so that a large count or a large multiplier cannot overflow.
-  for (int i = 1; i < failures && wait < longest && settings.multiplier > 1; ++i)
-    wait = wait > longest / settings.multiplier ? longest : wait * settings.multiplier;
+  // If the power is infinite, the limit counts.
+  const double grown = static_cast<double>(settings.initial.count()) *
+                       std::pow(settings.multiplier, std::max(failures, 1) - 1);
+  const std::int64_t wait = grown < static_cast<double>(longest) ? std::llround(grown) : longest;
   const std::int64_t spread =
       wait / 100 * settings.jitter_percent + wait % 100 * settings.jitter_percent / 100;
   const auto places = static_cast<std::uint64_t>(2 * spread + 1);

@@ -10,7 +10,7 @@ namespace settled {
 
 struct BackoffSettings {
   std::chrono::milliseconds initial{1'000};
-  int multiplier = 2;
+  double multiplier = 2;
   std::chrono::milliseconds max{30'000};  // the longest wait, random part included
   int jitter_percent = 10;                // the random part: the wait varies by ± this share
   /// All errors in these settings, one sentence each.

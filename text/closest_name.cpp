@@ -5,6 +5,10 @@
 
 namespace settled {
 namespace {
+/// What other systems call a setting, and its name here.
+constexpr std::pair<std::string_view, std::string_view> synonyms[] = {
+    {"endpoint", "url"}, {"vault_secret_key", "bearer_token"}, {"vault_hmac_key", "secret"}};
+
 std::size_t edit_distance(std::string_view a, std::string_view b) {
   std::vector<std::size_t> row(b.size() + 1);
   std::iota(row.begin(), row.end(), std::size_t{0});
@@ -22,6 +26,8 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 }  // namespace
 
 std::string closest_name(std::string_view name, const std::vector<std::string_view>& candidates) {
+  for (const auto& [theirs, ours] : synonyms)
+    if (name == theirs && std::ranges::count(candidates, ours) > 0) return std::string(ours);
   std::string best;
   if (name.size() > 64) return best;  // too long for a name
   auto best_distance = std::max<std::size_t>(2, name.size() / 3) + 1;

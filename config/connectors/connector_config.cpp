@@ -5,7 +5,11 @@
 #include "security/tls.hpp"
 #include "text/encoding/plain_text.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <charconv>
+#include <cmath>
 #include <filesystem>
 
 namespace settled {
@@ -41,7 +45,23 @@ Setting<ConnectorConfig> connector_proxy() {
   return key;
 }
 
-/// The names are those of the documents' CircuitBreakerConfig and RetryPolicy.
+Setting<ConnectorConfig> multiplier_setting() {
+  return {.name = "backoff_multiplier",
+          .allowed = "1–10, such as 1.5",
+          .set = [](ConnectorConfig& c, const RawValue& raw) -> std::optional<std::string> {
+            const auto* text = raw.typed ? nullptr : std::get_if<std::string>(&raw.value);
+            const std::string_view digits = text ? *text : raw.written;
+            double value = 0;
+            const bool is_number = std::from_chars(digits.begin(), digits.end(), value).ptr == digits.end();
+            if (!is_number || std::isnan(value) || value < 1 || value > 10)
+              return "is not a number from 1 to 10. Write 2, or 1.5.";
+            c.backoff_multiplier = value;
+            return std::nullopt;
+          },
+          .show = [](const ConnectorConfig& c) { return fmt::to_string(c.backoff_multiplier); },
+          .kind = SettingKind::number};
+}
+
 std::vector<Setting<ConnectorConfig>> breaker_and_retry_settings() {
   using C = ConnectorConfig;
   const auto time = [](const char* name, std::chrono::milliseconds C::*at, std::int64_t least) {
@@ -69,8 +89,7 @@ std::vector<Setting<ConnectorConfig>> breaker_and_retry_settings() {
           .means("the pause before the first inquiry; 0: `settlement.inquiry_first_ms`"),
       time("inquiry_max_delay_ms", &C::inquiry_max_delay, 0)
           .means("the longest pause between inquiries; 0: `settlement.inquiry_max_ms`"),
-      number<C>("backoff_multiplier", &C::backoff_multiplier, 1, 10)
-          .means("each pause is so many times the one before"),
+      multiplier_setting().means("each pause is so many times the one before"),
       number<C>("jitter", &C::jitter_percent, 0, 100, "percent").means("each pause varies by so much"),
   };
 }

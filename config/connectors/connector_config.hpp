@@ -37,7 +37,8 @@ struct ConnectorConfig {
   int max_attempts = 0;
   std::chrono::milliseconds initial_delay{250}, max_delay{10'000}, inquiry_initial_delay{0},
       inquiry_max_delay{0};
-  int backoff_multiplier = 2, jitter_percent = 10;
+  double backoff_multiplier = 2;
+  int jitter_percent = 10;
 };
 
 /// The priority of a record that names none, and the place of a connector without one.

@@ -50,4 +50,9 @@ BOOST_AUTO_TEST_CASE(bad_settings_are_named) {
   BOOST_TEST((BackoffSettings{0ms, 0, -1ms, 101}.problems().size() == 4u));
 }
 
+BOOST_AUTO_TEST_CASE(a_multiplier_may_have_decimals) {
+  BOOST_TEST((backoff({1s, 1.5, 60s, 0}, 3, 0) == 2'250ms));
+  BOOST_TEST((backoff({1ms, 1.1, 60s, 0}, 1'000'000, 0) == 60s));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -24,6 +24,8 @@ json typed_value(const std::string& kind, const std::string& written) {
   if (kind == "list" && !setting::read_list({.value = written}, {}, items)) return items;
   if (kind == "on_off" && !setting::read_on_off({.value = written}, on)) return on;
   if (const auto number = setting::whole_number(written); number && kind == "number") return *number;
+  if (auto number = json::parse(written, nullptr, false); number.is_number() && kind == "number")
+    return number;
   return written;
 }
 
@@ -104,7 +106,8 @@ void list_types(const Context& context, ApiClient& client, const ChangeFlags& o)
                                                   ? in_own(say_connector("setting_needed"))
                                                   : setting_text(key.at("default"));
                                      }},
-                                    {say_connector("head_allowed"), "allowed"}});
+                                    {say_connector("head_allowed"), "allowed"},
+                                    {say_connector("head_meaning"), "meaning"}});
 }
 
 void bank_profile(const Context& context, ApiClient& client, const ChangeFlags& o) {

@@ -93,6 +93,7 @@ inline constexpr auto connector_catalogue = std::to_array<Phrase>({
     {"head_status", "status", "statut"},
     {"head_setting", "setting", "réglage"},
     {"head_default", "default", "par défaut"},
+    {"head_meaning", "meaning", "sens"},
     {"head_allowed", "allowed", "admis"},
     {"head_operation", "operation", "opération"},
     {"head_calls", "calls", "appels"},

@@ -11,7 +11,7 @@ import { BeforeAndAfter, changedSettings, type Settings, written } from "./chang
 function typed({ kind }: ConnectorSetting, text: string): unknown {
   if (kind === "list") return text.split(/\s*,\s*/).filter(Boolean);
   if (kind === "on_off") return text === "true";
-  return kind === "number" && /^\d+$/.test(text) ? Number(text) : text;
+  return kind === "number" && /^\d+(\.\d+)?$/.test(text) ? Number(text) : text;
 }
 
 function Choice({
