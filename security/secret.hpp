@@ -1,8 +1,10 @@
 // A value that must not be shown, as a handle that can be asked for its newer version.
 #pragma once
+#include "security/locked_text.hpp"
 #include "text/text.hpp"
 #include "text/time.hpp"
 
+#include <cstring>
 #include <memory>
 #include <mutex>
 #include <ostream>
@@ -34,16 +36,20 @@ class SecretCell {
  public:
   SecretVersion get() const {
     const std::lock_guard lock(mutex_);
-    return version_;
+    return {std::string(value_.view()), made_at_, valid_until_};
   }
   void set(SecretVersion version) {
     const std::lock_guard lock(mutex_);
-    version_ = std::move(version);
+    value_ = LockedText(version.value);
+    made_at_ = version.made_at;
+    valid_until_ = version.valid_until;
+    ::explicit_bzero(version.value.data(), version.value.size());
   }
 
  private:
   mutable std::mutex mutex_;
-  SecretVersion version_;
+  LockedText value_;
+  Micros made_at_ = 0, valid_until_ = 0;
 };
 
 /// Prints as ***. Where it came from ("env:B1_SECRET") may be shown. Its value never changes, so a user can
