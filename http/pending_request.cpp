@@ -51,6 +51,8 @@ PendingRequest::~PendingRequest() {
 }
 
 void PendingRequest::begin(const FrontContext& context) {
+  if (orders && orders->complete)
+    return std::exchange(orders->complete, nullptr)(context, shared_from_this());
   if (orders) return gather(context.self, shared_from_this(), orders->orders);
   task(context, shared_from_this());
 }

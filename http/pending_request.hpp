@@ -33,6 +33,8 @@ struct NewOrders {
   void (*reply)(FrontContext context, const PendingPtr& asker, const Submission& submission) = nullptr;
   /// For a client that must not read the ledger's own words.
   Refusal (*reword)(Errc refused) = nullptr;
+  /// Asks other actors for what the orders lack, and then calls `begin` again.
+  Task complete = nullptr;
 };
 
 class PendingRequest final : public Requester, public std::enable_shared_from_this<PendingRequest> {

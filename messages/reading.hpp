@@ -138,6 +138,17 @@ struct ListAccounts {  // answer: AccountPage
   std::string owner = {};
 };
 using AccountPage = Page<Account>;
+/// The currency of a transfer that names none: that of its two wallets, if each number has only one. A key
+/// that was used keeps its currency, so that a repeated request is not refused after another wallet was
+/// opened.
+struct ReadImpliedCurrency {  // answer: ImpliedCurrency
+  PhoneNumber sender, receiver;
+  std::string caller, key;
+  std::string only_owner;  // of the sender's wallet
+};
+struct ImpliedCurrency {
+  std::optional<Currency> currency;
+};
 /// Newest first. `before` is the cursor; 0 starts at the newest.
 struct ReadEntries {  // answer: EntryPage
   AccountId account;

@@ -70,6 +70,17 @@ AccountPage read(pqxx::work& tx, const ListAccounts& q) {
   return page;
 }
 
+ImpliedCurrency read(pqxx::work& tx, const ReadImpliedCurrency& q) {
+  const auto row = tx.exec_params1(R"(
+      select coalesce(
+        (select currency from settlement_transactions where id = (select id from settlement_keys where caller = $3 and idem_key = $4)),
+        (select min(currency) from accounts where kind = 'wallet' and msisdn in ($1::bigint, $2::bigint)
+         having count(*) = 2 and count(distinct currency) = 1 and bool_or(msisdn = $1::bigint and $5::text in ('', owner)))))",
+                                   q.sender.digits(), q.receiver.digits(), q.caller, q.key, q.only_owner);
+  if (row[0].is_null()) return {};
+  return {*currency_from(row[0].c_str())};
+}
+
 EntryPage read(pqxx::work& tx, const ReadEntries& q) {
   EntryPage page;
   for (const auto& row : tx.exec_params(

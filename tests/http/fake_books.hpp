@@ -625,6 +625,7 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
           [](const ReadOverview&) { return Overview{}; },
           [](const ReadBalances&) { return BalanceCourse{}; },
           [](const ListAudit&) { return EventPage{}; },
+          [](const ReadImpliedCurrency&) { return ImpliedCurrency{}; },
           [](const ReadLiquidity&) { return LiquidityFound{}; },
           [](const SumPlayMoney&) { return GroupSums{}; },
           [=](const ReadDay& q) -> DayReport {

@@ -3,6 +3,7 @@
 #include "api/transfers.hpp"
 
 #include "domain/settlements/kinds.hpp"
+#include "domain/written/written_amount.hpp"
 #include "http/call.hpp"
 #include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
@@ -76,7 +77,12 @@ void add_order(Call& call, NewOrders& orders, std::string key, SettlementOrder o
   orders.answer = answer_to;
 }
 
-SettlementOrder transfer_body(Body& in, const NumberPlans& plans) {
+struct TransferRequest {
+  SettlementOrder order;
+  std::optional<std::string> amount_without_currency;
+};
+
+TransferRequest transfer_body(Body& in, const NumberPlans& plans) {
   in.named("NewTransfer");
   SettlementOrder order{.flow = Flow::transfer};
   if (const auto id = in.text(
@@ -91,24 +97,55 @@ SettlementOrder transfer_body(Body& in, const NumberPlans& plans) {
   }
   order.payer.phone = in.wallet_number("sender_msisdn", true, plans);
   order.payee.phone = in.wallet_number("receiver_msisdn", true, plans);
-  order.amount = in.money();
+  std::optional<std::string> bare_amount;
+  if (in.given("currency")) {
+    order.amount = in.money();
+  } else {
+    bare_amount = in.digits("amount", true, {.as = "Amount"});
+    in.currency(false,
+                "May be left out if each of the two numbers has one wallet here, in the same currency.");
+  }
   order.purpose = in.line("purpose", false, 1, 140).value_or("");
   if (order.payee.phone && order.payer.phone == order.payee.phone)
     in.refuse("receiver_msisdn", Errc::same_bank, say_account("same_wallet", order.payee.phone.text()),
               say_account("two_numbers"));
-  return order;
+  return {std::move(order), std::move(bare_amount)};
+}
+
+Task with_implied_currency(const Call& call, const std::string& key, const TransferRequest& request) {
+  const ReadImpliedCurrency question{request.order.payer.phone, request.order.payee.phone,
+                                     call.acting().client, key, call.client().only_owner()};
+  return [=, client = call.request.client](FrontContext context, const PendingPtr& asker) {
+    context.ask<ImpliedCurrency>(
+        &FrontActors::reader, question, asker, [=](PendingRequest& t, const ImpliedCurrency& found) {
+          if (!found.currency)
+            return t.decline({Errc::missing_field, "/currency", say_account("no_implied_currency"),
+                              verbatim("XOF, GHS, …")});
+          auto amount = positive_amount(request.amount_without_currency.value(), *found.currency);
+          if (!amount) {
+            amount.refusal().field = "/amount";
+            return t.decline(std::move(amount.refusal()));
+          }
+          SettlementOrder order = request.order;
+          order.amount = *amount;
+          NewSettlement& draft = t.orders->orders.orders.at(0);
+          draft = new_transfer(*client, std::move(order), key, draft.trace_id);
+          t.begin(context);
+        });
+  };
 }
 
 void send(Call& call, NewOrders& orders) {
   auto in = read_body<transfer_body>(call, call.plans);
   if (!in) return;
-  std::string key = in->obligation_id;
+  std::string key = in->order.obligation_id;
   if (key.empty() || call.request.header("idempotency-key")) {
     auto header = idempotency_key_of(call.request);
     if (!header) return call.errors.push_back(std::move(header.refusal()));
     key = std::move(*header);
   }
-  add_order(call, orders, std::move(key), std::move(*in));
+  if (in->amount_without_currency) orders.complete = with_implied_currency(call, key, *in);
+  add_order(call, orders, std::move(key), std::move(in->order));
 }
 
 /// In a path, a transfer has its id or its UUID.
