@@ -21,6 +21,11 @@ void add_filter(Call& call, const Query& query, const TypeOfFlow& type_of, ListS
 /// From amount, amount_min and amount_max.
 AmountRange amount_filter(Call& call, const Query& query);
 
+inline void stage_row(Shape out, std::string_view stage) {
+  out.text("stage", stage,
+           {.says = "The word for people. Programs read `status` or `outcome`.", .one_of = payment_stages});
+}
+
 inline void outcome_row(Shape out, PaymentOutcome outcome) {
   out.text("outcome", to_string(outcome), {.as = "Outcome"});
 }

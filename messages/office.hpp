@@ -13,6 +13,7 @@ struct ListActivity {  // answer: ActivityPage
 struct ActivityItem {
   Settlement first;
   PaymentOutcome outcome = PaymentOutcome::pending;
+  std::string_view stage = {};
   std::int64_t fee = 0;  // of all its legs that have not failed
 };
 struct ActivityPage : Page<ActivityItem> {

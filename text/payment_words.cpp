@@ -8,30 +8,34 @@
 
 namespace settled {
 namespace {
+/// Its names, with "|" between them.
 using Word = std::pair<std::string_view, Text (*)()>;
 
 template <std::size_t n>
 Text found_in(const std::array<Word, n>& words, std::string_view name) {
   for (const auto& [known, text] : words)
-    if (known == name) return text();
+    if (('|' + std::string(known) + '|').find('|' + std::string(name) + '|') != std::string::npos)
+      return text();
   return verbatim(std::string(name));
 }
 }  // namespace
 
 Text state_in_words(std::string_view state) {
-  static constexpr std::array<Word, 12> words{{
-      {"RETURNED", [] { return say_payment("state_returned"); }},
+  static constexpr std::array<Word, 13> words{{
+      {"waiting|PENDING|FUNDS_LOCKED", [] { return say_payment("state_pending"); }},
+      {"in_review|VALIDATING", [] { return say_payment("state_validating"); }},
+      {"in_progress|INITIATED|PROCESSING|EXECUTING|CONFIRMING",
+       [] { return say_payment("state_processing"); }},
+      {"in_doubt|IN_DOUBT", [] { return say_payment("state_in_doubt"); }},
+      {"paid|CONFIRMED|COMPLETED", [] { return say_payment("state_confirmed"); }},
+      {"partly_paid", [] { return say_payment("state_partly_paid"); }},
+      {"partly_returned", [] { return say_payment("state_partly_returned"); }},
+      {"failed|FAILED|ROLLED_BACK", [] { return say_payment("state_failed"); }},
+      {"expired|EXPIRED", [] { return say_payment("state_expired"); }},
+      {"cancelled|CANCELLED", [] { return say_payment("state_cancelled"); }},
+      {"returned|RETURNED", [] { return say_payment("state_returned"); }},
+      {"refunded|REFUNDED", [] { return say_payment("state_refunded"); }},
       {"COMPENSATED", [] { return say_payment("state_compensated"); }},
-      {"INITIATED", [] { return say_payment("state_initiated"); }},
-      {"VALIDATING", [] { return say_payment("state_validating"); }},
-      {"PENDING", [] { return say_payment("state_pending"); }},
-      {"PROCESSING", [] { return say_payment("state_processing"); }},
-      {"CONFIRMED", [] { return say_payment("state_confirmed"); }},
-      {"FAILED", [] { return say_payment("state_failed"); }},
-      {"EXPIRED", [] { return say_payment("state_expired"); }},
-      {"REFUNDED", [] { return say_payment("state_refunded"); }},
-      {"CANCELLED", [] { return say_payment("state_cancelled"); }},
-      {"IN_DOUBT", [] { return say_payment("state_in_doubt"); }},
   }};
   return found_in(words, state);
 }

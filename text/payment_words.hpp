@@ -6,7 +6,7 @@
 
 namespace settled {
 
-/// "CONFIRMED" is "paid". A word that we do not know stays as it is.
+/// Of a stage or a status: "CONFIRMED" is "paid". A word that we do not know stays as it is.
 Text state_in_words(std::string_view state);
 /// "payout" is "money paid out".
 Text kind_in_words(std::string_view kind);

@@ -91,14 +91,6 @@ std::string coloured(std::string_view text, Colour colour, int stream) {
   return out;
 }
 
-std::string shown_status(const std::string& status) {
-  if (status == "COMPLETED") return coloured(status, Colour::green);
-  if (status == "FAILED" || status == "ROLLED_BACK" || status == "REFUSED")
-    return coloured(status, Colour::red);
-  if (status == "CONFIRMING" || status == "UNKNOWN") return coloured(status, Colour::violet);
-  return status;
-}
-
 std::string grouped(const std::string& decimal) {
   auto out = decimal;
   const auto point = out.find('.');

@@ -36,8 +36,6 @@ inline std::string coloured(const Text& text, Colour colour) { return coloured(i
 void print(const Text& text, Colour colour = Colour::plain);
 /// The same, to stderr.
 void print_err(const Text& text);
-/// A settlement's status in its colour. A payment in doubt is violet, never red or green.
-std::string shown_status(const std::string& status);
 
 /// "12 345".
 std::string grouped(long long number);

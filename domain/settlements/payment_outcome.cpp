@@ -13,6 +13,28 @@ PaymentOutcome outcome_of(const Settlement& s) {
   return s.returned != 0 ? partial : succeeded;
 }
 
+std::string_view stage_of(PaymentOutcome outcome, const Settlement& deciding) {
+  switch (outcome) {
+    case PaymentOutcome::pending:
+      if (deciding.status == Status::VALIDATING) return "in_review";
+      return deciding.status == Status::PENDING || deciding.status == Status::FUNDS_LOCKED ? "waiting"
+                                                                                           : "in_progress";
+    case PaymentOutcome::in_doubt:
+      return "in_doubt";
+    case PaymentOutcome::succeeded:
+      return "paid";
+    case PaymentOutcome::partial:
+      return deciding.returned != 0 ? "partly_returned" : "partly_paid";
+    case PaymentOutcome::reversed:
+      return deciding.returned != 0 ? "returned" : "refunded";
+    case PaymentOutcome::failed:
+      break;
+  }
+  for (const Errc end : {Errc::expired, Errc::cancelled})
+    if (deciding.failure_code == to_string(end)) return to_string(end);
+  return "failed";
+}
+
 PaymentOutcome OutcomeOfParts::get() const {
   using enum PaymentOutcome;
   const auto has = [&](PaymentOutcome part) { return seen_.at(static_cast<std::size_t>(part)); };

@@ -25,6 +25,13 @@ constexpr bool has_ended(PaymentOutcome outcome) { return outcome > PaymentOutco
 
 PaymentOutcome outcome_of(const Settlement& s);
 
+/// The one word that every page and command shows for the state of a payment: one of `payment_stages`.
+/// `deciding` is its settlement that is still open, or else the last one.
+std::string_view stage_of(PaymentOutcome outcome, const Settlement& deciding);
+inline constexpr const char* payment_stages =
+    "waiting|in_review|in_progress|in_doubt|paid|partly_paid|partly_returned|failed|expired|cancelled|"
+    "returned|refunded";
+
 /// Of a payout or a file, from the outcomes of its parts.
 class OutcomeOfParts {
  public:

@@ -4,6 +4,7 @@
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "domain/settlements/payment_outcome.hpp"
+#include "http/list_filter.hpp"
 #include "telemetry/version.hpp"
 #include "text/json/json_text.hpp"
 
@@ -130,6 +131,7 @@ void settlement_shape(Shape out, const Settlement& s, const Viewer& viewer, cons
   out.text("id", id);
   out.text("status", to_string(view.status), {.as = "Status"});
   order_rows(out, view.order);
+  stage_row(out, stage_of(outcome_of(view), view));
   out.text("flow", to_string(view.order.flow));
   out.id_or_null("debit_account", view.debit_account);
   out.id_or_null("credit_account", view.credit_account);

@@ -17,6 +17,7 @@ bool may_be_followed(const Settlement& s) {
 
 ActivityItem activity_of(Legs legs) {
   ActivityItem item{legs.front(), outcome_of_order(legs)};
+  item.stage = stage_of(item.outcome, of_a_refund(item.first.order) ? legs.back() : last_leg(legs));
   if (is_slice(item.first.order))
     item.first.order.payee = legs.back().order.payee;  // a replay may have corrected it
   for (const Settlement& leg : legs)

@@ -2,6 +2,7 @@
 
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/payment_words.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -19,6 +20,18 @@ std::string text(const json& object, const char* key) {
 
 std::string money(const json& object) {
   return grouped(text(object, "amount")) + ' ' + text(object, "currency");
+}
+
+std::string shown_status(const json& payment) {
+  const auto code = text(payment, payment.contains("status") ? "status" : "outcome");
+  const auto word =
+      in_own(state_in_words(payment.value("stage", text(payment, "in_doubt") == "true" ? "in_doubt" : code)));
+  const auto is = [&](const char* stage) { return word == in_own(state_in_words(stage)); };
+  const Colour colour = is("paid")                                         ? Colour::green
+                        : is("in_doubt")                                   ? Colour::violet
+                        : is("failed") || is("expired") || is("cancelled") ? Colour::red
+                                                                           : Colour::plain;
+  return coloured(word, colour) + (word == code ? "" : coloured(" (" + code + ')', Colour::dim));
 }
 
 std::string moment(const json& object, const char* key) {

@@ -18,6 +18,9 @@ using nlohmann::json;
 std::string text(const json& object, const char* key);
 /// "150 000 XOF".
 std::string money(const json& object);
+/// "paid (COMPLETED)": the word for its stage, and its state as the API names it. A payment in doubt is
+/// violet, never red or green.
+std::string shown_status(const json& payment);
 /// "2026-11-21 12:21:14" of an RFC 3339 time: for tables.
 std::string moment(const json& object, const char* key);
 /// "3 h 12 min" of seconds.

@@ -26,15 +26,6 @@ struct PaymentFlags {
   bool wait = false;
 };
 
-std::string shown_state(const json& payment) {
-  const auto state = payment.value("in_doubt", false) ? "IN_DOUBT" : text(payment, "status");
-  const Colour colour = state == "CONFIRMED"                                              ? Colour::green
-                        : state == "IN_DOUBT"                                             ? Colour::violet
-                        : state == "FAILED" || state == "EXPIRED" || state == "CANCELLED" ? Colour::red
-                                                                                          : Colour::plain;
-  return coloured(in_own(state_in_words(state)), colour);
-}
-
 /// 0: the payee got the money. 1: not paid. 2: still open.
 int exit_code_of_payment(const json& payment) {
   const auto state = text(payment, "status");
@@ -53,7 +44,7 @@ std::string party(const json& payment, const char* phone) {
 /// "set_…  12.50 GHS  +233241234567 → +233201234567  paid"
 void print_payment(const json& payment) {
   print_line(text(payment, "id") + "  " + money(payment) + "  " + party(payment, "payer_msisdn") + " → " +
-             party(payment, "payee_msisdn") + "  " + shown_state(payment));
+             party(payment, "payee_msisdn") + "  " + shown_status(payment));
   for (const char* why : {"waiting", "failure"}) {
     const auto& found = payment.value(why, json());
     const auto words = found.is_object() ? text(found, "detail") : text(payment, why);
@@ -69,7 +60,7 @@ void print_legs(const json& payment) {
       {{say_payment("head_kind"), [&](const json& leg) { return in_own(kind_in_words(text(leg, "kind"))); }},
        {say_payment("head_operator"), "operator"},
        {right(say_payment("head_amount")), money},
-       {say_payment("head_state"), [&](const json& leg) { return shown_state(leg); }},
+       {say_payment("head_state"), [&](const json& leg) { return shown_status(leg); }},
        {"id", "id"}});
 }
 

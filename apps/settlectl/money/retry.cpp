@@ -37,7 +37,7 @@ int retry_one(const Context& context, const std::string& id) {
     print_line(answer.replayed ? say_ctl("ctl_retried_before", text(sent, "id"))
                                : say_ctl("ctl_retried", text(sent, "id"), money(sent)));
   const bool failed = text(sent, "status") == "FAILED";
-  if (failed && !context.json) print_line(shown_status("FAILED") + ": " + text(sent.at("failure"), "detail"));
+  if (failed && !context.json) print_line(shown_status(sent) + ": " + text(sent.at("failure"), "detail"));
   return failed ? exit_failed : exit_ok;
 }
 

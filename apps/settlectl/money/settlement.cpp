@@ -25,7 +25,7 @@ int exit_of(const std::string& status) {
 void print_settlement_head(const json& s) {
   std::printf(
       "%s  %s  %s → %s  %s%s\n", text(s, "id").c_str(), money(s).c_str(), text(s, "from_bank").c_str(),
-      text(s, "to_bank").c_str(), shown_status(text(s, "status")).c_str(),
+      text(s, "to_bank").c_str(), shown_status(s).c_str(),
       s.value("unknown", false) ? coloured(say_ctl("ctl_bank_has_not_told"), Colour::violet).c_str() : "");
   if (s.contains("failure") && s["failure"].is_object())
     std::printf("%s: %s\n", text(s["failure"], "code").c_str(), text(s["failure"], "detail").c_str());
@@ -74,8 +74,8 @@ int settlement_list(const Context& context, const SettlementListOptions& o) {
       if (context.json)
         std::puts(s.dump().c_str());
       else
-        table.add({text(s, "id"), shown_status(text(s, "status")), grouped(text(s, "amount")),
-                   text(s, "currency"), text(s, "from_bank"), text(s, "to_bank"), text(s, "obligation_id"),
+        table.add({text(s, "id"), shown_status(s), grouped(text(s, "amount")), text(s, "currency"),
+                   text(s, "from_bank"), text(s, "to_bank"), text(s, "obligation_id"),
                    text(s, "created_at")});
     }
     cursor = text(page, "next_cursor");

@@ -21,7 +21,7 @@ struct TransferFlags {
 
 void print_transfers(const std::vector<json>& transfers) {
   print_table(transfers, {{heading("col_transfer"), "id"},
-                          {heading("col_status"), "status"},
+                          {heading("col_status"), shown_status},
                           {right(heading("col_amount")), money},
                           {right(heading("col_fee")), "fee", figure},
                           {heading("col_from"), "sender_msisdn"},

@@ -97,8 +97,7 @@ int approve(const Context& context, const std::string& id, std::string digest) {
     return exit_ok;
   }
   const auto& s = approved.at("settlement");
-  print(say_ctl("ctl_action_approved", text(approved.at("action"), "id"), text(s, "id"),
-                shown_status(text(s, "status"))));
+  print(say_ctl("ctl_action_approved", text(approved.at("action"), "id"), text(s, "id"), shown_status(s)));
   if (const auto back = text(s, "compensated_by"); !back.empty()) print(say_ctl("ctl_money_back", back));
   return exit_ok;
 }
@@ -181,7 +180,7 @@ int cancel(const Context& context, const std::string& id, const std::string& rea
   if (context.json)
     std::puts(dumped(s).c_str());
   else
-    print(say_ctl("ctl_order_cancelled", text(s, "id"), shown_status(text(s, "status"))));
+    print(say_ctl("ctl_order_cancelled", text(s, "id"), shown_status(s)));
   return exit_ok;
 }
 

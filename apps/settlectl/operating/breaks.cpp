@@ -80,7 +80,7 @@ int list_locks(const Context& context, const BreakFlags& o) {
               {heading("col_from"), "from_bank"},
               {heading("col_to"), "to_bank"},
               {heading("col_priority"), "priority"},
-              {heading("col_status"), [&](const json& l) { return shown_status(text(l, "status")); }},
+              {heading("col_status"), shown_status},
               {heading("col_since"), "placed_at", moment},
               {heading("col_expires"), "expires_at", moment},
               {heading("col_why"), "why"}});

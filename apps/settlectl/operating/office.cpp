@@ -53,7 +53,7 @@ int show_activity(const Context& context, Parameters& given) {
          {say_office("export_payer"), [](const json& one) { return name_or(one.at("payer"), "id"); }},
          {say_office("export_payee"), [](const json& one) { return name_or(one.at("payee"), "id"); }},
          {right(say_office("export_amount")), money},
-         {say_office("export_outcome"), "outcome"},
+         {say_office("export_outcome"), shown_status},
          {"ID", "id"}});
   ApiClient client(context);
   const auto answer =

@@ -267,13 +267,12 @@ int find(const Context& context, const StatusFlags& o) {
   }
   if (things.empty()) print_line(say_ctl("ctl_nothing_found", wanted));
   if (!things.empty()) {
-    print_table(
-        things,
-        {{"id", "id"},
-         {say_ctl("ctl_status"), [](const json& thing) { return shown_status(text(thing, "status")); }},
-         {say_ctl("ctl_when"), [](const json& thing) { return local(text(thing, "at")); }},
-         {say_ctl("ctl_what"),
-          [](const json& thing) { return text(thing, "title") + " (" + text(thing, "matched") + ')'; }}});
+    print_table(things, {{"id", "id"},
+                         {say_ctl("ctl_status"), shown_status},
+                         {say_ctl("ctl_when"), [](const json& thing) { return local(text(thing, "at")); }},
+                         {say_ctl("ctl_what"), [](const json& thing) {
+                            return text(thing, "title") + " (" + text(thing, "matched") + ')';
+                          }}});
   }
   if (found.value("more", false)) print_line(say_ctl("ctl_find_more"));
   return things.empty() ? exit_failed : exit_ok;

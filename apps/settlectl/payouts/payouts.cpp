@@ -50,7 +50,7 @@ void print_payout(const Context& context, const json& payout) {
   const json& who = payout.at("beneficiary");
   print_line(text(payout, "id") + "  " + money(payout) + " → " + beneficiary_of(payout) + ", " +
              text(who, "iban") + text(who, "account_number") + ", " + text(who, "bank") + "  " +
-             shown_status(text(payout, "status")));
+             shown_status(payout));
   if (const auto equal = text(payout, "repeats"); !equal.empty()) print_err(say_try("equal_payout", equal));
   if (payout.contains("slices")) print_slices(payout.at("slices"));
 }
@@ -124,13 +124,12 @@ int list_payouts(const Context& context, ApiClient& client, const PayoutFlags& o
   std::string path = "/api/v1/payouts?limit=200";
   for (const auto& [name, value] : o.fields) path += filter(name, value);
   return print_with(context, all_pages(client, path, o.limit), [](const std::vector<json>& payouts) {
-    print_table(payouts,
-                {{"id", "id"},
-                 {right(heading("col_amount")), money},
-                 {heading("col_to"), [&](const json& one) { return beneficiary_of(one); }},
-                 {heading("col_status"), [&](const json& one) { return shown_status(text(one, "status")); }},
-                 {heading("col_reference"), "reference"},
-                 {heading("col_created"), "created_at", moment}});
+    print_table(payouts, {{"id", "id"},
+                          {right(heading("col_amount")), money},
+                          {heading("col_to"), [&](const json& one) { return beneficiary_of(one); }},
+                          {heading("col_status"), shown_status},
+                          {heading("col_reference"), "reference"},
+                          {heading("col_created"), "created_at", moment}});
   });
 }
 
@@ -163,15 +162,15 @@ void add_beneficiary(CLI::App* c, PayoutFlags& o) {
 }  // namespace
 
 void print_slices(const std::vector<json>& slices) {
-  print_table(
-      slices,
-      {{heading("col_settlement"), "id"},
-       {right(heading("col_amount")), money},
-       {heading("col_to"), [&](const json& one) { return beneficiary_of(one); }},
-       {say_ctl("ctl_connector"), "connector"},
-       {heading("col_status"),
-        [&](const json& one) { return text(one, one.at("status").is_null() ? "at_bank" : "status"); }},
-       {say_proof("col_file"), "file"}});
+  print_table(slices, {{heading("col_settlement"), "id"},
+                       {right(heading("col_amount")), money},
+                       {heading("col_to"), [&](const json& one) { return beneficiary_of(one); }},
+                       {say_ctl("ctl_connector"), "connector"},
+                       {heading("col_status"),
+                        [&](const json& one) {
+                          return one.at("status").is_null() ? text(one, "at_bank") : shown_status(one);
+                        }},
+                       {say_proof("col_file"), "file"}});
   for (const json& one : slices)
     for (const char* remark : {"detail", "bank_words", "recall", "recall_reason"})
       if (const auto words = text(one, remark); !words.empty())

@@ -148,6 +148,7 @@ void bulk_item_shape(Shape out, const BulkItem& item, const BulkJob& job, Lang l
   out.currency(job.currency);
   out.text("status", to_string(item.status()),
            {.one_of = "REJECTED|VALIDATED|SUBMITTED|UNKNOWN|COMPLETED|FAILED"});
+  stage_row(out.only_if(payment != nullptr), payment ? stage_of(outcome_of(*payment), *payment) : "");
   out.text_or_null("reference", row.reference);
   out.text_or_null("purpose", row.purpose);
   out.text_or_null("name", row.name);

@@ -68,6 +68,7 @@ void state_rows(Shape out, const PaymentView& payment, Lang lang) {
   const Settlement& last = last_leg(payment.legs);
   out.text("status", payment_state(payment.legs), {.as = "PaymentState"});
   outcome_row(out, payment_outcome(payment.legs));
+  stage_row(out, stage_of(payment_outcome(payment.legs), last));
   out.flag(
       "in_doubt", std::any_of(payment.legs.begin(), payment.legs.end(), in_doubt),
       {"An operator has given no verdict: it may have paid. We keep asking; do not send a new payment."});
@@ -175,6 +176,7 @@ void refund_receipt_shape(Shape out, SettlementId payment, const Settlement& ref
 void refund_state_rows(Shape out, const RefundLegs& refund, Lang lang) {
   state_rows(out, refund.state(), refund.deciding(), lang);
   outcome_row(out, refund.outcome());
+  stage_row(out, stage_of(refund.outcome(), refund.deciding()));
 }
 
 void refund_shape(Shape out, const PaymentView& payment, const RefundLegs& legs, Lang lang) {

@@ -46,6 +46,7 @@ void transfer_shape(Shape out, const Settlement& s, Lang lang, bool as_opened) {
   out.only_if(s.order.flow == Flow::refund).text("refund_of", s.order.parent.text());
   out.only_if(!as_opened).amount("refunded", s.refunded, currency);
   outcome_row(out.only_if(!as_opened), outcome_of(s));
+  stage_row(out.only_if(!as_opened), stage_of(outcome_of(s), s));
   out.time("created_at", s.created_at);
   failure_row(out, failed, s, lang);
   links_row(out, std::string(transfers_path) + s.id.text());

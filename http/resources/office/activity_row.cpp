@@ -55,6 +55,7 @@ void activity_shape(Shape out, const ActivityItem& item, const ActivityPage& pag
   out.text("type", activity_type(s.order.flow),
            {.one_of = "collect|disburse|transfer|wallet_transfer|payout|settlement|refund"});
   outcome_row(out, item.outcome);
+  stage_row(out, item.stage);
   out.amount("amount", s.order.amount.minor, currency);
   out.currency(currency);
   out.amount("fee", item.fee, currency);

@@ -92,6 +92,7 @@ void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
       "status", to_string(slice.status),
       {.one_of = "pending|queued|sent|unknown|settled|failed|cancelled|returned|partly_returned"});
   outcome_row(out, outcome_of(s));
+  stage_row(out, stage_of(outcome_of(s), s));
   terms_rows(out, s.order, s.order.amount.minor, s.created_at);
   out.text("end_to_end_id", s.reference);
   out.text_or_null("bank_reference", s.bank_reference);
@@ -129,7 +130,9 @@ void payout_shape(Shape out, const PayoutView& payout, const Viewer& viewer) {
   out.named("Payout", "The receipt of a new one lacks outcome, final, slices and the sums.");
   payout_head_rows(out, first, terms_in_force(payout), payout_state(payout));
   outcome_row(out, outcome_of(payout));
-  out.flag("final", open_slice_of(payout) == nullptr, {"Only a return or a replay can change it."});
+  const SliceView* open = open_slice_of(payout);
+  stage_row(out, stage_of(outcome_of(payout), (open ? *open : payout.back()).settlement()));
+  out.flag("final", open == nullptr, {"Only a return or a replay can change it."});
   out.list("slices", payout, with(slice_shape, viewer));
   for (const SliceView& slice : payout) {
     const Settlement& s = slice.settlement();
