@@ -72,6 +72,7 @@ std::string advanced_payload(const Settlement& s, const AdvanceSettlement& step,
     json.number("took_us", step.attempt.ended_at - step.attempt.started_at);
   }
   if (!s.bank_reference.empty()) json.text("bank_reference", s.bank_reference);
+  if (step.booked_by) json.text("booked_by", step.booked_by.text());
   if (!step.proof.empty()) json.text("proof", step.proof);
   if (!s.failure_code.empty()) json.text("code", s.failure_code).text("detail", s.failure_detail);
   return json.done();

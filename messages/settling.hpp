@@ -136,6 +136,7 @@ struct AdvanceSettlement {
   /// answer needs a person. Opens a break.
   bool contradicts = false;
   bool ends_watch = false;  // of a settlement that has ended: see WatchEnded::need_verdict
+  ActionId booked_by = {};  // with `confirm`: two people say so, not the bank
 };
 
 struct SettlementFound {

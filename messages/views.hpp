@@ -27,6 +27,7 @@ struct EventView {
   /// If it was asked for: the banks that may see the event, with a blank after each. Payer and payee of a
   /// settlement, the bank of an account, and "@name" for the owner of a wallet; empty: the house alone.
   std::string banks = {};
+  std::string sentence = {};  // only in a timeline (api/story.hpp)
 };
 
 /// How many payments, and how much money.

@@ -59,7 +59,9 @@ describe("the event log in NATS", () => {
     const { subject, id, event } = (await nats.messages()).at(-1);
     assert.equal(subject, "settled.events.settlement.completed");
     assert.ok(id.startsWith(`${event.id}.`));
-    assert.deepEqual(event, (await door.ask(house, "GET", `settlements/${event.subject}/timeline`)).data.at(-1));
+    const { sentence, ...recorded } = (await door.ask(house, "GET", `settlements/${event.subject}/timeline`)).data.at(-1);
+    assert.deepEqual(event, recorded);
+    assert.match(sentence, /^Paid, and booked/);
   });
 
   it("has each event in order when settled and NATS are killed", async (test) => {

@@ -200,6 +200,8 @@ void event_shape(Shape out, const EventView& event) {
   out.text("subject", event.subject);
   out.time("at", event.at);
   out.json("payload", event.payload);
+  out.only_if(!event.sentence.empty())
+      .text("sentence", event.sentence, {"In the timeline of a payment: what has happened, for people."});
 }
 
 void stored_shape(Shape out, std::string_view object) {

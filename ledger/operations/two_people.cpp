@@ -349,6 +349,7 @@ SettlementPtr TwoPeople::end_as_decided(const OperatorAction& a, const Settlemen
   AdvanceSettlement step{.id = s->id, .path = {executed ? Event::confirm : Event::reject}};
   if (executed) {
     step.attempt.answer.bank_reference = a.bank_reference;
+    step.booked_by = a.id;
   } else {
     step.failure_code = to_string(Errc::resolved_not_executed);
     step.failure_detail = say_order("decided_not_executed", a.requested_by, a.approved_by, a.reason);

@@ -33,6 +33,7 @@
 #include "text/catalogue/risk.hpp"
 #include "text/catalogue/secrets.hpp"
 #include "text/catalogue/sheets.hpp"
+#include "text/catalogue/story.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/catalogue/webhooks.hpp"
@@ -51,7 +52,7 @@ std::span<const std::span<const Phrase>> catalogues() {
        payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
        webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
        sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue,
-       job_catalogue});
+       job_catalogue,     story_catalogue});
   return all;
 }
 

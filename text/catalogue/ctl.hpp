@@ -519,6 +519,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "connexion perdue ; reprise après l'événement {id}"},
     {"ctl_no_key_in_file", "{file} has no API key in its first line.",
      "{file} n'a pas de clé d'API sur sa première ligne."},
+    {"ctl_calls_to_bank", "\nThe calls to the bank:", "\nLes appels à la banque :"},
     {"ctl_none_yet", "There is none yet.", "Il n'y en a pas encore."},
     {"ctl_not_in_list", "{id} is not among the newest 10,000. See: settlectl {noun} list",
      "{id} n'est pas parmi les 10 000 plus récents. Voir : settlectl {noun} list"},

@@ -132,6 +132,9 @@ int settlement_status(const Context& context, const std::string& id) {
 }
 
 void print_event(const json& event) {
+  if (event.contains("sentence"))
+    return print_line(moment(event, "at") + "  " + text(event, "sentence") +
+                      coloured(" (" + text(event, "kind") + ')', Colour::dim));
   std::string facts;
   if (const auto payload = event.find("payload"); payload != event.end() && payload->is_object())
     for (const auto& [name, value] : payload->items())
@@ -150,13 +153,9 @@ int timeline(const Context& context, const std::string& id) {
   }
   print_settlement_head(s);
   const auto exchanges = fetch(client, path_of(id) + "/timeline?limit=1").value("exchanges", json::array());
-  auto exchange = exchanges.begin();
-  for (const auto& e : events) {
-    for (; exchange != exchanges.end() && text(*exchange, "at") < text(e, "at"); ++exchange)
-      print_exchange(*exchange);
-    print_event(e);
-  }
-  std::for_each(exchange, exchanges.end(), print_exchange);
+  std::ranges::for_each(events, print_event);
+  if (!exchanges.empty()) print(say_ctl("ctl_calls_to_bank"), Colour::dim);
+  std::for_each(exchanges.begin(), exchanges.end(), print_exchange);
   return exit_ok;
 }
 }  // namespace settled::ctl

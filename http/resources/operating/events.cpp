@@ -1,6 +1,7 @@
 // Committed events: the stream of all of them, and the timeline of one settlement or account.
 // api/front/event_feed.hpp sends the events to the open streams.
 #include "api/access/viewer.hpp"
+#include "api/story.hpp"
 #include "http/call.hpp"
 #include "http/front/gate.hpp"
 #include "http/json/body.hpp"
@@ -53,9 +54,7 @@ ResendEvents nats_resend_body(Body& in) {
 
 void timeline_shape(Shape out, const EventPage& page, const Viewer& viewer) {
   out.named("Timeline");
-  out.list("data", page.items, [&](const EventView& event) {
-    event_shape(out, viewer.of_the_house() ? event : for_partner(event));
-  });
+  out.list("data", as_story(page.items, viewer), event_shape);
   out.text_or_null("next_cursor", page.next > 0 ? event_id(0, page.next) : "");
   out.only_if(!page.exchanges.empty())
       .list(
