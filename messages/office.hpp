@@ -55,6 +55,7 @@ struct ListAudit {   // answer: EventPage
   std::string client;
   std::int64_t before = 0;
   int limit = 50;
+  TimeRange time = {};
 };
 
 struct ReadLiquidity {  // answer: LiquidityFound

@@ -21,6 +21,16 @@ struct ListPayouts {
 };
 using PayoutPage = Page<PayoutView>;
 
+/// The last paid slice to each bank account, unless it was recalled or sent back; the newest first. Not those
+/// of files. An order that has paid nothing changes nothing here, or anybody could plant an account for free.
+struct ListBeneficiaries {  // answer: SlicePage
+  AccountId account;        // that has paid
+  std::string name;         // a part of it
+  std::string only_owner;
+  Uuid before = {};
+  int limit = 50;
+};
+
 struct ReadPayoutTimeline {
   PayoutId id;
   std::int64_t after = 0;
@@ -74,8 +84,8 @@ struct HandledOrders {
 
 using PayoutReaderActor = caf::typed_actor<
     caf::replies_to<ListPayouts>::with<PayoutPage>, caf::replies_to<ReadPayoutTimeline>::with<EventPage>,
-    caf::replies_to<ListDeadLetters>::with<SlicePage>, caf::replies_to<ListFiledPayments>::with<SlicePage>,
-    caf::replies_to<ListBankFiles>::with<BankFilePage>,
+    caf::replies_to<ListBeneficiaries>::with<SlicePage>, caf::replies_to<ListDeadLetters>::with<SlicePage>,
+    caf::replies_to<ListFiledPayments>::with<SlicePage>, caf::replies_to<ListBankFiles>::with<BankFilePage>,
     caf::replies_to<ReadBankFileBytes>::with<BankFileBytes>,
     caf::replies_to<FindHandledOrders>::with<HandledOrders>>;
 }  // namespace settled

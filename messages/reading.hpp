@@ -62,6 +62,7 @@ struct SumSettlements {  // answer: GroupSums
 /// What has this text as its id, reference, obligation, amount, phone number, BIC or trace id.
 struct FindText {  // answer: FoundThings
   std::string text;
+  std::vector<PhoneNumber> phones = {};  // that it is in some country
 };
 struct FoundThings {
   struct Thing {
@@ -70,6 +71,7 @@ struct FoundThings {
     std::string title;     // "150 000 XOF ABIDCIAB → DAKRSNDA"
     std::string status;
     Micros at = 0;
+    std::string_view stage = {};  // of a payment
   };
   std::vector<Thing> things;
   bool more = false;  // there may be more: the search ended at a limit
@@ -154,6 +156,7 @@ struct ReadEntries {  // answer: EntryPage
   AccountId account;
   std::int64_t before = 0;
   int limit = 50;
+  bool with_names = false;  // of the accounts on the other side
 };
 using EntryPage = Page<EntryView, std::int64_t>;
 /// Events of one stream, oldest first. `after` is the cursor: only events with a higher number.

@@ -15,6 +15,7 @@ struct EntryView {
   std::int64_t amount = 0;  // minor units; debit positive, credit negative
   std::int64_t balance_after = 0;
   Micros at = 0;
+  std::string counterparty = {}, reference = {};
 };
 
 struct EventView {
@@ -28,6 +29,7 @@ struct EventView {
   /// settlement, the bank of an account, and "@name" for the owner of a wallet; empty: the house alone.
   std::string banks = {};
   std::string sentence = {};  // only in a timeline (api/story.hpp)
+  std::string about = {};     // only in the audit log: its account, or who pays whom
 };
 
 /// How many payments, and how much money.

@@ -180,6 +180,9 @@ void entry_shape(Shape out, const EntryView& entry, Currency currency) {
   out.text("direction", entry.amount < 0 ? "credit" : "debit", {.one_of = "debit|credit"});
   out.amount("balance_after", entry.balance_after, currency);
   out.time("at", entry.at);
+  out.text_or_null("counterparty", entry.counterparty,
+                   {"The other side of its payment. On an account of the house: payer and payee."});
+  out.text_or_null("reference", entry.reference, {"Of its payment or its funding."});
 }
 
 void sums_shape(Shape out, const Sums& sums) {
@@ -200,6 +203,8 @@ void event_shape(Shape out, const EventView& event) {
   out.text("subject", event.subject);
   out.time("at", event.at);
   out.json("payload", event.payload);
+  out.only_if(!event.about.empty())
+      .text("about", event.about, {"In the audit log: the name of its account, or who pays whom."});
   out.only_if(!event.sentence.empty())
       .text("sentence", event.sentence, {"In the timeline of a payment: what has happened, for people."});
 }

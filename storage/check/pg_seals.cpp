@@ -2,6 +2,7 @@
 
 #include "storage/history/pg_sealed_records.hpp"
 #include "storage/rows/pg_kept_sums.hpp"
+#include "storage/rows/pg_names.hpp"
 #include "storage/rows/pg_search_index.hpp"
 #include "telemetry/failpoint.hpp"
 
@@ -113,6 +114,7 @@ bool seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number,
   tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
   sign_period(tx, number, proved ? proved->root : root_of_period(tx, db, number), key);
   index_period(tx, number);
+  keep_payees_of_period(tx, number);
   if (proved) tx.exec0("set local enable_nestloop = off");  // few accounts are nostros
   keep_sums_of_period(tx, number, proved ? proved->ended : "");
   failpoint("in_seal_commit");

@@ -113,6 +113,7 @@ constexpr const char* copy_staying_log = R"(
   insert into archived_accounts table last_versions except table archived_accounts
   on conflict (account_id) do update set version = excluded.version, balance = excluded.balance;
   delete from seal_balances where seal <= {seal};
+  delete from payees where settlement <= {last_id} and not exists (select from staying where id = settlement);
   delete from search_blocks b where last_id <= {last_id} and not exists (select from staying where id > b.after_id and id <= b.last_id offset 0))";
 
 /// Each change of a settlement has an event. $1 is the last one that was looked at.

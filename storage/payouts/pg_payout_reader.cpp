@@ -94,6 +94,23 @@ EventPage looked_up(pqxx::work& tx, const ReadPayoutTimeline& q, FileCipher&) {
   return page;
 }
 
+SlicePage looked_up(pqxx::work& tx, const ListBeneficiaries& q, FileCipher&) {
+  constexpr const char* ids = R"(
+      select id from (
+        select distinct on (payee_party, to_bank) * from (
+          select id, payee_party, to_bank, payee_name, returned = 0 and stopped = '' and compensated_by is null as stands
+          from settlement_transactions
+          where own_account = $1 and payout is not null and job is null and status = 'COMPLETED' and $5::text in ('', owner)
+          order by id desc limit 5000) paid
+        order by payee_party, to_bank, id desc) newest
+      where stands and ($2 = '' or strpos(array_to_string(name_words(payee_name), ''), array_to_string(name_words(translate($2, '''’', '')), '')) > 0)
+        and ($3::uuid is null or id < $3)
+      order by id desc limit $4)";
+  return page_of(slices_with(tx, ids, "s.id desc", to_string(q.account.uuid), q.name, or_null(q.before),
+                             q.limit + 1, q.only_owner),
+                 q.limit);
+}
+
 SlicePage looked_up(pqxx::work& tx, const ListDeadLetters& q, FileCipher&) {
   constexpr const char* ids = R"(
       select id from payout_dead_letters where ($1 = '' or owner = $1) and ($2::uuid is null or id < $2)
@@ -181,7 +198,9 @@ BankFileBytes looked_up(pqxx::work& tx, const ReadBankFileBytes& q, FileCipher& 
 
 PgPolicy payout_policy(const ListPayouts& q) { return q.with_slice ? pg_policy::read : pg_policy::list; }
 PgPolicy payout_policy(const ListBankFiles& q) { return q.id ? pg_policy::read : pg_policy::list; }
-PgPolicy payout_policy(const OneOf<ListDeadLetters, ListFiledPayments> auto&) { return pg_policy::list; }
+PgPolicy payout_policy(const OneOf<ListBeneficiaries, ListDeadLetters, ListFiledPayments> auto&) {
+  return pg_policy::list;
+}
 PgPolicy payout_policy(const OneOf<ReadPayoutTimeline, ReadBankFileBytes> auto&) { return pg_policy::read; }
 PgPolicy payout_policy(const FindHandledOrders&) { return pg_policy::long_read; }
 }  // namespace

@@ -6,7 +6,11 @@
 #include "storage/read/pg_settlement_search.hpp"
 #include "storage/rows/pg_event.hpp"
 #include "storage/rows/pg_filter.hpp"
+#include "storage/rows/pg_names.hpp"
+#include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+
+#include <fmt/format.h>
 
 namespace settled {
 namespace {
@@ -67,16 +71,20 @@ ActivityPage list_activity(pqxx::transaction_base& tx, const ListActivity& q) {
 }
 
 EventPage list_audit(pqxx::transaction_base& tx, const ListAudit& q) {
+  const auto query = fmt::format(R"(
+    select e.*, '' as banks,
+           coalesce((select {} from accounts a where id = e.subject), (select payer || ' → ' || payee from ({}) parties)) as about
+    from (select {} where stream = 0 and kind not like 'settlement%' and ($1::bigint = 0 or seq < $1) and starts_with(kind, $2)
+            and ($3 = '' or payload::json ->> 'client' = $3) and {} order by seq desc limit $4) e
+    order by seq desc)",
+                                 label_of_account, parties_of_settlement("e.subject", true), event_columns,
+                                 in_period("at", q.time));
   EventPage page;
-  for (const auto& row : tx.exec_params(std::string("select ") + event_columns + R"(
-           where stream = 0 and kind not like 'settlement%' and ($1::bigint = 0 or seq < $1) and starts_with(kind, $2)
-             and ($3 = '' or payload::json ->> 'client' = $3)
-           order by seq desc limit $4)",
-                                        q.before, q.kind, q.client, q.limit + 1)) {
+  for (const auto& row : tx.exec_params(query, q.before, q.kind, q.client, q.limit + 1)) {
     if (std::ssize(page.items) == q.limit)
       page.next = page.items.back().seq;
     else
-      page.items.push_back(event_from_row(row));
+      page.items.emplace_back(event_from_row(row)).about = row["about"].c_str();
   }
   return page;
 }

@@ -1,12 +1,13 @@
 #include "storage/read/pg_find.hpp"
 
+#include "domain/payouts/beneficiary.hpp"
 #include "domain/phone.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/written/written_phone.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_settlement_search.hpp"
 #include "storage/rows/pg_filter.hpp"
+#include "storage/rows/pg_names.hpp"
 #include "storage/rows/pg_search_index.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
@@ -48,7 +49,8 @@ bool hexadecimal(std::string_view text) {
 
 class Finder {
  public:
-  Finder(pqxx::dbtransaction& tx, const std::string& text) : tx_(tx), text_(text) {}
+  Finder(pqxx::dbtransaction& tx, const FindText& question)
+      : tx_(tx), text_(question.text), phones_(question.phones) {}
 
   FoundThings run() {
     by_id();
@@ -85,26 +87,28 @@ class Finder {
   }
 
   void by_content() {
-    if (const auto phone = any_phone_from(text_)) by_phone(phone);
+    for (const PhoneNumber& phone : phones_) by_phone(phone);
     if (const auto amount = amount_in(text_); !amount.empty()) {
       ListSettlements search;
       search.amount.narrow(amount, AmountRange::Bound::exactly);
       settlements(std::move(search), "amount");
     }
     accounts("bank = any(spellings(upper($1)))", text_, "bank");
-    names();
+    records();
     const bool ours = text_.size() == 28 && text_.starts_with("ST");
     const bool trace = text_.size() == 32 && hexadecimal(text_);
     if (ours) settlements({.reference = text_}, "reference");
     if (trace) settlements({.trace_id = text_}, "trace_id");
-    if (const auto iban = party_id_from(IdType::IBAN, text_)) {
+    if (const auto account = bank_account_from(text_)) {
       SearchTerms terms;
-      terms.add(Searched::payee, iban->text());
-      slices("payee_party = $1", iban->text(), "iban", terms);
+      terms.add(Searched::payee, account->text());
+      slices("payee_party = $1", account->text(), account->type == IdType::IBAN ? "iban" : "account_number",
+             terms);
     }
     if (!ours && !trace) {
       settlements({.obligation_id = text_}, "obligation_id");
       settlements({.bank_reference = text_}, "bank_reference");
+      by_name();
     }
   }
 
@@ -114,14 +118,16 @@ class Finder {
     });
     if (!known) found_.things.push_back(std::move(thing));
   }
-  void add(const Settlement& s, std::string_view matched) {
+  void add(const Settlement& s, std::string_view matched, const std::string& payee = {}) {
     add({.type = stays_inside(s.order) ? "transfer" : "settlement",
          .id = s.id.text(),
          .matched = std::string(matched),
          .title = format_for_people(s.order.amount.minor, s.order.amount.currency) + ' ' +
-                  bank_field(s.order, s.order.payer) + " → " + bank_field(s.order, s.order.payee),
+                  bank_field(s.order, s.order.payer) + " → " +
+                  (payee.empty() ? bank_field(s.order, s.order.payee) : payee),
          .status = std::string(to_string(s.status)),
-         .at = s.created_at});
+         .at = s.created_at,
+         .stage = stage_of(outcome_of(s), s)});
   }
 
   void settlement(const Uuid& id, std::string_view matched) {
@@ -163,22 +169,39 @@ class Finder {
     });
   }
 
+  /// Accounts, and the newest payment to each payee, whose name has all these words.
+  void by_name() {
+    const auto has_words = fmt::format("name <> '' and cardinality({0}) > 0 and name_words(name) @> {0}",
+                                       "name_words(translate($1, '''’', ''))");
+    accounts("id = any(array(select id from accounts where " + has_words + " limit 1000))", text_, "name");
+    briefly([&](pqxx::subtransaction& part) {
+      const auto rows = part.exec_params(fmt::format(R"(
+        select s.*, name from (select name, settlement from {} where {} order by settlement desc limit {}) named,
+          lateral (select {} from settlement_transactions where id = settlement offset 0) s)",
+                                                     all_payees, has_words, each_max, settlement_columns),
+                                         text_);
+      for (const auto& one : rows) add(settlement_from_row(one), "name", one["name"].c_str());
+      found_.more = found_.more || rows.size() == each_max;
+    });
+  }
+
   void by_phone(const PhoneNumber& phone) {
     accounts("kind = 'wallet' and msisdn = $1::bigint", std::to_string(phone.digits()), "msisdn");
-    settlements({.bank = phone.text()}, "msisdn");
+    settlements({.phone = phone}, "msisdn");
   }
 
   void accounts(const std::string& where, const std::string& value, std::string_view matched) {
     const auto rows = tx_.exec_params("select " + account_columns + " from accounts where " + where +
                                           " order by id limit " + std::to_string(each_max),
                                       value);
+    found_.more = found_.more || rows.size() == each_max;
     for (const auto& one : rows) {
       const Account a = account_from_row(one);
       add({.type = "account",
            .id = a.id.text(),
            .matched = std::string(matched),
-           .title = std::string(to_string(a.kind)) + ' ' + (a.phone ? a.phone.text() : a.bank) + ' ' +
-                    format_for_people(a.balance, a.currency),
+           .title = (a.name.empty() ? "" : a.name + ", ") + std::string(to_string(a.kind)) + ' ' +
+                    (a.phone ? a.phone.text() : a.bank) + ' ' + format_for_people(a.balance, a.currency),
            .status = std::string(to_string(a.status)),
            .at = unix_ms_of(a.id.uuid) * 1000});
     }
@@ -206,7 +229,7 @@ class Finder {
   }
 
   /// Clients and participants, and other records.
-  void names() {
+  void records() {
     for (const auto& one : tx_.exec_params("select distinct on (kind, name) kind, name, state, at from "
                                            "records where lower(name) = lower($1) "
                                            "and kind <> 'key' order by kind, name, version desc",
@@ -221,11 +244,12 @@ class Finder {
 
   pqxx::dbtransaction& tx_;
   const std::string& text_;
+  const std::vector<PhoneNumber>& phones_;
   FoundThings found_;
 };
 }  // namespace
 
 FoundThings find_text(pqxx::dbtransaction& tx, const FindText& question) {
-  return Finder(tx, question.text).run();
+  return Finder(tx, question).run();
 }
 }  // namespace settled

@@ -14,6 +14,7 @@
 #include "storage/read/pg_shift.hpp"
 #include "storage/rows/pg_event.hpp"
 #include "storage/rows/pg_incidents.hpp"
+#include "storage/rows/pg_names.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/rows/pg_sums.hpp"
 
@@ -82,15 +83,21 @@ ImpliedCurrency read(pqxx::work& tx, const ReadImpliedCurrency& q) {
 }
 
 EntryPage read(pqxx::work& tx, const ReadEntries& q) {
+  constexpr const char* settlement_of_entry = R"(
+      coalesce((select settlement_id from compensation_transactions where id = e.journal_id),
+               (select settlement_id from payment_facts where journal_id = e.journal_id limit 1), e.journal_id))";
   EntryPage page;
   for (const auto& row : tx.exec_params(
            R"(
              select e.version, e.journal_id, e.amount, e.balance_after, (extract(epoch from e.at) * 1000000)::bigint,
                     not exists (select from journal_entries where id = e.journal_id union all select from nettings where id = e.journal_id
-                                union all select from compensation_transactions where id = e.journal_id)
-             from ledger_entries e
-             where e.account_id = $1 and ($2::bigint = 0 or e.version < $2::bigint)
-             order by e.version desc limit $3)",
+                                union all select from compensation_transactions where id = e.journal_id),
+                    case e.account_id when payer_account then payee when payee_account then payer else payer || ' → ' || payee end,
+                    coalesce(obligation_id, (select reference from journal_entries where id = e.journal_id))
+             from (select * from ledger_entries where account_id = $1 and ($2::bigint = 0 or version < $2::bigint) order by version desc limit $3) e
+             left join lateral ()" +
+               parties_of_settlement(settlement_of_entry, q.with_names) +
+               ") parties on true order by e.version desc",
            to_string(q.account.uuid), q.before, q.limit + 1)) {
     const Uuid journal = uuid_from(row[1].c_str()).value();
     page.items.push_back(
@@ -98,7 +105,9 @@ EntryPage read(pqxx::work& tx, const ReadEntries& q) {
          .journal = row[5].as<bool>() ? SettlementId{journal}.text() : JournalId{journal}.text(),
          .amount = row[2].as<std::int64_t>(),
          .balance_after = row[3].as<std::int64_t>(),
-         .at = row[4].as<std::int64_t>()});
+         .at = row[4].as<std::int64_t>(),
+         .counterparty = row[6].c_str(),
+         .reference = row[7].c_str()});
   }
   cut_page(page.items, q.limit, page, [](auto& p, const auto& last) { p.next = last.version; });
   return page;

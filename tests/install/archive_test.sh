@@ -26,12 +26,15 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   all=$(in_books 'select count(*) from settlement_transactions')
   call 200 settlements/summary
   mv said summary
+  ends_with 0 settlectl find pecheries
+  books_say 'count(*) > 1 from payees'
   use_folder
   restart
   eventually archives_so_that "settlements > 900 and settlements + (select count(*) from settlement_transactions) = $all from archives"
   books_are_right
   call 200 settlements/summary
   cmp said summary
+  books_say 'count(*) = 0 from payees where settlement not in (select id from settlement_transactions)'
   ends_with 0 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
 
   for path in {settlements,payments}/"$old"{,/timeline} "payouts/out_${old#set_}" \

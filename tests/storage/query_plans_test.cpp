@@ -107,7 +107,7 @@ BOOST_FIXTURE_TEST_CASE(find_reads_few_of_many_accounts, DatabaseFixture) {
     analyze accounts)");
   const auto session = pg_connect(url);
   pqxx::work tx(*session);
-  BOOST_TEST(find_text(tx, {"+221770000042"}).things.size() == 1U);
+  BOOST_TEST(find_text(tx, {"+221770000042", {PhoneNumber(221'770'000'042)}}).things.size() == 1U);
   BOOST_TEST(find_text(tx, {"1042ciab"}).things.size() == 1U);
   BOOST_TEST(find_text(tx, {"4 711"}).things.empty());
   BOOST_TEST(

@@ -135,7 +135,7 @@ void print_event(const json& event) {
   if (event.contains("sentence"))
     return print_line(moment(event, "at") + "  " + text(event, "sentence") +
                       coloured(" (" + text(event, "kind") + ')', Colour::dim));
-  std::string facts;
+  std::string facts = event.contains("about") ? "  " + text(event, "about") : "";
   if (const auto payload = event.find("payload"); payload != event.end() && payload->is_object())
     for (const auto& [name, value] : payload->items())
       facts += "  " + name + ' ' + (value.is_string() ? value.get<std::string>() : value.dump());

@@ -102,6 +102,19 @@ int show_balances(const Context& context, Parameters& given) {
       {{say_office("export_time"), "at", moment}, {right(say_office("export_amount")), "balance", figure}});
 }
 
+int show_beneficiaries(const Context& context, Parameters& given) {
+  const auto path =
+      "/api/v1/accounts/" + percent_encoded(given.extract("ACCOUNT").mapped()) + "/beneficiaries";
+  ApiClient client(context);
+  auto all = all_pages(client, path + query_from(given));
+  for (json& slice : all) slice = json(slice.at("beneficiary"));
+  return print_items(context, all,
+                     {{say_office("export_payee"), "name"},
+                      {say_office("outlook_account"),
+                       [](const json& one) { return text(one, "iban") + text(one, "account_number"); }},
+                      {"BIC", "bank"}});
+}
+
 int show_audit(const Context& context, Parameters& given) {
   const auto events = first_page(context, "/api/v1/audit", given);
   if (context.json)
@@ -159,6 +172,9 @@ void add_office(CLI::App& app, Line& line) {
   with_options(command(app, "report day", "Volume, fees and successes of a day",
                        "  settlectl report day --date 2026-12-17\n"),
                line, show_overview, {{"date", "In UTC (default: today)"}});
+  with_options(command(app, "account beneficiaries", "Whom an account has paid at banks",
+                       "  settlectl account beneficiaries acc_01j9… --name mbour\n"),
+               line, show_beneficiaries, {{"ACCOUNT", "acc_…"}, {"name", "A part of it"}});
   with_options(
       command(app, "account liquidity", "When each nostro and float will run dry",
               "  settlectl account liquidity\n\nExit code 1: an account needs money within two hours.\n"),
@@ -166,11 +182,14 @@ void add_office(CLI::App& app, Line& line) {
   with_options(command(app, "account balances", "The balance of an account over the last days",
                        "  settlectl account balances acc_01j9… --days 7\n"),
                line, show_balances, {{"ACCOUNT", "acc_…"}, {"days", "1 to 366 (default: 30)"}});
-  with_options(
-      command(app, "report audit", "Who has changed or decided what",
-              "  settlectl report audit --kind record.\n"),
-      line, show_audit,
-      {{"kind", "Only kinds that begin so"}, {"client", "Only what this client did"}, {"limit", "1 to 200"}});
+  with_options(command(app, "report audit", "Who has changed or decided what",
+                       "  settlectl report audit --kind record.\n"),
+               line, show_audit,
+               {{"kind", "Only kinds that begin so"},
+                {"client", "Only what this client did"},
+                {"created_from", "A day or a time"},
+                {"created_to", "A day or a time"},
+                {"limit", "1 to 200"}});
   with_options(command(app, "payment preview", "Which route a payment or a payout would take",
                        "  settlectl payment preview < order.json\n"),
                line, show_preview);

@@ -271,7 +271,8 @@ int find(const Context& context, const StatusFlags& o) {
                          {say_ctl("ctl_status"), shown_status},
                          {say_ctl("ctl_when"), [](const json& thing) { return local(text(thing, "at")); }},
                          {say_ctl("ctl_what"), [](const json& thing) {
-                            return text(thing, "title") + " (" + text(thing, "matched") + ')';
+                            return text(thing, "type") + ": " + text(thing, "title") + " (" +
+                                   text(thing, "matched") + ')';
                           }}});
   }
   if (found.value("more", false)) print_line(say_ctl("ctl_find_more"));

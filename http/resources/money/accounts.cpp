@@ -158,6 +158,7 @@ Task list_entries(Call& call) {
   question.account = *id;
   question.limit = limit_of(call, *query);
   question.before = number_cursor_of(call, *query);
+  question.with_names = call.viewer().of_the_house();
   return with_account(*id, [question](PendingRequest&, const Account& account) {
     return ask<EntryPage>(&FrontActors::reader, question,
                           [currency = account.currency](PendingRequest& asker, const EntryPage& page) {

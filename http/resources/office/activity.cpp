@@ -1,4 +1,5 @@
 // The one list of payments of all kinds, its export, and the audit log.
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/payment_legs.hpp"
 #include "formats/sheets/csv.hpp"
 #include "formats/sheets/workbook.hpp"
@@ -122,15 +123,65 @@ Task export_activity(Call& call) {
   return export_next_page(std::make_shared<ActivityExport>(std::move(job)));
 }
 
+ListAudit audit_filters(Call& call, const Query& query) {
+  return {.kind = query["kind"],
+          .client = query["client"],
+          .time = {time_filter(call, query, "created_from"), time_filter(call, query, "created_to", true)}};
+}
+
 Task show_audit(Call& call) {
-  const auto query = query_of(call, {"kind", "client", "limit", "cursor"});
+  const auto query = query_of(call, {"kind", "client", "created_from", "created_to", "limit", "cursor"});
   if (!query) return {};
+  auto question = audit_filters(call, *query);
+  question.before = number_cursor_of(call, *query);
+  question.limit = limit_of(call, *query);
   return search<EventPage>(
-      ListAudit{(*query)["kind"], (*query)["client"], number_cursor_of(call, *query), limit_of(call, *query)},
+      std::move(question),
       [](PendingRequest& asker, const EventPage& page) {
         answer_page(asker, page.items, page.next, event_shape);
       },
       Text());
+}
+
+Response audit_as_csv(const EventPage& page, bool first, Lang lang) {
+  CellRows rows;
+  if (first) rows.push_back({{"id"}, {"at"}, {"client"}, {"kind"}, {"subject"}, {"about"}, {"payload"}});
+  for (const EventView& one : page.items) {
+    const auto client = text_of(json_value_from(one.payload).value_or(JsonValue{}), "client");
+    rows.push_back({{event_id(one.stream, one.seq)},
+                    {rfc3339(one.at)},
+                    {client},
+                    {one.kind},
+                    {one.subject},
+                    {one.about},
+                    {one.payload}});
+  }
+  Response response;
+  response.content_type = "text/csv; charset=utf-8";
+  response.headers.emplace_back("Content-Disposition", R"(attachment; filename="audit.csv")");
+  response.body = (first ? "\xEF\xBB\xBF" : "") + as_csv(rows, lang);
+  return response;
+}
+
+Task export_audit_page(const ListAudit& question, Lang lang) {
+  return [=](FrontContext context, const PendingPtr& asker) {
+    const auto take = [=](PendingRequest& t, const EventPage& page) {
+      auto next = question;
+      next.before = page.next;
+      auto response = audit_as_csv(page, question.before == 0, lang);
+      if (page.next != 0) response.rest = t.continued(context, export_audit_page(next, lang));
+      t.answer(std::move(response));
+    };
+    context.search<EventPage>(question, asker, take, say_office("fewer_days"));
+  };
+}
+
+Task export_audit(Call& call) {
+  const auto query = query_of(call, {"kind", "client", "created_from", "created_to", "lang"});
+  if (!query) return {};
+  auto question = audit_filters(call, *query);
+  question.limit = 200;  // the front writes them itself
+  return export_audit_page(question, lang_of(call, *query));
 }
 
 std::vector<std::string_view> activity_parameters(std::vector<std::string_view> own) {
@@ -166,9 +217,18 @@ Resource activity_resource() {
                .summary = "Who has changed or decided what, newest first",
                .needs = house_only(Scope::events_read),
                .answer = "[Event]",
-               .parameters = {"audit_kind", "client"},
+               .parameters = {"audit_kind", "client", "created_from", "created_to"},
                .refusals = {Errc::search_too_long},
                .read = show_audit,
+               .answered_by = AnsweredBy::any_node},
+              {.method = "GET",
+               .pattern = "/api/v1/audit/export",
+               .summary = "The audit log as a file for spreadsheets",
+               .needs = house_only(Scope::events_read),
+               .answer = "text/csv",
+               .parameters = {"audit_kind", "client", "created_from", "created_to", "lang"},
+               .refusals = {Errc::search_too_long},
+               .read = export_audit,
                .answered_by = AnsweredBy::any_node},
           }};
 }

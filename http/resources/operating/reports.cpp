@@ -1,8 +1,10 @@
 // What people at the desk ask: where is this payment, and what happened in the last shift?
+#include "domain/written/written_phone.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_out.hpp"
 #include "http/json/sums.hpp"
+#include "http/list_filter.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
 #include "text/catalogue/general.hpp"
@@ -25,6 +27,7 @@ void found_shape(Shape out, const FoundThings& found) {
   out.list("data", found.things, [&](const auto& thing) {
     out.text("type", thing.type, {.like = "settlement|transfer|account|action|break|client"});
     out.text("id", thing.id);
+    stage_row(out.only_if(!thing.stage.empty()), thing.stage);
     out.text("matched", thing.matched, {.says = "The field that has the text.", .like = "bank_reference"});
     out.text("title", thing.title);
     out.text_or_null("status", thing.status);
@@ -42,6 +45,11 @@ Task find(Call& call) {
   FindText question{std::string(trimmed((*query)["text"]))};
   if (question.text.empty() || character_count(question.text) > longest)
     call.errors.push_back(not_allowed("text", question.text, say("characters", 1, longest)));
+  if (const auto whole = any_phone_from(question.text)) question.phones.push_back(whole);
+  for (const NumberPlan& plan : call.plans)
+    if (const auto phone = phone_from(question.text, call.plans, {plan.code});
+        phone && std::ranges::count(question.phones, *phone) == 0)
+      question.phones.push_back(*phone);
   return search<FoundThings>(
       std::move(question),
       [](PendingRequest& asker, const FoundThings& found) { answer_with(asker, 200, found_shape, found); },

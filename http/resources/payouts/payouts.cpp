@@ -1,6 +1,7 @@
 // Payouts to accounts at banks, and their dead letters (docs/guides/payouts.md).
 #include "api/payouts.hpp"
 
+#include "api/accounts.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
@@ -99,6 +100,19 @@ Task list_payouts(Call& call) {
       });
 }
 
+Task list_beneficiaries(Call& call) {
+  const auto query = query_of(call, {"name", "limit", "cursor"});
+  const auto id = id_in_path<AccountId>(call);
+  if (!query || !id) return {};
+  const ListBeneficiaries question{*id, (*query)["name"], call.viewer().owner, cursor_of(call, *query),
+                                   limit_of(call, *query)};
+  return [question](FrontContext context, const PendingPtr& asker) {
+    find_account(context, asker, question.account, [=](const Account&) {
+      context.ask<SlicePage>(&FrontActors::payouts, question, asker, answer_slices);
+    });
+  };
+}
+
 Task list_dead_letters(Call& call) {
   const auto query = query_of(call, {"limit", "cursor"});
   if (!query) return {};
@@ -188,6 +202,15 @@ Resource payout_resource() {
                .answer = "Payout",
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
                .read = stop_payout},
+              {.method = "GET",
+               .pattern = "/api/v1/accounts/{id}/beneficiaries",
+               .summary = "Whom an account has paid at banks: the last slice to each, newest first",
+               .needs = Scope::transfers_read,
+               .answer = "[Slice]",
+               .parameters = {"name_part"},
+               .refusals = {Errc::not_found, Errc::search_too_long},
+               .read = list_beneficiaries,
+               .answered_by = AnsweredBy::any_node},
               {.method = "GET",
                .pattern = "/api/v1/dead-letters",
                .summary = "Slices that no bank has paid, or that have come back, newest first",
