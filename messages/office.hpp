@@ -41,6 +41,22 @@ struct Overview {
   std::map<Currency, OfCurrency> currencies;
 };
 
+/// The same sums for several days.
+struct ReadVolumes {  // answer: Volumes
+  enum class By : std::uint8_t { day, bank, participant };
+  By by = By::day;
+  TimeRange days;
+  ListSettlements visible;
+};
+struct Volumes {
+  struct Row {
+    Currency currency;
+    std::string of;
+    Overview::Sums sums;
+  };
+  std::vector<Row> rows;
+};
+
 struct ReadBalances {  // answer: BalanceCourse
   AccountId account;
   TimeRange time;

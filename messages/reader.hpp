@@ -28,7 +28,7 @@ using ReaderActor = caf::typed_actor<
     caf::replies_to<ReadPaymentTimeline>::with<EventPage>, caf::replies_to<ReadRoutes>::with<RoutesFound>,
     caf::replies_to<ListActivity>::with<ActivityPage>, caf::replies_to<ReadOverview>::with<Overview>,
     caf::replies_to<ReadBalances>::with<BalanceCourse>, caf::replies_to<ListAudit>::with<EventPage>,
-    caf::replies_to<ReadImpliedCurrency>::with<ImpliedCurrency>,
+    caf::replies_to<ReadImpliedCurrency>::with<ImpliedCurrency>, caf::replies_to<ReadVolumes>::with<Volumes>,
     caf::replies_to<ReadLiquidity>::with<LiquidityFound>, caf::replies_to<SumPlayMoney>::with<GroupSums>>;
 
 }  // namespace settled

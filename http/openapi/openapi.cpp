@@ -108,6 +108,8 @@ Json parameters() {
                               "Only with this in its name. Capitals and accents make no difference.")},
       {"account_owner", parameter("query", "owner", text, "Only the wallets of this participant.")},
       {"export_format", parameter("query", "format", {{"enum", {"csv", "xlsx"}}}, "Left out: csv.")},
+      {"volumes_by", parameter("query", "by", {{"enum", {"day", "bank", "participant"}}, {"default", "day"}},
+                               "A participant has only day.")},
       {"audit_kind", parameter("query", "kind", text, "Only kinds that begin like this, such as record.")},
       {"days",
        parameter("query", "days", {{"type", "integer"}, {"minimum", 1}, {"maximum", 366}, {"default", 30}},

@@ -27,16 +27,51 @@ pqxx::result balances_over(pqxx::transaction_base& tx, const std::string& accoun
                              accounts, moment(time.from), moment(time.to), steps));
 }
 
+std::string ordered_within(TimeRange time) {
+  return ids_around("id", time) + " and " + in_period("created_at", time);
+}
+
+std::string sums_seen_by(pqxx::transaction_base& tx, const ListSettlements& visible, TimeRange time) {
+  return sums_by_minute(
+      fmt::format("(select * from settlement_transactions where {} and {})", ordered_within(time),
+                  seen_by_participant(tx.quote(visible.only_bank), tx.quote(visible.only_owner))));
+}
+
+/// No sums are kept for participants, so each payment is a row. One between two of them counts for both.
+std::string payments_of_participants(TimeRange time) {
+  return R"(
+    select participant, currency, flow, 1 as count, amount, finalized_at as ended, case status when 'COMPLETED' then fee else 0 end as fees,
+           case when status = 'COMPLETED' then 'completed' when failure_code not in ('', 'cancelled') then 'failed' end as outcome
+    from settlement_transactions, lateral (values (owner), (case status when 'COMPLETED' then nullif(payee_owner, owner) end)) p(participant)
+    where (owner <> '' or payee_owner <> '') and participant <> '' and )" +
+         ordered_within(time);
+}
+
+/// The columns that `figures_from` reads, after the currency and one more.
+std::string figure_columns() {
+  const auto forward = [](const FlowRow& row) { return !row.gives_back && row.kind != OrderKind::reversal; };
+  // Of a payment with two legs, the one that arrives is counted, with the fee that was taken out of it.
+  const auto arrived = "outcome = 'completed' and " + flow_where([&](const FlowRow& row) {
+                         return forward(row) && row.transit != ViaTransit::in;
+                       });
+  return fmt::format(R"(
+    sum(count) filter (where {0}), sum(count) filter (where outcome in ('failed', 'expired') and {1}), sum(count) filter (where ended is null and {1}),
+    coalesce(sum(amount + case flow when 'operator_payout' then fees else 0 end) filter (where {0}), 0) as volume, sum(fees))",
+                     arrived, flow_where(forward));
+}
+
+Overview::Sums figures_from(const pqxx::row& row, Currency currency) {
+  return {row[2].as<std::int64_t>(0), row[3].as<std::int64_t>(0), row[4].as<std::int64_t>(0),
+          decimal(row[5].c_str(), currency), decimal(row[6].c_str(), currency)};
+}
+
 std::string sums_of_day(pqxx::transaction_base& tx, const ReadOverview& q) {
   const TimeRange day{q.day, q.day + one_day};
   const Micros noon = q.day + one_day / 2;  // the sums of a whole day have no hours
   if (q.visible.only_owner.empty())
     return sums_between(tx, SumsBy::creation, day.from, noon) + " union all " +
            sums_between(tx, SumsBy::creation, noon, day.to);
-  return sums_by_minute(
-      fmt::format("(select * from settlement_transactions where {} and {} and {})", ids_around("id", day),
-                  in_period("created_at", day),
-                  seen_by_participant(tx.quote(q.visible.only_bank), tx.quote(q.visible.only_owner))));
+  return sums_seen_by(tx, q.visible, day);
 }
 
 void add_balances(pqxx::transaction_base& tx, const ReadOverview& q, Overview& overview) {
@@ -59,27 +94,38 @@ void add_balances(pqxx::transaction_base& tx, const ReadOverview& q, Overview& o
 }  // namespace
 
 Overview read_overview(pqxx::transaction_base& tx, const ReadOverview& q) {
-  const auto forward = [](const FlowRow& row) { return !row.gives_back && row.kind != OrderKind::reversal; };
-  // Of a payment with two legs, the one that arrives is counted, with the fee that was taken out of it.
-  const auto arrived = "outcome = 'completed' and " + flow_where([&](const FlowRow& row) {
-                         return forward(row) && row.transit != ViaTransit::in;
-                       });
   Overview overview;
   for (const auto& row :
        tx.exec(fmt::format(R"(
-         select currency, hour, sum(count) filter (where {0}), sum(count) filter (where outcome in ('failed', 'expired') and {1}),
-                sum(count) filter (where ended is null and {1}), coalesce(sum(amount + case flow when 'operator_payout' then fees else 0 end) filter (where {0}), 0), sum(fees)
-         from ({2}) sums, date_bin('1 hour', created, 'epoch') as hour where {3} group by currency, rollup (hour))",
-                           arrived, flow_where(forward), sums_of_day(tx, q), flow_in(q.visible.flows)))) {
+         select currency, hour, {} from ({}) sums, date_bin('1 hour', created, 'epoch') as hour where {} group by currency, rollup (hour))",
+                           figure_columns(), sums_of_day(tx, q), flow_in(q.visible.flows)))) {
     const Currency currency = *currency_from(row[0].c_str());
     auto& found = overview.currencies[currency];
     const std::string hour = row[1].c_str();
-    Overview::Sums& sums = hour.empty() ? found.day : found.hours[micros_from(hour)];
-    sums = {row[2].as<std::int64_t>(0), row[3].as<std::int64_t>(0), row[4].as<std::int64_t>(0),
-            decimal(row[5].c_str(), currency), decimal(row[6].c_str(), currency)};
+    (hour.empty() ? found.day : found.hours[micros_from(hour)]) = figures_from(row, currency);
   }
   if (q.with_balances) add_balances(tx, q, overview);
   return overview;
+}
+
+Volumes read_volumes(pqxx::transaction_base& tx, const ReadVolumes& q) {
+  using By = ReadVolumes::By;
+  const bool is_kept = q.by != By::participant && q.visible.only_owner.empty();
+  if (!is_kept && q.days.from <= end_of_archive(tx).at) throw InArchive();
+  const auto sums = is_kept                   ? sums_between(tx, SumsBy::creation, q.days.from, q.days.to)
+                    : q.by == By::participant ? payments_of_participants(q.days)
+                                              : sums_seen_by(tx, q.visible, q.days);
+  const char* group = q.by == By::day    ? "to_char(created at time zone 'UTC', 'YYYY-MM-DD')"
+                      : q.by == By::bank ? "coalesce(nullif(bank, ''), connector)"
+                                         : "participant";
+  Volumes volumes;
+  for (const auto& row : tx.exec(fmt::format(
+           "select currency, {}, {} from ({}) sums where {} group by 1, 2 order by 1, {}", group,
+           figure_columns(), sums, flow_in(q.visible.flows), q.by == By::day ? "2" : "volume desc, 2"))) {
+    const Currency currency = *currency_from(row[0].c_str());
+    volumes.rows.push_back({currency, row[1].c_str(), figures_from(row, currency)});
+  }
+  return volumes;
 }
 
 BalanceCourse read_balances(pqxx::transaction_base& tx, const ReadBalances& q) {

@@ -195,6 +195,7 @@ EventPage read(pqxx::work& tx, const ReadPaymentTimeline& q) { return read_payme
 RoutesFound read(pqxx::work& tx, const ReadRoutes& q) { return read_routes(tx, q); }
 ActivityPage read(pqxx::work& tx, const ListActivity& q) { return list_activity(tx, q); }
 Overview read(pqxx::work& tx, const ReadOverview& q) { return read_overview(tx, q); }
+Volumes read(pqxx::work& tx, const ReadVolumes& q) { return read_volumes(tx, q); }
 BalanceCourse read(pqxx::work& tx, const ReadBalances& q) { return read_balances(tx, q); }
 EventPage read(pqxx::work& tx, const ListAudit& q) { return list_audit(tx, q); }
 LiquidityFound read(pqxx::work& tx, const ReadLiquidity& q) { return read_liquidity(tx, q); }
@@ -203,7 +204,8 @@ template <class Question>
 constexpr PgPolicy reader_policy =
     OneOf<Question, ListSettlements, ListAccounts, ListWorkItems, SumSettlements, SumRecords, FindText,
           ReadShift, ReadDay, ReadStatement, ListPayments, ListRefunds, ReadRoutes, ListActivity,
-          ReadOverview, ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney, ListIncidents, ReadEntries>
+          ReadOverview, ReadVolumes, ReadBalances, ListAudit, ReadLiquidity, SumPlayMoney, ListIncidents,
+          ReadEntries>
         ? pg_policy::list
         : pg_policy::read;
 }  // namespace

@@ -626,6 +626,7 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
           [](const ReadBalances&) { return BalanceCourse{}; },
           [](const ListAudit&) { return EventPage{}; },
           [](const ReadImpliedCurrency&) { return ImpliedCurrency{}; },
+          [](const ReadVolumes&) { return Volumes{}; },
           [](const ReadLiquidity&) { return LiquidityFound{}; },
           [](const SumPlayMoney&) { return GroupSums{}; },
           [=](const ReadDay& q) -> DayReport {

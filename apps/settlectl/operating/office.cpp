@@ -65,13 +65,22 @@ int show_activity(const Context& context, Parameters& given) {
   return exit_ok;
 }
 
+std::vector<ListColumn> with_figures(std::vector<ListColumn> columns) {
+  columns.insert(columns.end(), {{right(say_office("export_amount")), money},
+                                 {right(say_office("export_fee")), "fees", figure},
+                                 {right(say_office("activity_succeeded")), "succeeded"},
+                                 {right(say_office("activity_failed")), "failed"},
+                                 {right(say_office("activity_pending")), "open"}});
+  return columns;
+}
+
 int show_overview(const Context& context, Parameters& given) {
-  return print_items(context, first_page(context, "/api/v1/overview", given),
-                     {{right(say_office("export_amount")), money},
-                      {right(say_office("export_fee")), "fees", figure},
-                      {right(say_office("activity_succeeded")), "succeeded"},
-                      {right(say_office("activity_failed")), "failed"},
-                      {right(say_office("activity_pending")), "open"}});
+  return print_items(context, first_page(context, "/api/v1/overview", given), with_figures({}));
+}
+
+int show_volumes(const Context& context, Parameters& given) {
+  return print_items(context, first_page(context, "/api/v1/volumes", given),
+                     with_figures({ListColumn("", "of")}));
 }
 
 int show_liquidity(const Context& context, Parameters&) {
@@ -175,6 +184,12 @@ void add_office(CLI::App& app, Line& line) {
   with_options(command(app, "account beneficiaries", "Whom an account has paid at banks",
                        "  settlectl account beneficiaries acc_01j9… --name mbour\n"),
                line, show_beneficiaries, {{"ACCOUNT", "acc_…"}, {"name", "A part of it"}});
+  with_options(command(app, "report volume", "Volume, fees and successes of a week or a month",
+                       "  settlectl report volume --days 7 --by participant\n"),
+               line, show_volumes,
+               {{"by", "day (default), bank or participant"},
+                {"days", "1 to 366 (default: 30)"},
+                {"date", "The last day, in UTC (default: today)"}});
   with_options(
       command(app, "account liquidity", "When each nostro and float will run dry",
               "  settlectl account liquidity\n\nExit code 1: an account needs money within two hours.\n"),

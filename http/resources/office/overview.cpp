@@ -41,11 +41,51 @@ void day_shape(Shape out, const std::pair<const Currency, Overview::OfCurrency>&
             "accounts only at both ends of the day; above 1,250 none."});
 }
 
+void volume_shape(Shape out, const Volumes::Row& row) {
+  out.named("Volume");
+  out.text("of", row.of,
+           {"A day, a participant, or the bank of a nostro. Without a nostro: the connector, or nothing."});
+  overview_sums_rows(out, row.sums, row.currency);
+  out.currency(row.currency);
+}
+
+Micros midnight_of(Call& call, const Query& query) {
+  const Micros date = time_filter(call, query, "date");
+  return (date != 0 ? date : call.now) / one_day * one_day;
+}
+
+int days_of(Call& call, const Query& query) {
+  const auto& text = query["days"];
+  const int days = text.empty() ? 30 : whole_number_in<int>(text).value_or(0);
+  if (days >= 1 && days <= 366) return days;
+  call.errors.push_back(not_allowed("days", text, verbatim("1 … 366")));
+  return 0;
+}
+
+Task show_volumes(Call& call) {
+  const auto query = query_of(call, {"date", "days", "by"});
+  if (!query) return {};
+  const Micros end = midnight_of(call, *query) + one_day;
+  ReadVolumes question{.days = {end - days_of(call, *query) * one_day, end}, .visible = {}};
+  only_activity_of(call.viewer(), question.visible);
+  const auto& by = (*query)["by"];
+  const bool sees_all = call.viewer().of_the_house();
+  if (sees_all && (by == "bank" || by == "participant"))
+    question.by = by == "bank" ? ReadVolumes::By::bank : ReadVolumes::By::participant;
+  else if (!by.empty() && by != "day")
+    call.errors.push_back(not_allowed("by", by, verbatim(sees_all ? "day, bank, participant" : "day")));
+  return search<Volumes>(
+      std::move(question),
+      [](PendingRequest& asker, const Volumes& found) {
+        answer_list(asker, "data", found.rows, volume_shape);
+      },
+      say_office("fewer_days"));
+}
+
 Task show_overview(Call& call) {
   const auto query = query_of(call, {"date"});
   if (!query) return {};
-  const Micros date = time_filter(call, *query, "date");
-  ReadOverview question{.day = (date != 0 ? date : call.now) / one_day * one_day,
+  ReadOverview question{.day = midnight_of(call, *query),
                         .visible = {},
                         .with_balances = call.client().scopes.has(Scope::accounts_read)};
   only_activity_of(call.viewer(), question.visible);
@@ -61,12 +101,7 @@ Task show_balances(Call& call) {
   const auto query = query_of(call, {"days"});
   const auto id = id_in_path<AccountId>(call);
   if (!query || !id) return {};
-  const auto& text = (*query)["days"];
-  const int days = text.empty() ? 30 : whole_number_in<int>(text).value_or(0);
-  if (days < 1 || days > 366) {
-    call.errors.push_back(not_allowed("days", text, verbatim("1 … 366")));
-    return {};
-  }
+  const int days = days_of(call, *query);
   const Task read = search<BalanceCourse>(
       ReadBalances{*id, {call.now - days * one_day, call.now}},
       [](PendingRequest& asker, const BalanceCourse& found) {
@@ -80,8 +115,10 @@ Task show_balances(Call& call) {
 }  // namespace
 
 Resource overview_resource() {
-  return {.shapes = {described<balance_shape>, described<day_shape>},
-          .lists = {{"Balances", "data", "BalanceAt"}, {"Overview", "data", "OverviewDay"}},
+  return {.shapes = {described<balance_shape>, described<day_shape>, described<volume_shape>},
+          .lists = {{"Balances", "data", "BalanceAt"},
+                    {"Overview", "data", "OverviewDay"},
+                    {"Volumes", "data", "Volume"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/overview",
@@ -91,6 +128,15 @@ Resource overview_resource() {
                .parameters = {"day"},
                .refusals = {Errc::search_too_long, Errc::archived},
                .read = show_overview,
+               .answered_by = AnsweredBy::any_node},
+              {.method = "GET",
+               .pattern = "/api/v1/volumes",
+               .summary = "Volume, successes and fees of several days: by day, by bank or by participant",
+               .needs = Scope::transfers_read,
+               .answer = "Volumes",
+               .parameters = {"day", "days", "volumes_by"},
+               .refusals = {Errc::search_too_long, Errc::archived},
+               .read = show_volumes,
                .answered_by = AnsweredBy::any_node},
               {.method = "GET",
                .pattern = "/api/v1/accounts/{id}/balances",
