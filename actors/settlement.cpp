@@ -182,8 +182,11 @@ Text refusal_text(const RailAnswer& answer) {
   }
   if (answer.detail.empty())
     return answer.code.empty() ? say_order("bank_refused") : say_order("bank_refused_with", answer.code);
-  return answer.code.empty() ? say_order("bank_refused_because", answer.detail)
-                             : say_order("bank_refused_with_because", answer.code, answer.detail);
+  // The detail is in the rail's words, but for this one.
+  const Text ours = say_payment("declined_our_funds");
+  const Text why = answer.detail == ours.in(Lang::en) ? ours : verbatim(answer.detail);
+  return answer.code.empty() ? say_order("bank_refused_because", why)
+                             : say_order("bank_refused_with_because", answer.code, why);
 }
 
 void reject(AdvanceSettlement& step, const SettlementState& state, const RailAnswer& refusal) {

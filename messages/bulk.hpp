@@ -29,6 +29,8 @@ struct BulkView {
   std::int64_t alone_max = 0;
   /// Only in the answer to BeginBulk, and only if a wallet pays.
   std::optional<std::int16_t> payer_tier = {};
+  /// For the person who approves: rows that pay the same payee. Only of a draft.
+  std::vector<Text> remarks = {};
 };
 struct BulkFound {
   std::optional<BulkView> found;  // nothing: there is no such job, or the request was refused

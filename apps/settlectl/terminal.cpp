@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <sys/ioctl.h>
 #include <unistd.h>
+#include <utility>
 
 namespace settled::ctl {
 std::size_t width(std::string_view text) {
@@ -172,6 +173,7 @@ void Progress::show(std::size_t done, std::size_t failed, std::size_t total, boo
   const auto now = steady_clock::now();
   const bool live = is_terminal(2);
   if (!last && now - shown_ < (live ? milliseconds(100) : milliseconds(2000))) return;
+  if (!last && !live && std::exchange(ended_, done + failed) == done + failed) return;
   shown_ = now;
   const auto elapsed = std::max(duration<double>(now - started_).count(), 0.001);
   const auto ended = done + failed;

@@ -65,7 +65,7 @@ class Table {
   std::vector<std::vector<std::string>> rows_;
 };
 
-/// Prints to stderr: one line that is redrawn on a terminal, otherwise a new line every 2 s.
+/// Prints to stderr: one line that is redrawn on a terminal, otherwise a new line every 2 s if there is news.
 class Progress {
  public:
   explicit Progress(std::string what);
@@ -74,6 +74,7 @@ class Progress {
  private:
   std::string what_;
   std::chrono::steady_clock::time_point started_, shown_;
+  std::size_t ended_ = std::string::npos;
 };
 
 }  // namespace settled::ctl

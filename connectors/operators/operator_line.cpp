@@ -1,6 +1,7 @@
 #include "connectors/operators/operator_line.hpp"
 
 #include "domain/settlements/kinds.hpp"
+#include "text/catalogue/payments.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
@@ -17,7 +18,7 @@ using Kind = HttpResponse::Kind;
 void explain_payout(RailAnswer& answer) {
   switch (answer.decline) {
     case Decline::no_funds:
-      answer.detail = "our own account at the operator does not have enough money";
+      answer.detail = say_payment("declined_our_funds").in(Lang::en);
       [[fallthrough]];
     case Decline::wrong_pin:
     case Decline::refused_by_customer:

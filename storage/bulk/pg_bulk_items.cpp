@@ -3,6 +3,7 @@
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "text/catalogue/bulk.hpp"
 
 #include <pqxx/pqxx>
 
@@ -29,12 +30,32 @@ const std::string payment_is_open =
 const std::string portions_on_their_way = "select job from bulk_portions where process_start is not null";
 /// Cursors from here on are of rows without a problem.
 constexpr std::int64_t second_part = 1'000'000'000'000;
+
+std::vector<Text> remarks_on_payees(pqxx::transaction_base& tx, const BulkJob& job) {
+  constexpr int most = 20;
+  const auto groups = tx.exec_params(R"(
+      select array_to_string(array(select unnest(numbers) order by 1 limit 10), ', ') || case when cardinality(numbers) > 10 then ' …' else '' end,
+             other_names, count(*) over ()
+      from (select array_agg(n) as numbers, min(n) as first, max(same_as) > 0 as repeated,
+                   coalesce(min(nullif(lower(name), '')) <> max(lower(name)), false) as other_names
+            from bulk_rows where job = $1::uuid and errors = '' and ($2 or name <> '') group by msisdn, party, bank) payees
+      where other_names or repeated order by first limit $3)",
+                                     to_string(job.id.uuid), job.repeated > 0, most);
+  std::vector<Text> remarks;
+  for (const auto& one : groups)
+    remarks.push_back(one[1].as<bool>() ? say_bulk("bulk_other_names", one[0].c_str())
+                                        : say_bulk("bulk_same_amount", one[0].c_str()));
+  if (const int more = groups.empty() ? 0 : groups[0][2].as<int>() - most; more > 0)
+    remarks.push_back(say_bulk("bulk_more_payees", more));
+  return remarks;
+}
 }  // namespace
 
 BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   BulkView view{.job = std::move(job), .counts = {}, .available = {}};
   view.available.currency = view.job.currency;
   if (const auto payer = read_paying_account(tx, view.job)) view.available.minor = available(*payer);
+  if (view.job.state == BulkState::CHECKED) view.remarks = remarks_on_payees(tx, view.job);
   if (view.job.approved_by.empty()) return view;
   // A payment that goes on over another operator has a parent, which was rolled back and does not count.
   const auto row = tx.exec_params1(R"(

@@ -140,9 +140,9 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "le numéro précédé de {digits} : {number}"},
     {"phone_two_meanings", "\"{value}\" can be {one} or {other}.", "« {value} » peut être {one} ou {other}."},
     {"choose_country",
-     "a number with its country code, or the country of the file, such as country=221 (settlectl: --country "
-     "221)",
-     "un numéro avec son indicatif, ou le pays du fichier, tel que country=221 (settlectl : --country 221)"},
+     "a number with its country code, or the country code of the whole file (the field country, or "
+     "--country)",
+     "un numéro avec son indicatif, ou l'indicatif de tout le fichier (le champ country, ou --country)"},
     {"plan_items", "a list of 1 to {most} items", "une liste de 1 à {most} éléments"},
     {"plan_start_form", "1 to 4 digits as a string, such as \"07\"",
      "1 à 4 chiffres dans une chaîne, tels que « 07 »"},

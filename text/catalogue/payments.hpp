@@ -71,6 +71,8 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     // The life of a payment.
     {"not_approved_within", "the customer did not approve the payment within {seconds} s",
      "le client n'a pas approuvé le paiement en {seconds} s"},
+    {"declined_our_funds", "our own account at the operator does not have enough money",
+     "notre propre compte chez l'opérateur n'a pas assez d'argent"},
     {"declined_no_funds", "the paying wallet does not have enough money (the operator's code: {code})",
      "le portefeuille payeur n'a pas assez d'argent (code de l'opérateur : {code})"},
     {"declined_wrong_pin", "the customer entered a wrong PIN (the operator's code: {code})",

@@ -84,6 +84,7 @@ void print_job(const json& job) {
     tell(remark);
   if (const auto count = number(job, "repeated"); count > 0)
     tell(say_bulk("bulk_ctl_repeated", grouped(count)));
+  for (const auto& remark : job.value("remarks", json::array())) print_line(text(remark, "message"));
   if (const auto count = number(job, "to_be_held"); count > 0)
     tell(say_bulk("bulk_ctl_held", grouped(count)));
   for (const auto& twin : job.value("pays_again", json::array()))
@@ -120,6 +121,7 @@ json change(ApiClient& client, const json& job, const char* verb, const json& bo
 /// Unless `for_ever`, it returns when no row has ended for the time limit of the context.
 json watch(const Context& context, ApiClient& client, json job, bool for_ever) {
   using Clock = std::chrono::steady_clock;
+  if (number(job, "to_be_held") > 0 && !ended(job)) print_err(say_bulk("bulk_ctl_waits"));
   Progress progress(text(job, "file_name"));
   auto moved = Clock::now();
   for (std::chrono::milliseconds pause(50);; pause = std::min(2 * pause, std::chrono::milliseconds(500))) {

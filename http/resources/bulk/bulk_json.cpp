@@ -104,6 +104,8 @@ void bulk_shape(Shape out, const BulkView& view, Lang lang) {
   out.number("rows", job.rows);
   out.number("wrong", job.wrong, {"Rows with errors, which are not paid."});
   out.number("repeated", job.repeated, {"Rows that pay the same as an earlier row."});
+  out.list("remarks", view.remarks, [&](const Text& one) { out.text("message", one.in(lang)); },
+           {"Of a draft: rows that pay one number twice, or under different names."});
   out.number("to_be_held", job.to_be_held,
              {"Payments that a rule would hold for two people, as the check has found."});
   out.number("payments", job.payments());
