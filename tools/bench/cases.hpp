@@ -36,6 +36,7 @@ std::vector<Result> payouts(Lab& lab);
 std::vector<Result> webhooks(Lab& lab);
 std::vector<Result> consoles(Lab& lab);
 std::vector<Result> console_pages(Lab& lab);
+std::vector<Result> find_by_name(Lab& lab);
 std::vector<Result> many_wallets(Lab& lab);
 std::vector<Result> soak(Lab& lab);
 std::vector<Result> takeover(Lab& lab);
@@ -55,7 +56,8 @@ struct PaidFile {
 };
 /// Returns the employer's account.
 std::string open_payroll_accounts(Stand& stand);
-/// Each `number` gives another file.
-PaidFile pay_file(Stand& stand, Cluster& cluster, const std::string& account, int number);
+/// Three rows in a hundred are wrong. Each file has other amounts, so that none is taken for an earlier one.
+std::string file_of(int number);
+PaidFile pay_file(Stand& stand, Cluster& cluster, const std::string& account, const std::string& text);
 
 }  // namespace settled::bench

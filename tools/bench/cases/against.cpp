@@ -142,7 +142,7 @@ std::vector<Result> from_a_file(Lab& lab) {
     ++number;
     return sides.round([&](Side& side) {
       if (side.account.empty()) side.account = open_payroll_accounts(side.stand);
-      return pay_file(side.stand, lab.cluster(), side.account, number).cpu_us;
+      return pay_file(side.stand, lab.cluster(), side.account, file_of(number)).cpu_us;
     });
   });
   auto result = at_most(by_turns("bulk", "us of CPU", rounds), cpu_ratio_max,

@@ -16,16 +16,6 @@ constexpr int rows = 100'000;
 
 std::string phone(int i) { return std::to_string(221'770'000'000 + i % wallets); }
 
-/// Three rows in a hundred are wrong. Each file has other amounts, so that none is taken for an earlier one.
-std::string file_of(int number) {
-  std::string text = "msisdn,amount,reference,purpose\n";
-  text.reserve(static_cast<std::size_t>(rows) * 50);
-  for (int i = 0; i < rows; ++i)
-    text += (i % 33 == 7 ? "77" : phone(i)) + ',' + std::to_string(1'000 * number + 1 + i % 997) + ",SAL-" +
-            std::to_string(i) + ",Salaire\n";
-  return text;
-}
-
 struct SavedPayroll {
   std::string csv, xlsx;
 };
@@ -56,15 +46,23 @@ double check_s(Stand& stand, const std::string& account, const std::string& file
 }
 }  // namespace
 
+std::string file_of(int number) {
+  std::string text = "msisdn,amount,reference,purpose\n";
+  text.reserve(static_cast<std::size_t>(rows) * 50);
+  for (int i = 0; i < rows; ++i)
+    text += (i % 33 == 7 ? "77" : phone(i)) + ',' + std::to_string(1'000 * number + 1 + i % 997) + ",SAL-" +
+            std::to_string(i) + ",Salaire\n";
+  return text;
+}
+
 std::string open_payroll_accounts(Stand& stand) {
   for (int i = 0; i < wallets; ++i) stand.open_account("wallet", phone(i), "XOF");
   return stand.open_account("vostro", "PAIESNDA", "XOF");
 }
 
-PaidFile pay_file(Stand& stand, Cluster& cluster, const std::string& account, int number) {
+PaidFile pay_file(Stand& stand, Cluster& cluster, const std::string& account, const std::string& text) {
   PaidFile out;
   const auto web = stand.server().web();
-  const auto text = file_of(number);
   const auto before = stand.server().resident_bytes();
   const auto begun = now_us();
   const auto job = must(web->post("/api/v1/bulk?account=" + account, text), 202);
@@ -127,7 +125,7 @@ std::vector<Result> bulk(Lab& lab) {
   const auto rounds = lab.rounds([&] {
     Round round;
     round["reference"] = stand.drive(stand.load(4, 2 * lab.options.seconds), orders, 1000).completed_per_s;
-    const auto paid = pay_file(stand, lab.cluster(), account, ++number);
+    const auto paid = pay_file(stand, lab.cluster(), account, file_of(++number));
     round["ours"] = paid.per_s;
     round["cpu_us"] = paid.cpu_us;
     round["check_s"] = paid.checked_s;
