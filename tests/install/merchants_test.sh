@@ -15,5 +15,7 @@ test_a_mistyped_merchant_can_be_tried_again_but_a_name_in_use_gets_no_key() {
   ends_with 0 settlectl merchant add shop --msisdn +233551112223 --currency GHS
   ends_with 65 settlectl merchant add shop --msisdn +233551112224 --currency GHS
   said 'is or was in use'
+  ends_with 65 settlectl merchant add other --msisdn +233551112223 --currency GHS
+  counts 0 "records where name = 'other'"
   counts 1 "records where kind = 'key'"
 }

@@ -51,6 +51,9 @@ inline constexpr auto webhook_catalogue = std::to_array<Phrase>({
     {"col_tries", "tries", "essais"},
     {"col_last_answer", "last answer", "dernière réponse"},
     {"col_next_try", "next try", "prochain essai"},
+    {"ctl_merchant_number_taken",
+     "{number} already has a wallet in {currency}. Give the merchant another number. Nothing was made.",
+     "{number} a déjà un portefeuille en {currency}. Donnez un autre numéro au marchand. Rien n'a été créé."},
     {"ctl_merchant_exists",
      "The name {name} is or was in use. Choose another. For one more key of it: settlectl key add CLIENT",
      "Le nom {name} est ou a été utilisé. Choisissez-en un autre. Pour une clé de plus : settlectl key "

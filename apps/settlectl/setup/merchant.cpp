@@ -37,6 +37,12 @@ int set_up_merchant(const Context& context, const MerchantFlags& o) {
   if (!is_free_name(api, o.name, participant))
     throw Stop(exit_data, say_webhook("ctl_merchant_exists", o.name));
 
+  // Before anything is made.
+  const auto wallets =
+      fetch(api, "/api/v1/accounts?kind=wallet" + filter("msisdn", o.msisdn) + filter("currency", o.currency))
+          .at("data");
+  if (!wallets.empty()) throw Stop(exit_data, say_webhook("ctl_merchant_number_taken", o.msisdn, o.currency));
+
   const auto set_record = [&](const std::string& kind, const json& value) {
     require(api.send("PUT", "/api/v1/records/" + kind + '/' + percent_encoded(o.name),
                      dumped({{"value", value}})),
