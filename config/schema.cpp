@@ -314,7 +314,7 @@ std::vector<Setting<Config>> make_config_settings() {
       secret<Config>("security.former_secret_key", AT(security.former_secret_key)),
       number<Config>("security.controls", AT(security.controls), 1, 2, "the level of controls"),
       list<Config>("security.connector_secrets", AT(security.connector_secrets),
-                   R"(["vault:secret/connectors/", …])"),
+                   R"(["vault:connectors/", …])"),
       on_off<Config>("jwt.enabled", AT(jwt.enabled)),
       secret_in("JWT_SECRET_KEY", "jwt.secret", AT(jwt.secret)),
       text<Config>("jwt.audience", AT(jwt.audience), "the claim aud"),

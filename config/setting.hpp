@@ -1,5 +1,5 @@
 // How a setting is described: its name, which values are allowed, where the value goes. Checks, error texts,
-// the table of `settled config check` and docs/reference/connectors.md all follow from the description.
+// the table of `settled config check` and `settlectl connector types` all follow from the description.
 //
 // config/schema.cpp describes the settings of the program. The folder of a connector describes the settings
 // that only this type of connector has.
@@ -50,7 +50,7 @@ struct Setting {
   std::vector<std::string> variables{};  // further names in the environment: "HTTP_PORT"
   std::string flag{};                    // "--http-port"
   bool secret = false;                   // an error text does not repeat the value
-  std::string meaning{};                 // for operators, in docs/reference/connectors.md
+  std::string meaning{};                 // for operators, in `settlectl connector types`
   /// Stores the value, or returns what is wrong with it, to follow `name = value `.
   std::function<std::optional<std::string>(Target&, const RawValue&)> set{};
   std::function<std::string(const Target&)> show{};

@@ -227,7 +227,7 @@ groups:
           summary: "At this rate, our {{ $labels.currency }} at {{ $labels.bank }} are used up within two hours. Send money there."
           summary_fr: "À ce rythme, nos {{ $labels.currency }} chez {{ $labels.bank }} seront épuisés d'ici deux heures. Approvisionnez ce compte."
           console: "{{ $externalLabels.settled_url }}/console/wallets"
-          runbook: docs/operate/runbook.md#connect
+          runbook: docs/operate/runbook.md#runs-dry
 
       - alert: SettledHoldForgotten
         expr: settled_held == 1

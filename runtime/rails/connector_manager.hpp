@@ -87,7 +87,7 @@ class ConnectorManager {
   std::map<std::string, caf::actor> file_senders_;
 };
 
-/// rail_yard_actor.cpp
+/// connector_manager_actor.cpp
 ConnectorManagerActor spawn_connector_manager(caf::actor_system& system,
                                               const std::shared_ptr<ConnectorManager>& manager);
 }  // namespace settled
