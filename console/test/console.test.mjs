@@ -22,16 +22,17 @@ before(async () => {
 });
 after(() => night?.end());
 
-test("the first view says which bank is silent", async () => {
+test("the first view says once which bank is silent", async () => {
   await page.goto(night.url);
-  await heading(page, "DAKAR has not answered since");
-  await page.locator(".strip", { hasText: "DAKAR silent since" }).waitFor();
+  await heading(page, "Banque de Dakar (DAKAR) has not answered since");
+  assert.equal(await page.getByText(/(silent|answered|answer from the bank) since/).count(), 1);
   await page.getByText(/Next check (now|in \d+\ss)\./).waitFor();
 });
 
 test("a bank's page draws its failed calls, and the money in doubt", async () => {
   const own = await person();
   await own.goto(`${night.url}/console/banks/DAKAR`);
+  await own.locator(".strip", { hasText: "Banque de Dakar (DAKAR) silent since" }).waitFor();
   await own.getByRole("img", { name: /Calls without an answer.*now [1-9]/ }).waitFor();
   await own.getByRole("img", { name: /Money in doubt.*now [1-9][\d\s]+XOF/ }).waitFor();
   await own.context().close();
@@ -57,7 +58,7 @@ test("by keyboard alone, the silent bank is held", async () => {
   await page.getByText("No payment is sent to DAKAR any more.").waitFor();
   await page.keyboard.type("Their night desk does not answer the phone either");
   await page.keyboard.press("Enter");
-  await page.locator(".strip", { hasText: "DAKAR on hold since" }).waitFor();
+  await page.locator(".strip", { hasText: "(DAKAR) on hold since" }).waitFor();
   assert.equal((await night.bank("DAKAR")).hold.reason, "Their night desk does not answer the phone either");
   await page.locator(".strip", { hasText: "It did not answer our last call." }).waitFor();
 });
@@ -248,7 +249,7 @@ test("money that was given back does not show as paid, and its statement names t
   assert.deepEqual((await night.ask("GET", `/api/v1/breaks?settlement=${id}`)).data, []);
   for (const view of ["find?text=1250041", "failed", "payments"]) {
     await page.goto(`${night.url}/console/${view}`);
-    await page.getByText("given back", { exact: true }).waitFor();
+    await page.getByText("Refunded", { exact: true }).waitFor();
   }
   await page.goto(`${night.url}/console/shift?since=2020-01-01T00:00:00Z`);
   await page.getByText(/Given back to payers.*1\s250\s041/).waitFor();
@@ -311,7 +312,7 @@ test("by keyboard alone, a payment that a rule holds is found with its reason", 
   await page.getByText("Few people send so much").waitFor();
   await page.locator("[role=grid]").focus();
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: "Let it go" }).waitFor();
+  await page.getByRole("button", { name: "Release" }).waitFor();
   assert.ok(page.url().endsWith(id));
 });
 
@@ -572,7 +573,7 @@ test("a dead letter is corrected, and its file shows the bank's answer", async (
   await own.getByLabel("IBAN or account number").fill("SN08SN0100152000048500003035");
   await own.keyboard.press("Enter");
   await own
-    .locator("section", { hasText: /Slice 2.*Paid/ })
+    .locator("section", { hasText: /Payment 2.*Paid/ })
     .getByRole("link", { name: /^fil_/ })
     .press("Enter");
   await own.getByRole("row", { name: /From sandbox_files.*pain.002/ }).waitFor();

@@ -96,6 +96,7 @@ not_found_final_after_ms = 2000
     );
     this.url = this.endpoint.http;
     this.keys = { first: this.endpoint.api_key, second: readFileSync(join(data, "approver_key"), "utf8").trim() };
+    await this.ask("PUT", "/api/v1/banks/DAKRSNDA", { status: "active", name: "Banque de Dakar" });
     for (const [kind, bic, name] of [
       ["vostro", "ABIDCIAB", "Banque Lagune, Abidjan"],
       ["vostro", "COTOBJBJ", "Banque du Littoral, Cotonou"],

@@ -131,7 +131,7 @@ test("a clerk corrects a faulty French workbook in place, and files its result",
   await follow(clerk, "Paiements", /^Paie$/);
   await clerk.locator("option", { hasText: shop }).waitFor({ state: "attached" });
   await clerk.locator("main select").first().pressSequentially("<b>");
-  await clerk.getByPlaceholder("221").fill("225");
+  await clerk.getByLabel("Indicatif des numéros").fill("225");
   const buffer = workbookOf([
     ["Nom", "Téléphone", "Net à payer"],
     ["Équipe A", "05 55 50 01 01", 185000],
@@ -154,7 +154,7 @@ test("a clerk corrects a faulty French workbook in place, and files its result",
   await press(second, /^Pay /);
   await sees(second, "2 rows were corrected or left out");
   await finish(second, /^Pay /);
-  await heading(second, "Done: 2 paid, 0 failed");
+  await heading(second, "Done: 2 paid, 0 not paid");
   assert.match(String(await downloaded(clerk, /résultat/i, "link")), /225 0555500102;90000;XOF;;Équipe B;payé/);
 });
 
@@ -207,6 +207,8 @@ test("a merchant collects, refunds, resends the webhook and exports, and is refu
   await type(merchant, { "What to do": "Collect", Account: "<b>", "Payer's number": "+225 05 55 50 12 34", Amount: "20 000" });
   assert.match(await review(merchant), /Fee\s+300\sXOF.*19\s700.*MTN-CI/s);
   await finish(merchant, "Send the payment");
+  await sees(merchant, "Paid, and booked.");
+  assert.equal(await merchant.getByText("Two people").count(), 0);
   await press(merchant, /^Refund|^Give/);
   await finish(merchant, /^Refund|^Give/);
   await until("the refund is told", () => received.length === 1);
@@ -225,6 +227,46 @@ test("a merchant collects, refunds, resends the webhook and exports, and is refu
   assert.match(String(await downloaded(merchant, "CSV", "link")), /^[^\n]*\n[^\n]*Refund,Paid,20000[^\n]*\n$/);
   assert.equal(rowsIn(await downloaded(merchant, "Excel")), 2);
   assert.deepEqual(refused, []);
+});
+
+test("a treasurer pays a foreign IBAN, and the next time chooses its beneficiary", async () => {
+  await door.openAccount({ kind: "treasury", bank: "SANDSNDA", currency: "XOF", external_id: "SBX-SANDSNDA-XOF" }, "900000");
+  await door.openAccount({ kind: "vostro", bank: "ABIDCIAB", currency: "XOF", name: "Lagune" }, "900000");
+  const iban = "FR1420041010050500013M02606";
+  const typed = {
+    Beneficiary: "Câbles du Rhône",
+    "IBAN or account number": iban,
+    BIC: "PSSTFRPP",
+    Town: "Lyon",
+    "Country, two letters": "fr",
+  };
+  for (const beneficiary of [typed, { "Earlier beneficiaries": "C" }]) {
+    await follow(admin, "Payments");
+    await press(admin, "New payment");
+    await type(admin, { "What to do": "Pay a bank", Account: "Lagune", ...beneficiary, Amount: "5 000" });
+    await review(admin);
+    await finish(admin, "Send the payment");
+    await heading(admin, "Câbles du Rhône");
+  }
+  const wanted = { name: "Câbles du Rhône", iban, bank: "PSSTFRPP", town: "Lyon", country: "FR" };
+  assert.deepEqual(
+    (await get("payouts")).data.map((one) => one.beneficiary),
+    [wanted, wanted],
+  );
+});
+
+test("the month shows each merchant and operator", async () => {
+  await follow(admin, "Today");
+  await press(admin, "Month");
+  await heading(admin, "30 days to");
+  await admin
+    .getByRole("table", { name: "By merchant" })
+    .getByRole("row", { name: /du Port/ })
+    .waitFor();
+  await admin
+    .getByRole("table", { name: "By operator" })
+    .getByRole("row", { name: /MTN 295\s000/ })
+    .waitFor();
 });
 
 test("a payment whose answer was lost is sent again, and paid once", async () => {

@@ -46,6 +46,18 @@ test("the figures of a generated day are the sums of its list, for the house and
   }
 });
 
+test("the volumes by day, bank and participant are those of the overviews", async () => {
+  const francs = async (path, key) => (await get(path, key)).data.filter(({ currency }) => currency === "XOF");
+  const by = (group, key) => francs(`volumes?days=7&date=${yesterday}&by=${group}`, key);
+  const [house] = await francs(`overview?date=${yesterday}`);
+  const [own] = await francs(`overview?date=${yesterday}`, merchant);
+  const figures = (rows) => ["amount", "fees", "succeeded", "failed"].map((name) => total(rows, name));
+  for (const group of ["day", "bank"]) assert.deepEqual(figures(await by(group)), figures([house]));
+  assert.deepEqual(figures(await by("day", merchant)), figures([own]));
+  assert.deepEqual(figures((await by("participant")).filter(({ of }) => of === "marche-cocody")), figures([own]));
+  assertRefused(await door.call(merchant, "GET", "volumes?by=participant"), 422, /participant/);
+});
+
 test("a merchant sees its own payments, and nothing of the house", async () => {
   const [wallet, ...others] = (await get("accounts?name=MARCHE%20de")).data;
   assert.deepEqual(others, []);
@@ -61,6 +73,45 @@ test("a merchant sees its own payments, and nothing of the house", async () => {
     assert.equal((await door.call(merchant, "GET", path)).status, status);
   const foreign = { type: "disburse", amount: "500", currency: "XOF", account: employer, payee_msisdn: "+2250555501234" };
   assert.equal((await door.call(merchant, "POST", "payments/preview", foreign)).body.code, "forbidden");
+});
+
+test("find knows the names of accounts and employees, and a number without its country", async () => {
+  const titles = async (text) => (await get(`find?text=${encodeURIComponent(text)}`)).data.map(({ title }) => title).join("\n");
+  writeFileSync(join(door.folder, "named.csv"), "msisdn,amount,name\n+2250555500771,900,N’Guessan Zoé\n+2250555500771,800,Yao Zadi\n");
+  const said = await door.settlectl("bulk", "send", "named.csv", "--account", employer, "--approve");
+  assert.match(said, /Rows 2, 3 pay the same number under different names/);
+  assert.match(await titles("COCODY marche"), /^Marché de Cocody, wallet/);
+  assert.match(await titles("zoe n'guessan"), /^900 XOF .* N’Guessan Zoé$/);
+  assert.match(await titles("05 55 50 07 71"), /^800 XOF.*\n900 XOF/);
+  assert.equal(await titles("%"), "");
+  const [payout] = (await get(`payouts?created_to=${yesterday}&outcome=succeeded`)).data;
+  assert.ok((await titles(payout.beneficiary.name)).includes(payout.beneficiary.name));
+  assert.equal((await door.call(merchant, "GET", `accounts/${employer}/beneficiaries`)).status, 404);
+});
+
+test("a transfer needs no currency while each number has one wallet, and is then still known by its id", async () => {
+  const [shop] = (await get("accounts?name=MARCHE%20de")).data;
+  const msisdn = "+2250755508888";
+  await door.openAccount({ kind: "wallet", msisdn, currency: "XOF", name: "Adjoua" }, "9000");
+  const order = { transfer_id: crypto.randomUUID(), sender_msisdn: msisdn, receiver_msisdn: shop.msisdn, amount: 700 };
+  const send = (more, key = door.first) =>
+    door.call(key, "POST", "transfers", { ...order, ...more }, { "Idempotency-Key": more.transfer_id ?? "bare" });
+  assertRefused(await send({ amount: "7.5" }), 422, /amount/);
+  assertRefused(await send({}, merchant), 422, /currency/);
+  const { body: first } = await send({});
+  assert.deepEqual([first.status, first.amount, first.currency], ["CONFIRMED", "700", "XOF"]);
+  await door.openAccount({ kind: "wallet", msisdn, currency: "GHS" }, "9000");
+  assert.equal((await send({ amount: "700" })).body.id, first.id);
+  assertRefused(await send({ transfer_id: crypto.randomUUID() }), 422, /currency/);
+});
+
+test("entries and the audit log have names, but a merchant reads none of another's wallet", async () => {
+  const [shop] = (await get("accounts?name=MARCHE%20de")).data;
+  const other = async (key) => (await get(`accounts/${shop.id}/entries`, key)).data[0].counterparty;
+  assert.deepEqual([await other(), await other(merchant)], ["Adjoua", "+2250755508888"]);
+  const log = async (filter) => (await file(`audit/export?kind=account.&${filter}=${yesterday}`)).text();
+  assert.match(await log("created_from"), /account.funded,acc_\w+,Adjoua,/);
+  assert.doesNotMatch(await log("created_to"), /Adjoua/);
 });
 
 test("a payment of several legs is one row, with the outcome of the last", async () => {

@@ -26,7 +26,7 @@ export async function takePictures(url, views, folder) {
       await page.goto(`${url}/console/${view}`);
       await page.locator("h1").waitFor();
       await page.waitForTimeout(600);
-      const name = view.replace(/\?.*/, "").replace(/\/(\w{3}).*/, "-$1");
+      const name = view.replace(/\?(\w+).*/, "-$1").replace(/\/(\w{3}).*/, "-$1");
       for (const [size, viewport] of Object.entries(sizes)) {
         await page.setViewportSize(viewport);
         for (const colorScheme of ["light", "dark"]) {

@@ -29,7 +29,9 @@ for (const scene of ["empty", "month"]) {
     const [first] = (await door.ask(door.first, "GET", list)).data;
     if (first) details.push(`${view}/${first[key]}`);
   }
-  await takePictures(door.url, [...plainViews, ...details], join(folder, scene)).finally(() => door.end());
+  await takePictures(door.url, [...plainViews, "today?days=30", "find?text=cocody", ...details], join(folder, scene)).finally(() =>
+    door.end(),
+  );
 }
 
 const views = [...plainViews.filter((view) => view !== "find"), "banks/DAKAR", "find?text=1250041", "signatures/risk_rule:large"];

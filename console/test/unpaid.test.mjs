@@ -61,7 +61,7 @@ test("a dead letter is dismissed with a reason, and cannot be sent again afterwa
   await door.sandbox("/sandbox/faults", { kind: "refuse", op: "FILE", count: 1 });
   const { slices } = await payOut("Awa Diop", "12000");
   await visit("todo");
-  await task("Awa Diop").filter({ hasText: "Dead letter" }).getByRole("link").click();
+  await task("Awa Diop").filter({ hasText: "Failed payout" }).getByRole("link").click();
   await button("Dismiss…").click();
   await button("Dismiss").click();
   await page.getByRole("alert").getByText("Write a reason.").waitFor();
@@ -82,13 +82,13 @@ test("a payout that came back is a task until it is sent again, and then names w
   await page.locator("section", { hasText: /Payouts that came back.*Moussa Ba/ }).waitFor();
   await visit("todo");
   await task("Moussa Ba")
-    .filter({ has: page.getByText("Came back", { exact: true }) })
+    .filter({ has: page.getByText("Returned", { exact: true }) })
     .getByRole("link")
     .click();
   await button("Correct and send again…").click();
   await page.getByLabel("Beneficiary").fill("Ba et Fils");
   await page.keyboard.press("Enter");
-  await page.locator("section", { hasText: /Slice 2.*Paid/ }).waitFor();
+  await page.locator("section", { hasText: /Payment 2.*Paid/ }).waitFor();
   await heading(page, /64\s000\sXOF to Ba et Fils/);
   assert.deepEqual((await get("dead-letters")).data, []);
 });

@@ -2,30 +2,35 @@
 import { Search } from "lucide";
 import { useState } from "preact/hooks";
 import { answers, isDown, session } from "../api";
+import { bankTitle, useBankNames } from "../bank_names";
 import { at, clockTime, lasting, zone } from "../format";
 import { Icon } from "../kit/page";
 import { Mark, toneOfBank } from "../kit/parts";
-import { Link, to } from "../route";
+import { Link, place, to } from "../route";
 import { signOut } from "../sign_in";
 import { banks, live, may, now, troubled } from "../store";
 import { lang, speak, t } from "../text";
+import { viewHere } from "./views";
 
 export function Strip() {
+  useBankNames();
   const all = banks.value;
-  if (!all) return null;
   const bad = troubled.value;
+  const view = viewHere()?.name;
+  const isHeadline = bad.length > 0 && (view === "today" || (view === "banks" && !place.value.id));
+  if (!all || isHeadline) return null;
   return (
     <div class="strip" role="region" aria-label={t("banks")}>
       {bad.map((bank) => (
         <Link key={bank.name} class={isDown(bank) ? "down" : bank.state} href={to("banks", bank.name)}>
           <Mark tone={toneOfBank[bank.state]} />
-          <b>{bank.name}</b> {t(bank.since ? `strip_${bank.state}` : `now_${bank.state}`, { since: at(bank.since) })}
+          <b>{bankTitle(bank)}</b> {t(bank.since ? `strip_${bank.state}` : `now_${bank.state}`, { since: at(bank.since) })}
           {bank.since && <small>{lasting(now.value - Date.parse(bank.since))}</small>}
           {bank.hold && <small>{t(answers(bank) ? "held_answers" : "held_silent")}</small>}
         </Link>
       ))}
       {bad.length < all.length && (
-        <Link href={to("banks")}>
+        <Link class="calm" href={to("banks")}>
           <Mark tone="good" /> {t(bad.length ? "no_other_silent" : "none_silent")}
         </Link>
       )}

@@ -265,11 +265,9 @@ export function Flow({ stages, label }: { stages: Stage[]; label: string }) {
     const own = stage.id === "paid" ? left : Math.min(scale(stage.count), left);
     const turn = (index + 1) * step;
     if (stage.id === "paid") {
-      if (own)
-        shapes.push(
-          <path key="paid" fill="var(--good)" d={`M${turn} 0H${width - 16}L${width} ${own / 2}L${width - 16} ${own}H${turn}z`} />,
-        );
       shapes.push(<rect key="last" class="trunk" x={x} y={0} width={turn - x + 1} height={left} />);
+      if (stage.count)
+        shapes.push(<path key="paid" fill="var(--good)" d={`M0 0H${width - 16}L${width} ${own / 2}L${width - 16} ${own}H0z`} />);
       break;
     }
     if (!own) continue;

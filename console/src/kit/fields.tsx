@@ -1,4 +1,5 @@
 // A field is described once. Its control, its value for the API and its words follow from that.
+import type { ComponentType } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
 import { type Account, type Page, query } from "../api";
 import { grouped, money, ungrouped } from "../format";
@@ -17,6 +18,8 @@ export interface Spec {
   needed?: boolean;
   hint?: TextId;
   when?: (values: Values) => boolean;
+  /** A control of its own, which may fill other fields. */
+  control?: ComponentType<{ values: Values; change: (values: Values) => void }>;
 }
 
 /** The words of each value are the text `prefix_value`. */

@@ -18,6 +18,7 @@ function Fields({ specs, values, change, problemAt }: FieldsProps) {
   return (
     <>
       {applying(specs, values).map((spec) => {
+        if (spec.control) return <spec.control key={spec.name} values={values} change={change} />;
         const set = (value: unknown) => change({ ...values, [spec.name]: value });
         const problem = problemAt(spec.name);
         if (spec.kind !== "rows") return <Control key={spec.name} spec={spec} value={values[spec.name]} change={set} problem={problem} />;

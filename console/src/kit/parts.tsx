@@ -5,7 +5,7 @@ import type { Account, Page, Connector, Refusal, Settlement, Sums } from "../api
 import { at, grouped, lasting } from "../format";
 import { Link, to } from "../route";
 import { type Asked, may, now, useAsked } from "../store";
-import { known, lang, t } from "../text";
+import { lang, t } from "../text";
 
 /** A state is a shape, a colour and a word. */
 export type Tone = "good" | "act" | "doubt" | "wait" | "held" | "quiet";
@@ -34,39 +34,31 @@ export const toneOfBank: Record<Connector["state"], Tone> = {
   held: "held",
 };
 
-export function toneOf(status: string, unknown = false): Tone {
-  if (unknown) return "doubt";
-  if (status === "COMPLETED") return "good";
-  if (status === "FAILED" || status === "ROLLED_BACK") return "quiet";
-  return status === "EXECUTING" || status === "CONFIRMING" ? "held" : "wait";
-}
-export function StatusWord({
-  status,
-  unknown = false,
-  compensated_by,
-  amount,
-  returned,
-}: {
-  status: string;
-  unknown?: boolean;
-  compensated_by?: string | null;
-  amount?: string;
-  returned?: string;
-}) {
-  if (compensated_by || returned)
-    return (
-      <span class="state">
-        <Mark tone="quiet" />
-        {t(compensated_by ? "status_given_back" : returned === amount ? "status_returned" : "status_partly_returned")}
-      </span>
-    );
-  return (
-    <span class="state">
-      <Mark tone={toneOf(status, unknown)} />
-      {unknown ? t("in_doubt") : known(`status_${status}`, status)}
-    </span>
-  );
-}
+/** The server gives each payment its stage. Where an answer has only a status, this says which stage it is. */
+type Stage = Settlement["stage"];
+const stages: Record<Stage, [Tone, ...statuses: string[]]> = {
+  waiting: ["wait", "PENDING", "FUNDS_LOCKED"],
+  in_review: ["wait", "VALIDATING"],
+  in_progress: ["held", "EXECUTING", "CONFIRMING", "PROCESSING"],
+  in_doubt: ["doubt"],
+  paid: ["good", "COMPLETED", "CONFIRMED"],
+  partly_paid: ["wait"],
+  partly_returned: ["wait"],
+  failed: ["act", "FAILED", "ROLLED_BACK"],
+  expired: ["quiet", "EXPIRED"],
+  cancelled: ["quiet", "CANCELLED"],
+  returned: ["quiet"],
+  refunded: ["quiet", "REFUNDED"],
+};
+export const stageOf = (status: string): Stage | undefined =>
+  (Object.keys(stages) as Stage[]).find((one) => stages[one].includes(status, 1));
+export const toneOf = (stage?: Stage): Tone => (stage ? stages[stage][0] : "quiet");
+export const StageWord = ({ stage }: { stage?: Stage }) => (
+  <span class="state">
+    {stage && <Mark tone={toneOf(stage)} />}
+    {stage && t(`stage_${stage}`)}
+  </span>
+);
 
 export function Money({ amount, currency }: { amount: string; currency: string }) {
   return (
@@ -102,7 +94,7 @@ export function usePayerNames(): (bic: string) => string {
 /** The work lists have the reason as it was recorded, in English. The payment itself has it in each language. */
 export function WhyItWaits({ settlement, why }: { settlement: string; why: string }) {
   const { data, refusal } = useAsked<Settlement>(lang.value === "en" ? null : `/api/v1/settlements/${settlement}`, 0);
-  return <>{lang.value === "en" || refusal ? why : data && (data.waiting?.detail || known(`status_${data.status}`, why))}</>;
+  return <>{lang.value === "en" || refusal ? why : data && (data.waiting?.detail || t(`stage_${data.stage}`))}</>;
 }
 export function PaymentLink({ id, children }: { id: string; children?: ComponentChildren }) {
   return (

@@ -76,7 +76,7 @@ export const statementTexts = {
   statement_credits: ["Credits", "Crédits"],
   statement_debits: ["Debits", "Débits"],
   statement_closing: ["Closing", "Clôture"],
-  statement_accept: ["Accept as the bank's word", "Accepter comme faisant foi"],
+  statement_accept: ["Accept as evidence", "Accepter comme faisant foi"],
   statement_withdraw: ["Withdraw the file", "Retirer le fichier"],
   statement_retract: ["Take the file back", "Reprendre le fichier"],
   retraction_means: [
@@ -135,7 +135,7 @@ export const statementTexts = {
   sheet_means_line: ["It is a payment", "C'est un paiement"],
   sheet_means_balance: ["It is a balance", "C'est un solde"],
   sheet_means_total: ["It is a total", "C'est un total"],
-  standing_evidence: ["the bank's word", "fait foi"],
+  standing_evidence: ["evidence", "fait foi"],
   standing_unconfirmed: ["not accepted yet", "pas encore accepté"],
   standing_faulty: ["has errors", "contient des erreurs"],
   standing_withdrawn: ["withdrawn", "retiré"],
@@ -192,6 +192,5 @@ export const statementTexts = {
   record_statement_retraction: ["Taking back of the file", "Reprise du fichier"],
   record_statement_mapping: ["Reading of the sheets of", "Lecture des feuilles de"],
   record_reconciliation_rule: ["Reconciliation rule of", "Règle de rapprochement de"],
-  event_statement_shows_payment: ["The bank's statement shows this payment.", "Le relevé de la banque montre ce paiement."],
   purpose_reconcile: ["Fetches statements, and compares them with the books.", "Récupère les relevés, et les compare aux livres."],
 } satisfies Record<string, readonly [en: string, fr: string]>;

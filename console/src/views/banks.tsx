@@ -7,6 +7,7 @@ import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, 
 import { go, Link, place, to } from "../route";
 import { banks, banksOffered, lookAgain, may, now, recentSamples, useAsked } from "../store";
 import { t } from "../text";
+import { bankTitle } from "../bank_names";
 
 export function Banks() {
   if (!banksOffered.value) return <Answer note={t("not_offered")}>{t("banks")}</Answer>;
@@ -28,17 +29,17 @@ function situation(all: Connector[]): string {
   if (all.some(turnsUsAway))
     return all
       .filter(isDown)
-      .map((bank) => `${bank.name} ${stateInWords(bank)}`)
+      .map((bank) => `${bankTitle(bank)} ${stateInWords(bank)}`)
       .join(". ");
   const silent = all.filter((bank) => bank.state === "silent");
   const [first] = silent;
   if (silent.length === 1 && first)
-    return t(first.since ? "bank_silent_since" : "bank_silent", { name: first.name, since: at(first.since) });
-  if (silent.length > 1) return t("banks_silent", { count: silent.length, names: silent.map((bank) => bank.name).join(", ") });
+    return t(first.since ? "bank_silent_since" : "bank_silent", { name: bankTitle(first), since: at(first.since) });
+  if (silent.length > 1) return t("banks_silent", { count: silent.length, names: silent.map(bankTitle).join(", ") });
   const held = all.filter((bank) => bank.state === "held");
-  if (held.length) return t("banks_held", { count: held.length, names: held.map((bank) => bank.name).join(", ") });
+  if (held.length) return t("banks_held", { count: held.length, names: held.map(bankTitle).join(", ") });
   const back = all.filter((bank) => bank.state === "recovering");
-  if (back.length) return t("banks_recovering", { count: back.length, names: back.map((bank) => bank.name).join(", ") });
+  if (back.length) return t("banks_recovering", { count: back.length, names: back.map(bankTitle).join(", ") });
   return t("none_silent");
 }
 
@@ -48,9 +49,7 @@ export function nextCheck({ next_check_at }: Connector): string {
 }
 /** The server's sentence about a silent bank names a time that soon passes. This one follows the clock. */
 export const bankInWords = (bank: Connector): string =>
-  bank.state === "silent" && bank.since && bank.next_check_at
-    ? t("silent_in_words", { since: at(bank.since, true), next: nextCheck(bank) })
-    : bank.text;
+  bank.state === "silent" && bank.since && bank.next_check_at ? t("silent_in_words", { next: nextCheck(bank) }) : bank.text;
 
 const withoutTrouble = (bank: Connector): string => t(!answers(bank) ? "held_silent" : bank.last_answer_at ? "works" : "not_called_yet");
 
@@ -72,12 +71,11 @@ export function Situation({ all, shown = all }: { all: Connector[]; shown?: Conn
   const incidents = useIncidents();
   const doubt = all.reduce((sum, bank) => sum + bank.in_doubt.count, 0);
   const waiting = all.reduce((sum, bank) => sum + bank.waiting.count, 0);
-  const causes = all.filter(turnsUsAway).map((bank) => t("bank_cause", { name: bank.name, text: bank.text }));
   return (
     <>
       <Answer
         tone={all.some(isDown) ? "act" : undefined}
-        note={[...causes, doubt + waiting ? t("situation_note", { doubt, waiting }) : t("nothing_in_doubt")].join(" ")}
+        note={doubt + waiting ? t("situation_note", { doubt, waiting }) : t("nothing_in_doubt")}
       >
         {situation(all)}
       </Answer>
@@ -177,7 +175,7 @@ function Bank({ bank }: { bank: Connector }) {
   return (
     <>
       <Answer tone={isDown(bank) ? "act" : undefined} note={bankInWords(bank) || withoutTrouble(bank)}>
-        <Mark tone={toneOfBank[bank.state]} /> {bank.name}
+        <Mark tone={toneOfBank[bank.state]} /> {bankTitle(bank)}
         {bank.state !== "working" && <> {stateInWords(bank)}</>}
       </Answer>
       <div class="actions">

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { useState } from "preact/hooks";
 import { type Incident, type Page, query, type Settlement, type Shown } from "../api";
 import { at, count, listed, sums } from "../format";
-import { Answer, Money, Parties, Section, StatusWord, Trouble, When } from "../kit/parts";
+import { Answer, Money, Parties, Section, StageWord, Trouble, When } from "../kit/parts";
 import { filter, Link, place, to } from "../route";
 import { may, useAsked, useList } from "../store";
 import { Table } from "../kit/table";
@@ -70,7 +70,7 @@ export function Failed() {
                 <Link href={to("payments", each.id)}>
                   <Money {...each} />
                 </Link>{" "}
-                <Parties from={each.from_bank} to={each.to_bank} /> {each.obligation_id} <StatusWord {...each} />
+                <Parties from={each.from_bank} to={each.to_bank} /> {each.obligation_id} <StageWord stage={each.stage} />
               </li>
             ))}
           </ul>

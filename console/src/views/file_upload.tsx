@@ -109,7 +109,8 @@ export function Upload({ draft }: { draft?: Draft }) {
         )}
         <label class="field">
           <span>{t("file_country")}</span>
-          <input inputMode="numeric" maxLength={5} placeholder="221" {...field("country")} />
+          <input inputMode="numeric" maxLength={5} {...field("country")} />
+          <small>{t("file_country_hint")}</small>
         </label>
         <label class="field">
           <span>{t("file_policy")}</span>

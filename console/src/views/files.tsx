@@ -96,7 +96,7 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
   const [editing, edit] = useState<Row>();
   useEffect(rows.again, [job.state]);
   const payer = account ? accountName(account) : job.account;
-  const values = { count: job.payments, sum: money(job.needed, job.currency), paid: job.paid, failed: job.failed };
+  const values = { count: job.payments, sum: money(job.needed, job.currency), paid: job.paid, failed: job.failed + job.wrong };
   return (
     <>
       <Answer tone={job.state === "PAUSED" ? "act" : undefined} note={job.note ?? undefined}>
@@ -107,6 +107,15 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
       {job.started_at && <progress max={Math.max(1, job.payments)} value={job.paid + job.failed} aria-label={t("file_progress")} />}
       <Verbs job={job} payer={payer} again={again} />
       <Problems job={job} rows={rows.rows} />
+      {job.remarks.length > 0 && (
+        <Section title={t("file_remarks")}>
+          <ul class="lines">
+            {job.remarks.map(({ message }) => (
+              <li key={message}>{message}</li>
+            ))}
+          </ul>
+        </Section>
+      )}
       <div class="two">
         <Facts
           rows={[
@@ -197,7 +206,12 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
             { head: t("file_employee"), width: "1fr", phone: "a", cell: (row) => who(row) || row.msisdn },
             { head: t("file_payee"), width: "11rem", cell: (row) => row.msisdn || "–" },
             { head: t("amount"), width: "10rem", right: true, phone: "b", cell: (row) => (row.amount ? <Money {...row} /> : "–") },
-            { head: t("state"), width: "9rem", phone: "c", cell: (row) => known(`row_${row.status}`, row.status) },
+            {
+              head: t("state"),
+              width: "9rem",
+              phone: "c",
+              cell: (row) => known(row.stage ? `stage_${row.stage}` : `row_${row.status}`, row.status),
+            },
             { head: t("file_detail"), width: "1fr", phone: "d", cell: (row) => <Detail row={row} /> },
           ]}
         />
@@ -350,6 +364,7 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
         job.edits.length > 0 && t("file_differs", { count: job.edits.length }),
         job.wrong > 0 && t("file_leaves_out", { count: job.wrong }),
         job.repeated > 0 && t("file_pays_twice", { count: job.repeated }),
+        ...job.remarks.slice(0, 3).map(({ message }) => message),
         job.to_be_held > 0 && t("file_holds", { count: job.to_be_held }),
         ...job.pays_again.map((twin) => <span class="act">{t("file_pays_again", { job: twin.job, count: twin.rows })}</span>),
         t("file_seal", { code: `${job.digest.slice(0, 4)} ${job.digest.slice(4, 8)}` }),

@@ -1,15 +1,15 @@
 // Where is the customer's 1 250 041 XOF? Which payment is this bank reference?
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { type Break, isDispute, type Page, query, type Settlement, type Shown } from "../api";
+import { type Break, isDispute, type Page, query, type Shown } from "../api";
 import { ungrouped, withoutCurrency } from "../format";
-import { Answer, StatusWord, Trouble, When } from "../kit/parts";
+import { Answer, StageWord, Trouble, When } from "../kit/parts";
 import { filter, Link, place, to } from "../route";
 import { useAsked } from "../store";
 import { known, t } from "../text";
 
 type Hit = Shown<"Found">["data"][number];
 const views: Record<string, string> = {
-  settlement: "payments",
+  settlement: "activity",
   action: "signatures",
   break: "breaks",
   transfer: "activity",
@@ -76,13 +76,7 @@ export function Find() {
               <Link href={to(views[hit.type] ?? "find", hit.type === "incident" ? "" : hit.id)}>
                 <small>{known(`type_${hit.type}`, hit.type)}</small>
                 <b>{hit.title}</b>
-                {disputed(hit) ? (
-                  <span class="act">{t("bank_disagrees")}</span>
-                ) : hit.status ? (
-                  <State id={hit.id} status={hit.status} />
-                ) : (
-                  <span />
-                )}
+                {disputed(hit) ? <span class="act">{t("bank_disagrees")}</span> : <StageWord stage={hit.stage} />}
                 <small>{known(`matched_${hit.matched}`, hit.matched)}</small>
                 <When when={hit.at} />
               </Link>
@@ -94,13 +88,4 @@ export function Find() {
       {asked.data?.more && <p class="hint">{t("more_hits")}</p>}
     </>
   );
-}
-
-/** Only the payment itself says whether it is in doubt, or was given back. */
-function State({ id, status }: { id: string; status: string }) {
-  const payment = useAsked<Settlement>(
-    ["CONFIRMING", "COMPLETED"].includes(status) ? `/api/v1/settlements/${id}` : null,
-    status === "CONFIRMING" ? 10 : 0,
-  ).data;
-  return <StatusWord status={status} {...payment} />;
 }

@@ -14,8 +14,8 @@ import {
   type Timeline,
   type TimelineEvent,
 } from "../api";
-import { at, lasting, listed, money, shortId, sums } from "../format";
-import { Answer, Copied, Dialog, Facts, Field, Mark, Section, StatusWord, type Tone, toneOf, Trouble, When } from "../kit/parts";
+import { at, listed, money, shortId, sums } from "../format";
+import { Answer, Copied, Dialog, Facts, Field, Section, StageWord, Trouble } from "../kit/parts";
 import { go, Link, place, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
@@ -23,6 +23,7 @@ import { bankInWords, nextCheck } from "./banks";
 import { ExchangesOfPayment } from "./connectors/exchanges";
 import { Resolve } from "./doubt";
 import { Cancel } from "./waiting";
+import { Story } from "./story";
 
 type Asking = "book" | "compensate" | "release" | "reject";
 
@@ -81,7 +82,7 @@ export function Payment({ id }: { id: string }) {
         {t("payment_title", { sum, from: named.from_bank, to: named.to_bank })}
       </Answer>
       <div class="actions">
-        <StatusWord {...payment} />
+        <StageWord stage={payment.stage} />
         {(payment.kind as string) !== "settlement" && !payment.payout && place.value.view !== "activity" && (
           <Link class="button" href={to("activity", id)}>
             {t("whole_payment")}
@@ -144,7 +145,7 @@ export function Payment({ id }: { id: string }) {
         )}
       </div>
       <Section title={t("what_happened")}>
-        <Story events={timeline.data?.data ?? []} payment={named} />
+        <Story events={timeline.data?.data ?? []} />
         <Trouble refusal={timeline.refusal} />
       </Section>
       <ExchangesOfPayment exchanges={timeline.data?.exchanges} />
@@ -202,101 +203,6 @@ function next(payment: Settlement, bank?: Connector): string {
 }
 
 const isCollection = (events: TimelineEvent[]): boolean => events[0]?.payload.kind === "collection";
-
-interface Line {
-  tone: Tone;
-  text: string;
-  at: string;
-  until?: string;
-  times: number;
-  events: TimelineEvent[];
-}
-/** What the sentences say of a payment. */
-type Told = Pick<Settlement, "amount" | "currency" | "from_bank" | "to_bank">;
-/** The events in sentences. Equal ones that follow each other are one line. */
-export function Story({ events, payment }: { events: TimelineEvent[]; payment: Told }) {
-  const lines: Line[] = [];
-  const collects = isCollection(events);
-  for (const event of events) {
-    const text = sentence(event, payment, collects);
-    const last = lines.at(-1);
-    if (last?.text === text) {
-      last.times++;
-      last.until = event.at;
-      last.events.push(event);
-    } else {
-      const unclear = event.payload.sent === "unknown" || event.payload.asked === "unknown";
-      lines.push({
-        text,
-        at: event.at,
-        times: 1,
-        events: [event],
-        tone: unclear ? "doubt" : toneOf(event.kind.startsWith("settlement.") ? event.kind.slice(11).toUpperCase() : "FAILED"),
-      });
-    }
-  }
-  const start = Date.parse(events[0]?.at ?? "");
-  return (
-    <ol class="story">
-      {lines.map((line) => (
-        <li key={line.events[0]!.id}>
-          <When when={line.at} seconds />
-          <small>{line.at === events[0]?.at ? "" : `+${elapsed(Date.parse(line.at) - start)}`}</small>
-          <details>
-            <summary>
-              <Mark tone={line.tone} /> {line.text}
-              {line.times > 1 && <small> {t("times_until", { count: line.times, until: at(line.until, true) })}</small>}
-            </summary>
-            {line.events.slice(0, 20).map((event) => (
-              <Facts
-                key={event.id}
-                rows={[
-                  [event.id, event.kind],
-                  ...Object.entries(event.payload).map(([name, value]): [string, string] => [
-                    name,
-                    typeof value === "string" ? value : JSON.stringify(value),
-                  ]),
-                ]}
-              />
-            ))}
-          </details>
-        </li>
-      ))}
-    </ol>
-  );
-}
-const elapsed = (ms: number) => (ms < 1_000 ? `${ms} ms` : lasting(ms));
-
-/** A collection reserves nothing: its money is still with the payer. */
-function sentence({ kind, payload }: TimelineEvent, payment: Told, collects: boolean): string {
-  const text = (name: string) => (typeof payload[name] === "string" ? payload[name] : "");
-  const values = {
-    sum: money(payment.amount, payment.currency),
-    part: money(text("amount").replace("-", ""), payment.currency),
-    bank: payment.to_bank,
-    from: payment.from_bank,
-    words: text("words"),
-    reference: text("bank_reference"),
-    by: text("rejected_by") || text("by") || text("caller") || text("requested_by") || text("approved_by") || text("client"),
-    text: text("why") || text("text") || text("reason"),
-  };
-  if (kind === "settlement.noted") {
-    const fact = text("amount").startsWith("-") ? "fact_taken_back" : `fact_${text("fact")}`;
-    return known(`noted_${text("channel")}`, kind, { fact: known(fact, text("fact"), values) });
-  }
-  if (kind === "settlement.stopped") return t("event_settlement_stopped", { why: known(`stopped_${text("because")}`, text("because")) });
-  if (kind === "settlement.confirming" && text("sent") === "unknown") return t("event_no_answer", values);
-  const lastStepOnly = String(payload.steps) === "COMPLETED";
-  if (kind === "settlement.completed" && lastStepOnly && !text("asked") && !text("sent") && !text("words")) return t("event_decided_paid");
-  if (text("code") === "booked_elsewhere") return t("event_booked_elsewhere");
-  if (text("code") === "resolved_not_executed") return t("event_decided_unpaid", values);
-  if (kind === "settlement.completed") return t(values.reference ? "event_paid_reference" : "event_paid", values);
-  if (kind === "settlement.executing" && text("proof")) return t("event_sent_again");
-  if (kind === "settlement.executing" && String(payload.steps) === "EXECUTING") return t("event_tried_again");
-  if (collects && kind === "settlement.executing") return t("event_collecting", values);
-  if (collects && kind === "settlement.rolled_back") return t("event_not_collected");
-  return known(`event_${kind.replace(".", "_")}`, kind, values);
-}
 
 function Ask({ payment, kind, collects, close }: { payment: Settlement; kind: Asking; collects: boolean; close: () => void }) {
   const [reason, setReason] = useState("");

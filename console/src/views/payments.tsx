@@ -3,7 +3,7 @@ import { useEffect } from "preact/hooks";
 import { type Settlement, type Status, query, type Shown } from "../api";
 import { Flow, type Stage } from "../kit/charts";
 import { add, count, ungrouped } from "../format";
-import { Answer, Money, Parties, StatusWord, Trouble, When } from "../kit/parts";
+import { Answer, Money, Parties, StageWord, stageOf, Trouble, When } from "../kit/parts";
 import { filter, Link, place, to } from "../route";
 import { useAsked, useList } from "../store";
 import { Table } from "../kit/table";
@@ -108,7 +108,7 @@ export function SettlementTable({
           phone: "c",
           cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
         },
-        { head: t("state"), width: "minmax(9rem, 12rem)", phone: "b", cell: (row) => <StatusWord {...row} /> },
+        { head: t("state"), width: "minmax(9rem, 12rem)", phone: "b", cell: (row) => <StageWord stage={row.stage} /> },
         { head: t("why"), width: "minmax(8rem, 1.4fr)", cell: (row) => row.failure?.detail ?? row.waiting?.detail },
         {
           head: t("obligation"),
@@ -152,7 +152,7 @@ function Filters() {
             </option>
           ))}
           {state && state !== "in_doubt" && !groups.some(([, all]) => all.join(",") === state) && (
-            <option value={state}>{known(`status_${state}`, state)}</option>
+            <option value={state}>{known(`stage_${stageOf(state)}`, state)}</option>
           )}
         </select>
       </label>

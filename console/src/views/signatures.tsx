@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { type Action, type Outcome, type Page, paymentsOf, type RecordStory, type Shown, session, signedOut } from "../api";
 import { at, listed } from "../format";
-import { Answer, Copied, Facts, PaymentLink, Section, StatusWord, Trouble, When } from "../kit/parts";
+import { Answer, Copied, Facts, PaymentLink, Section, StageWord, stageOf, Trouble, When } from "../kit/parts";
 import { go, Link, place, to } from "../route";
 import { lookAgain, may, useAsked } from "../store";
 import { known, lang, t } from "../text";
@@ -174,7 +174,7 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
           <ul class="fixed">
             {[...left, ...results.filter((each) => !each.detail)].map((each) => (
               <li key={each.settlement}>
-                <PaymentLink id={each.settlement} /> <span>{each.detail ?? <StatusWord status={each.status} />}</span>
+                <PaymentLink id={each.settlement} /> <span>{each.detail ?? <StageWord stage={stageOf(each.status)} />}</span>
               </li>
             ))}
           </ul>

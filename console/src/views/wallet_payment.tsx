@@ -4,14 +4,14 @@ import { useState } from "preact/hooks";
 import { type Account, type Leg, post, type Timeline, type WalletPayment, type WayChoice, wayTerms } from "../api";
 import { add, at, grouped, money } from "../format";
 import { Grid } from "../kit/grid";
-import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, Trouble } from "../kit/parts";
+import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, StageWord, stageOf, Trouble } from "../kit/parts";
 import { Link, to } from "../route";
 import { accountName } from "../kit/fields";
 import { may, ofTheHouse, useAsked } from "../store";
 import { known, t } from "../text";
 import { ExchangesOfPayment } from "./connectors/exchanges";
-import { Story } from "./payment";
-import { payeeOf, payerOf, WalletState } from "./wallets";
+import { Story } from "./story";
+import { payeeOf, payerOf } from "./wallets";
 
 export function OneWalletPayment({ id }: { id: string }) {
   const asked = useAsked<WalletPayment>(`/api/v1/payments/${id}`, 3);
@@ -35,7 +35,7 @@ export function OneWalletPayment({ id }: { id: string }) {
         {t("payment_title", { sum: money(payment.amount, payment.currency), from: payerOf(payment), to: payeeOf(payment) })}
       </Answer>
       <div class="actions">
-        <WalletState {...payment} />
+        <StageWord stage={payment.stage} />
         {["PENDING", "VALIDATING"].includes(payment.status) && (
           <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("cancel")}>
             {t("cancel_verb", { count: 1 })}…
@@ -62,7 +62,7 @@ export function OneWalletPayment({ id }: { id: string }) {
       ))}
       {payment.legs.map((leg) => (
         <Section key={leg.id} title={`${t("what_happened")} · ${nameOf(leg)}${leg.operator ? `, ${leg.operator}` : ""}`}>
-          <Story events={events.filter((event) => event.subject === leg.id)} payment={parties(payment, leg)} />
+          <Story events={events.filter((event) => event.subject === leg.id)} />
         </Section>
       ))}
       <Trouble refusal={timeline.refusal} />
@@ -105,14 +105,6 @@ const goesBack = (leg: Leg): boolean => leg.kind === "reversal" || beginsRefund(
 const nameOf = (leg: Leg): string => t(leg.flow === "refund_collection" ? "leg_taken_back" : `leg_${leg.kind}`);
 const arrowOf = (leg: Leg): string =>
   leg.flow === "refund_reversal" ? "payout" : atPayee(leg) ? "back payout" : goesBack(leg) ? "back" : leg.kind;
-/** Who pays whom in this leg, as the sentences name them. */
-function parties(payment: WalletPayment, leg: Leg) {
-  const sides = [payerOf(payment), payeeOf(payment)] as const;
-  // A refund names the two the other way round.
-  const other = sides[atPayee(leg) === !payment.refund_of ? 1 : 0];
-  const [from, payee] = !goesBack(leg) ? sides : leg.kind === "collection" ? [other, t("our_ledger")] : [t("our_ledger"), other];
-  return { amount: leg.amount, currency: leg.currency, from_bank: from, to_bank: payee };
-}
 
 /** Payer, our ledger, payee. Each leg is an arrow between two of them, over its operator. */
 function Way({ payment }: { payment: WalletPayment }) {
@@ -120,7 +112,7 @@ function Way({ payment }: { payment: WalletPayment }) {
     <div class="way">
       <p>
         <span>{payment.refund_of ? payment.payee_msisdn : payment.payer_msisdn}</span>
-        <span>{payment.account ?? t("our_ledger")}</span>
+        <span>{payment.account ?? t("the_house")}</span>
         <span>{payment.refund_of ? payment.payer_msisdn : (payment.payee_msisdn ?? payment.payee_id)}</span>
       </p>
       <ol>
@@ -128,7 +120,7 @@ function Way({ payment }: { payment: WalletPayment }) {
           <li key={leg.id} class={`${arrowOf(leg)}${leg.status === "CONFIRMED" || leg.status === "REFUNDED" ? "" : " open"}`}>
             <div>
               <b>{leg.operator}</b> <Money amount={leg.amount} currency={leg.currency} /> <small>{nameOf(leg)}</small>{" "}
-              <WalletState status={leg.status} in_doubt={leg.in_doubt} />
+              <StageWord stage={leg.in_doubt ? "in_doubt" : stageOf(leg.status)} />
             </div>
           </li>
         ))}

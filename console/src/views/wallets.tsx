@@ -2,29 +2,18 @@
 import { type Account, type Connector, type DailyReport, type Page, query, type WalletPayment } from "../api";
 import { Balance, Times } from "../kit/charts";
 import { compact, grouped, listed, type Sum, sums } from "../format";
-import { Answer, Mark, Money, Parties, Section, type Tone, toneOfBank, Trouble, When } from "../kit/parts";
+import { Answer, Mark, Money, Parties, Section, StageWord, toneOfBank, Trouble, When } from "../kit/parts";
 import { filter, Link, place, to } from "../route";
 import { banks, useAsked, useList } from "../store";
 import { Table } from "../kit/table";
-import { known, lang, t } from "../text";
+import { lang, t } from "../text";
 import { OneWalletPayment } from "./wallet_payment";
+import { connectorState, isOperator } from "../bank_names";
 
 export function Wallets() {
   return place.value.id ? <OneWalletPayment id={place.value.id} /> : <All />;
 }
 
-const tones: Record<string, Tone> = { CONFIRMED: "good", PROCESSING: "held", PENDING: "wait", VALIDATING: "wait" };
-export function WalletState({ status, in_doubt }: Pick<WalletPayment, "status" | "in_doubt">) {
-  return (
-    <span class="state">
-      <Mark tone={in_doubt ? "doubt" : (tones[status] ?? "quiet")} />
-      {in_doubt ? t("in_doubt") : known(`wallet_${status}`, status)}
-    </span>
-  );
-}
-
-/** An operator's code has a hyphen, and a BIC has none. */
-const isOperator = (code: string | null): code is string => code?.includes("-") ?? false;
 const dayBefore = (days: number): string =>
   new Date(Date.now() - days * 86_400_000 - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
@@ -78,7 +67,7 @@ function All() {
             phone: "c",
             cell: (row) => <Parties from={row.payer_msisdn ?? ""} to={row.payee_msisdn ?? row.payee_id ?? ""} />,
           },
-          { head: t("state"), width: "9rem", phone: "b", cell: (row) => <WalletState {...row} /> },
+          { head: t("state"), width: "9rem", phone: "b", cell: (row) => <StageWord stage={row.stage} /> },
           {
             head: t("operator"),
             width: "minmax(8rem, 1fr)",
@@ -130,17 +119,19 @@ function Week({ accounts, report }: { accounts: Account[]; report?: DailyReport 
     day ? Number(day.accounts.find((one) => one.operator === bank && one.currency === currency)?.closing_balance ?? 0) : null;
   return (
     <div class="two">
-      <Section title={t("week_of_money")}>
-        <Times
-          label={t("week_of_money")}
-          times={times}
-          lines={lines(money)}
-          show={(amount) => grouped(String(Math.round(amount)))}
-          short={compact}
-          height={110}
-          days
-        />
-      </Section>
+      {[...new Set(accounts.map(({ currency }) => currency))].map((currency) => (
+        <Section key={currency} title={`${t("week_of_money")} · ${currency}`}>
+          <Times
+            label={`${t("week_of_money")} · ${currency}`}
+            times={times}
+            lines={lines(money).filter((_, index) => accounts[index]?.currency === currency)}
+            show={(amount) => grouped(String(Math.round(amount)))}
+            short={compact}
+            height={110}
+            days
+          />
+        </Section>
+      ))}
       <Section title={t("week_of_success")}>
         <Times label={t("week_of_success")} times={times} lines={lines(success)} show={percent} height={110} days />
       </Section>
@@ -170,11 +161,7 @@ function Operators({ accounts, report }: { accounts: Account[]; report?: DailyRe
             <tr key={account.id}>
               <td>
                 <Mark tone={connector ? toneOfBank[connector.state] : "quiet"} /> <b>{account.bank}</b>{" "}
-                {connector && (
-                  <Link href={to("banks", connector.name)}>
-                    {t(connector.state === "working" && !connector.last_answer_at ? "now_unreached" : `now_${connector.state}`)}
-                  </Link>
-                )}
+                {connector && <Link href={to("banks", connector.name)}>{connectorState(connector)}</Link>}
               </td>
               <td class="right">
                 <Money amount={account.available ?? account.balance} currency={account.currency} />

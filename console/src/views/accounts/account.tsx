@@ -1,6 +1,6 @@
 // One account: its balance over time, its holds and its entries.
 import { useState } from "preact/hooks";
-import { type Account, type FundLock, type Page, query, type Shown } from "../../api";
+import type { Account, FundLock, Page, Shown } from "../../api";
 import { isLow, Times } from "../../kit/charts";
 import { compact, grouped, isZero, rounded } from "../../format";
 import { accountName } from "../../kit/fields";
@@ -75,15 +75,6 @@ function Holds({ account }: { account: Account }) {
 function Entries({ account }: { account: Account }) {
   const list = useList<Shown<"Entry">>(`/api/v1/accounts/${account.id}/entries`, 15);
   const rises = ["nostro", "treasury", "clearing"].includes(account.kind) ? "debit" : "credit";
-  // The newest entries get the other side and the reference of their payment.
-  const party = account.msisdn ? { msisdn: account.msisdn } : { bank: account.bank };
-  const named = ["wallet", "vostro"].includes(account.kind) && may("transfers:read");
-  const payments = useAsked<Page<Shown<"Activity">>>(named ? `/api/v1/activity${query({ ...party, limit: 200 })}` : null, 60).data?.data;
-  const about = ({ journal }: Shown<"Entry">) => {
-    const payment = payments?.find(({ id }) => id === journal);
-    const other = payment?.payer.account === account.id ? payment.payee : payment?.payer;
-    return other ? <Named name={other.name ?? other.id} code={payment?.reference} /> : <span class="id">{journal}</span>;
-  };
   const isPayment = (journal: string) => journal.startsWith("set_");
   return (
     <Section title={t("entries")}>
@@ -102,7 +93,11 @@ function Entries({ account }: { account: Account }) {
             phone: "a",
             cell: (one) => t(!isPayment(one.journal) ? "entry_other" : one.direction === rises ? "entry_in" : "entry_out"),
           },
-          { head: t("counterparty"), width: "minmax(0, 1fr)", cell: about },
+          {
+            head: t("counterparty"),
+            width: "minmax(0, 1fr)",
+            cell: (one) => <Named name={one.counterparty ?? "–"} code={one.reference} />,
+          },
           {
             head: t("amount"),
             width: "9rem",

@@ -5,8 +5,8 @@ import { download, query, type Refusal, type Shown, session } from "../../api";
 import { dayOf, hour } from "../../format";
 import { bodyOf, currencyField, optionsOf, orAll, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
-import { Empty, Filters, filtersHere, Icon, Opens, PageHead, StateLabel } from "../../kit/page";
-import { Money, type Tone, Trouble, usePayerNames, When } from "../../kit/parts";
+import { Empty, Filters, filtersHere, Icon, Opens, PageHead } from "../../kit/page";
+import { Money, StageWord, Trouble, usePayerNames, When } from "../../kit/parts";
 import { Link, place, to } from "../../route";
 import { useList } from "../../store";
 import { Table } from "../../kit/table";
@@ -15,22 +15,12 @@ import { NewPayment, types } from "./new_payment";
 import { OnePayment } from "./one_payment";
 
 export type Item = Shown<"Activity">;
-const tones: Record<Item["outcome"], Tone> = {
-  succeeded: "good",
-  pending: "held",
-  in_doubt: "doubt",
-  partial: "wait",
-  failed: "act",
-  reversed: "quiet",
-};
-export const OutcomeLabel = ({ outcome }: Pick<Item, "outcome">) => (
-  <StateLabel tone={tones[outcome]}>{t(`outcome_${outcome}`)}</StateLabel>
-);
+const outcomes: Item["outcome"][] = ["succeeded", "pending", "in_doubt", "partial", "failed", "reversed"];
 export const addressOf = (item: Item): string => to("activity", item.payout ?? item.id);
 
 const usualFilters = (): Spec[] => [
   { name: "type", label: "f_type", options: orAll(optionsOf("pay", [...types, "refund"])) },
-  { name: "outcome", label: "state", options: orAll(optionsOf("outcome", Object.keys(tones))) },
+  { name: "outcome", label: "state", options: orAll(optionsOf("outcome", outcomes)) },
   { name: "days", label: "f_period", options: orAll(optionsOf("last_days", [1, 7, 30])) },
   { name: "created_from", label: "f_from_day", kind: "date" },
   { name: "created_to", label: "f_to_day", kind: "date" },
@@ -144,7 +134,7 @@ function AllPayments() {
               </b>
             ),
           },
-          { head: t("state"), width: "7rem", phone: "b", cell: (one) => <OutcomeLabel outcome={one.outcome} /> },
+          { head: t("state"), width: "9rem", phone: "b", cell: (one) => <StageWord stage={one.stage} /> },
           { head: t("f_type"), width: "8.5rem", cell: (one) => t(`pay_${one.type}`) },
           { head: t("f_payer"), width: "minmax(0, 1fr)", cell: (one) => who(one.payer) },
           { head: t("f_payee"), width: "minmax(0, 1fr)", phone: "c", cell: (one) => who(one.payee) },

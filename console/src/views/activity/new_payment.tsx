@@ -10,6 +10,7 @@ import { Facts } from "../../kit/parts";
 import { go, to } from "../../route";
 import { may, ofTheHouse, useAsked } from "../../store";
 import { t } from "../../text";
+import { beneficiaryFields, KnownBeneficiaries } from "./beneficiary";
 
 export const types = ["disburse", "collect", "payout", "wallet_transfer", "transfer", "settlement"] as const;
 type Type = (typeof types)[number];
@@ -26,9 +27,8 @@ const fields: Spec[] = [
   { name: "payer_msisdn", label: "f_payer_msisdn", hint: "f_msisdn_hint", needed: true, ...only("collect", "transfer") },
   { name: "payee_msisdn", label: "f_payee_msisdn", hint: "f_msisdn_hint", needed: true, ...only("disburse", "transfer") },
   { name: "receiver_msisdn", label: "f_payee_msisdn", hint: "f_msisdn_hint", needed: true, ...only("wallet_transfer") },
-  { name: "name", label: "beneficiary_name", needed: true, ...only("payout") },
-  { name: "account_number", label: "beneficiary_account_number", needed: true, ...only("payout") },
-  { name: "bank", label: "f_bic", kind: "code", ...only("payout") },
+  { name: "known", label: "beneficiary_known", control: KnownBeneficiaries, ...only("payout") },
+  ...beneficiaryFields.map((spec) => ({ ...spec, when: (values: Values) => values.type === "payout" && (spec.when?.(values) ?? true) })),
   { name: "to_bank", label: "f_payee_bank", kind: "code", needed: true, ...only("settlement") },
   amountField,
   { ...currencyField, ...only("transfer") },
@@ -39,7 +39,8 @@ const fields: Spec[] = [
 ];
 
 function orderOf(values: Values): { path: string; preview?: string; body: Values } {
-  const { account: _, name, account_number, bank, ...rest } = bodyOf(fields, values);
+  const { account: _, ...rest } = bodyOf(fields, values);
+  for (const { name } of beneficiaryFields) delete rest[name];
   const { type } = values;
   const overOperators = { path: "payments/initiate", preview: "payments/preview" };
   if (type === "transfer") return { ...overOperators, body: { type, ...rest } };
@@ -48,7 +49,7 @@ function orderOf(values: Values): { path: string; preview?: string; body: Values
     return {
       path: "payouts",
       preview: "payouts/preview",
-      body: { account, currency, beneficiary: { name, account_number, bank }, ...rest },
+      body: { account, currency, beneficiary: bodyOf(beneficiaryFields, values), ...rest },
     };
   if (type === "collect" || type === "disburse") return { ...overOperators, body: { type, account, currency, ...rest } };
   if ((kind === "vostro") !== (type === "settlement")) throw new Error(t(kind === "vostro" ? "needs_wallet" : "needs_vostro"));

@@ -4,14 +4,14 @@ import { add, isZero, money, negated } from "../../format";
 import { amountField, bodyOf, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Opens } from "../../kit/page";
-import { Answer, Copied, Facts, Section, Trouble, When } from "../../kit/parts";
+import { Answer, Copied, Facts, Section, StageWord, Trouble, When } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";
-import { Payment, Story } from "../payment";
+import { Payment } from "../payment";
 import { OnePayout } from "../payouts/payout";
 import { OneWalletPayment } from "../wallet_payment";
-import { OutcomeLabel } from "./activity";
+import { Story } from "../story";
 
 function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
   const { id, amount, currency, sender_msisdn: from, receiver_msisdn: payee } = transfer;
@@ -25,7 +25,7 @@ function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
         {t("payment_title", { sum: money(amount, currency), from, to: payee })}
       </Answer>
       <div class="actions">
-        <OutcomeLabel outcome={transfer.outcome} />
+        <StageWord stage={transfer.stage} />
         {transfer.status === "CONFIRMED" && !transfer.refund_of && may("transfers:write") && (
           <Opens label={`${t("refund_verb")}…`}>
             {(close) => (
@@ -56,7 +56,7 @@ function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
         )}
       </div>
       <Section title={t("what_happened")}>
-        <Story events={timeline.data?.data ?? []} payment={{ amount, currency, from_bank: from, to_bank: payee }} />
+        <Story events={timeline.data?.data ?? []} />
         <Trouble refusal={timeline.refusal} />
       </Section>
       <Section title={t("references")}>

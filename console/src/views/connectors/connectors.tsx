@@ -12,6 +12,7 @@ import { written } from "./changes";
 import { Exchanges } from "./exchanges";
 import { ConnectorForm } from "./form";
 import { Grid } from "../../kit/grid";
+import { connectorState } from "../../bank_names";
 
 const changes = ["record.", "connector."];
 
@@ -19,7 +20,7 @@ function State({ connector }: { connector: Connector }) {
   return (
     <span class="state">
       <Mark tone={toneOfBank[connector.state]} />
-      {t(`connector_state_${connector.state}`)}
+      {connectorState(connector)}
     </span>
   );
 }

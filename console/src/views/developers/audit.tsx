@@ -1,11 +1,13 @@
 // Who has changed or decided what. Each line opens to the event as it is in the hash chain.
+import { Download } from "lucide";
 import { query, type TimelineEvent } from "../../api";
 import { money } from "../../format";
 import { optionsOf, orAll } from "../../kit/fields";
-import { Empty, Filters, filtersHere, PageHead } from "../../kit/page";
+import { Empty, Filters, filtersHere, Icon, PageHead } from "../../kit/page";
 import { Trouble, When } from "../../kit/parts";
+import { Link, to } from "../../route";
 import { useList } from "../../store";
-import { known, t } from "../../text";
+import { known, lang, t } from "../../text";
 import { recordId, recordTitle } from "../proposal";
 
 const topics = [
@@ -29,20 +31,28 @@ function about(event: TimelineEvent): string {
   const [topic = "", deed = ""] = event.kind.split(".");
   const { amount, currency, name, bank } = event.payload;
   const thing = topic === "record" ? recordTitle(recordId(event)) : known(`topic_${topic}`, topic);
-  const detail = topic !== "record" && (amount && currency ? money(String(amount), String(currency)) : (bank ?? name));
-  return [thing, known(`deed_${deed}`, deed), detail].filter(Boolean).join(" · ");
+  const detail = topic !== "record" && (amount && currency ? money(String(amount), String(currency)) : event.about ? "" : (bank ?? name));
+  return [thing, event.about, known(`deed_${deed}`, deed), detail].filter(Boolean).join(" · ");
 }
 
 export function Audit() {
-  const { kind, client } = filtersHere();
-  const list = useList<TimelineEvent>(`/api/v1/audit${query({ kind, client })}`, 30);
+  const { kind, client, created_from, created_to } = filtersHere();
+  const asked = { kind, client, created_from, created_to };
+  const list = useList<TimelineEvent>(`/api/v1/audit${query(asked)}`, 30);
   return (
     <>
-      <PageHead title={t("view_audit")} note={t("about_audit")} />
+      <PageHead title={t("view_audit")} note={t("about_audit")}>
+        <a class="button" href={`/api/v1/audit/export${query({ ...asked, lang: lang.value })}`} download>
+          <Icon of={Download} />
+          CSV
+        </a>
+      </PageHead>
       <Filters
         specs={[
           { name: "kind", label: "f_topic", options: orAll(optionsOf("topic", topics)) },
           { name: "client", label: "f_who" },
+          { name: "created_from", label: "f_from_day", kind: "date" },
+          { name: "created_to", label: "f_to_day", kind: "date" },
         ]}
       />
       <Trouble refusal={list.refusal} />
@@ -55,6 +65,9 @@ export function Audit() {
                 <b>{String(event.payload.client ?? "settled")}</b>
                 <span>{about(event)}</span>
               </summary>
+              {event.about && (
+                <Link href={to(event.subject.startsWith("acc_") ? "accounts" : "activity", event.subject)}>{event.about}</Link>
+              )}
               <pre>{JSON.stringify(event, null, 2)}</pre>
             </details>
           ))}

@@ -1,32 +1,21 @@
 // The tables of slices and of the files of banks.
 import type { BankFile, Slice } from "../../api";
 import { count } from "../../format";
-import { Mark, Money, type Tone, When } from "../../kit/parts";
+import { Mark, Money, StageWord, type Tone, When } from "../../kit/parts";
 import { to } from "../../route";
 import type { Listed } from "../../store";
 import { Table } from "../../kit/table";
 import { t, type TextId } from "../../text";
 
 const tones: Partial<Record<TextId, Tone>> = {
-  payout_COMPLETED: "good",
-  slice_settled: "good",
   bank_file_delivered: "good",
   bank_file_read: "good",
-  payout_PENDING: "wait",
-  slice_pending: "wait",
   bank_file_written: "wait",
-  payout_PROCESSING: "held",
-  slice_queued: "held",
-  slice_sent: "held",
-  slice_unknown: "doubt",
   bank_file_in_doubt: "doubt",
-  slice_partly_returned: "wait",
   filed_doubted: "doubt",
   filed_disputed: "doubt",
   filed_lost: "doubt",
   filed_paid: "good",
-  payout_PARTIAL: "act",
-  payout_FAILED: "act",
   bank_file_quarantined: "act",
 };
 
@@ -40,8 +29,8 @@ export function State({ of }: { of: TextId }) {
 }
 
 /** An order between banks has no status, only what the bank of its file has said. */
-const SliceState = ({ status, at_bank }: Slice) =>
-  status ? <State of={`slice_${status}`} /> : at_bank && <State of={`filed_${at_bank}`} />;
+const SliceState = ({ status, stage, at_bank }: Slice) =>
+  status ? <StageWord stage={stage} /> : at_bank && <State of={`filed_${at_bank}`} />;
 
 export function SliceTable({ label, list }: { label: string; list: Listed<Slice> }) {
   return (

@@ -3,11 +3,10 @@ import { useState } from "preact/hooks";
 import { accountName } from "../../kit/fields";
 import { type Account, type Action, type Payout, post, type Slice } from "../../api";
 import { add, isZero, money, negated } from "../../format";
-import { Answer, Copied, Dialog, Facts, Field, PaymentLink, Section, Trouble, When } from "../../kit/parts";
+import { Answer, Copied, Dialog, Facts, Field, PaymentLink, Section, StageWord, Trouble, When } from "../../kit/parts";
 import { go, Link, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";
-import { State } from "./lists";
 
 const fields = ["name", "account_number", "bank", "clearing_number", "street", "postcode", "town", "country"] as const;
 const recallCodes = ["CUST", "DUPL", "TECH", "FRAD", "AC03", "AM09"] as const;
@@ -92,10 +91,7 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
   const isPart = slice.status === "partly_returned";
   const advice = slice.status === "sent" || slice.status === "unknown" ? known(`advice_filed_${slice.at_bank}`, "") : "";
   return (
-    <Section
-      title={t("slice_title", { number, sum: money(slice.amount, slice.currency) })}
-      aside={slice.status && <State of={`slice_${slice.status}`} />}
-    >
+    <Section title={t("slice_title", { number, sum: money(slice.amount, slice.currency) })} aside={<StageWord stage={slice.stage} />}>
       <Facts
         rows={[
           slice.detail && [t("detail"), `${slice.detail} ${slice.followed ? t("slice_followed") : ""}`],
@@ -154,7 +150,7 @@ export function OnePayout({ id }: { id: string }) {
         {t("payout_title", { sum: money(payout.amount, payout.currency), name: payout.beneficiary.name })}
       </Answer>
       <div class="actions">
-        <State of={`payout_${payout.status}`} />
+        <StageWord stage={payout.stage} />
         {waits && may("transfers:write") && (
           <button type="button" onClick={() => setCancels(true)}>
             {t("payout_cancel")}…
@@ -167,8 +163,8 @@ export function OnePayout({ id }: { id: string }) {
           payout.reference && [t("your_reference"), payout.reference],
           payout.repeats && [t("payout_repeats"), <Link href={to("payouts", payout.repeats)}>{payout.repeats}</Link>],
           [t("payout_created"), <When when={payout.created_at} seconds />],
-          [t("payout_COMPLETED"), money(payout.paid, payout.currency)],
-          !isZero(payout.returned) && [t("payout_RETURNED"), money(payout.returned, payout.currency)],
+          [t("stage_paid"), money(payout.paid, payout.currency)],
+          !isZero(payout.returned) && [t("stage_returned"), money(payout.returned, payout.currency)],
         ]}
       />
       {payout.slices.map((slice, index) => (

@@ -1,13 +1,13 @@
 // Has each payout reached its bank account? Which ones must somebody correct?
 import type { BankFile, Payout, Slice } from "../../api";
 import { isZero } from "../../format";
-import { Answer, Money, Trouble, When } from "../../kit/parts";
+import { Answer, Money, StageWord, Trouble, When } from "../../kit/parts";
 import { filter, place, to } from "../../route";
 import { useList } from "../../store";
 import { Table } from "../../kit/table";
 import { t } from "../../text";
 import { OneBankFile } from "./bank_file";
-import { FileTable, SliceTable, State } from "./lists";
+import { FileTable, SliceTable } from "./lists";
 import { OnePayout } from "./payout";
 
 const lists = ["all", "dead", "files"] as const;
@@ -50,7 +50,7 @@ function Overview() {
             { head: t("beneficiary_name"), width: "minmax(9rem, 1fr)", phone: "a", cell: (row) => row.beneficiary.name },
             { head: t("beneficiary_bank"), width: "7rem", cell: (row) => row.beneficiary.bank },
             { head: t("amount"), width: "9rem", right: true, phone: "b", cell: (row) => <Money {...row} /> },
-            { head: t("state"), width: "9rem", phone: "c", cell: (row) => <State of={`payout_${row.status}`} /> },
+            { head: t("state"), width: "9rem", phone: "c", cell: (row) => <StageWord stage={row.stage} /> },
             { head: t("payout_purpose"), width: "minmax(8rem, 1fr)", cell: (row) => row.purpose },
             { head: t("payout_created"), width: "7rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} /> },
           ]}

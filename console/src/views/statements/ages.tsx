@@ -32,7 +32,9 @@ export function BreaksByAge({ account }: { account?: string }) {
             <dt>{t(name)}</dt>
             <dd>
               <span class={name === "age_today" ? "bar" : "bar old"} style={{ width: `${(60 * rows.length) / most}%` }} />
-              <b>{count(rows.length)}</b> {listed(sums(rows.map(({ amount = "0", currency = "" }) => ({ amount, currency }))))}
+              <b>{count(rows.length)}</b>
+              {rows.length > 0 && " · "}
+              {listed(sums(rows.map(({ amount = "0", currency = "" }) => ({ amount, currency }))))}
             </dd>
           </div>
         ))}

@@ -4,15 +4,16 @@ import type { Page, Shown } from "../../api";
 import { at, dayOf, fullDay, hour, lasting } from "../../format";
 import { accountName, Control } from "../../kit/fields";
 import { Card, Empty, filtersHere, Named, PageHead } from "../../kit/page";
-import { Money, Trouble } from "../../kit/parts";
+import { Money, StageWord, Trouble } from "../../kit/parts";
 import { filter, Link, to } from "../../route";
 import { banks, may, now, ofTheHouse, troubled, useAsked } from "../../store";
 import { t } from "../../text";
 import { advice, type Outlook, OutlookLabel } from "../accounts/liquidity";
-import { addressOf, type Item, OutcomeLabel } from "../activity/activity";
+import { addressOf, type Item } from "../activity/activity";
 import { NewPayment } from "../activity/new_payment";
 import { Disputes, Situation } from "../banks";
 import { type Day, Figures } from "./figures";
+import { PeriodFigures, Shares, useVolumes } from "./period";
 import { isForMe, tasks } from "./tasks";
 import { TaskList } from "./todo";
 
@@ -70,7 +71,7 @@ function Latest() {
                 {t(`pay_${one.type}`)} · {at(one.created_at)}
               </small>
             </div>
-            <OutcomeLabel outcome={one.outcome} />
+            <StageWord stage={one.stage} />
             <Money {...one} />
           </li>
         ))}
@@ -79,15 +80,24 @@ function Latest() {
   );
 }
 
+const periods = [1, 7, 30] as const;
+
 export function Today() {
-  const { date: chosen = "", currency } = filtersHere();
+  const { date: chosen = "", currency: wanted, days: period } = filtersHere();
   const date = dayOf(Date.parse(chosen) || Date.now());
   const midnight = Date.parse(date);
   const path = (day: string) => (may("transfers:read") ? `/api/v1/overview?date=${day}` : null);
   const asked = useAsked<Page<Day>>(path(date), 15);
   const before = useAsked<Page<Day>>(path(dayOf(midnight - 7 * 24 * hour)), 0).data?.data;
   const days = asked.data?.data.toSorted((a, b) => b.succeeded - a.succeeded) ?? [];
-  const day = days.find((one) => one.currency === currency) ?? days[0];
+  const span = { date, days: periods.find((one) => one === Number(period)) ?? 1 };
+  const isDay = span.days === 1;
+  const volumes = useVolumes(isDay ? null : span, "day");
+  const rows = volumes.data?.data.toSorted((a, b) => b.succeeded - a.succeeded) ?? [];
+  const currencies = [...new Set([...(isDay ? [] : rows), ...days].map((one) => one.currency))];
+  const currency = currencies.find((one) => one === wanted) ?? currencies[0];
+  const day = days.find((one) => one.currency === currency);
+  const dayTitle = date === dayOf(Date.now()) ? t("group_today") : fullDay(date);
   const outage = troubled.value.length > 0;
   return (
     <>
@@ -97,12 +107,23 @@ export function Today() {
         </div>
       )}
       {!outage && may("operations:read") && <Disputes />}
-      <PageHead below={outage} title={date === dayOf(Date.now()) ? t("group_today") : fullDay(date)} note={t("today_note")}>
-        {days.length > 1 && (
+      <PageHead
+        below={outage}
+        title={isDay ? dayTitle : t("period_title", { count: span.days, day: fullDay(date) })}
+        note={t(isDay ? "today_note" : "period_note")}
+      >
+        <div class="segments">
+          {periods.map((one) => (
+            <button key={one} type="button" aria-pressed={one === span.days} onClick={() => filter("days", String(one))}>
+              {t(`period_${one}`)}
+            </button>
+          ))}
+        </div>
+        {currencies.length > 1 && (
           <div class="segments">
-            {days.map((one) => (
-              <button key={one.currency} type="button" aria-pressed={one === day} onClick={() => filter("currency", one.currency)}>
-                {one.currency}
+            {currencies.map((one) => (
+              <button key={one} type="button" aria-pressed={one === currency} onClick={() => filter("currency", one)}>
+                {one}
               </button>
             ))}
           </div>
@@ -110,9 +131,13 @@ export function Today() {
         <Control spec={{ name: "date", label: "day", kind: "date" }} value={date} change={(value) => filter("date", String(value))} lazy />
         <NewPayment />
       </PageHead>
-      <Trouble refusal={asked.refusal} />
-      {day && <Figures day={day} weekBefore={before?.find((one) => one.currency === day.currency)} midnight={midnight} />}
-      {asked.data && !day && (
+      <Trouble refusal={asked.refusal ?? volumes.refusal} />
+      {!isDay && volumes.data && currency && (
+        <PeriodFigures span={span} currency={currency} rows={rows.filter((one) => one.currency === currency)} />
+      )}
+      {isDay && day && <Figures day={day} weekBefore={before?.find((one) => one.currency === day.currency)} midnight={midnight} />}
+      {currency && ofTheHouse() && <Shares span={span} currency={currency} />}
+      {asked.data && !currency && (
         <div class="card">
           <Empty icon={ChartLine}>
             {t("today_empty")}
