@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2154,SC2016,SC2034
-# Runs the commands of docs/install.md. Its paths, hosts and ports are replaced by the test's. These functions stand in
+# Runs the commands of docs/start/install.md. Its paths, hosts and ports are replaced by the test's. These functions stand in
 # for what needs the machine: apt, sudo, the service's user and systemd.
 production_steps() { blocks_of "$1" '```sh production'; }
 
@@ -21,12 +21,12 @@ print(listener.recv(100).decode())' >notified &
 }
 
 test_both_languages_have_the_same_commands() {
-  diff <(production_steps install.md | sed 's/  *# .*//') <(production_steps fr/install.md | sed 's/  *# .*//')
+  diff <(production_steps start/install.md | sed 's/  *# .*//') <(production_steps fr/install.md | sed 's/  *# .*//')
 }
 
 test_the_first_production_payment_takes_at_most_twelve_commands() {
   # Without the lines that go on with a command, and without those of a here-document.
-  production_steps install.md | sed "/<<'END'/,/^END$/{/<<'END'/!d}" | grep -v '^ ' >commands
+  production_steps start/install.md | sed "/<<'END'/,/^END$/{/<<'END'/!d}" | grep -v '^ ' >commands
   (($(wc -l <commands) >= 8 && $(wc -l <commands) + $(grep -c ' | ' commands) <= 12))
 }
 
@@ -37,7 +37,7 @@ test_the_commands_lead_from_an_empty_database_to_a_payment_over_tls() {
   mkdir etc
   cp pg/server.pem etc/db-ca.pem
   export SETTLED_CONFIG=$PWD/etc/settled.toml
-  production_steps install.md | sed "s|/etc/settled|$PWD/etc|g; s|db.example|127.0.0.1:$pg_port|g; s|ADMIN_PASSWORD|admin-password|g
+  production_steps start/install.md | sed "s|/etc/settled|$PWD/etc|g; s|db.example|127.0.0.1:$pg_port|g; s|ADMIN_PASSWORD|admin-password|g
     s|https://bank.example/api|https://127.0.0.1:$bank_port|; s|-o settled ||
     s|settled init|& --host 127.0.0.1 --http-port $(free_port)|" >steps
   # shellcheck source=/dev/null
@@ -72,4 +72,10 @@ test_the_commands_lead_from_an_empty_database_to_a_payment_over_tls() {
   ends_with 1 settlectl doctor
   said "failure  connectors" "ca_file"
   stop_settled
+}
+
+test_the_manual_is_short_and_its_links_commands_settings_and_routes_exist() {
+  start_development
+  curl -fsS "$url/openapi.json" >openapi.json
+  python3 -B "$SETTLED_SOURCE/tests/install/manual_check.py" openapi.json
 }

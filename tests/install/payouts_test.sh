@@ -209,6 +209,8 @@ test_no_fault_makes_a_bank_that_checks_nothing_pay_twice() {
   eventually counts 2 "payout_slices where status = 'unknown'"
   bank_sends_statement camt.054
   eventually counts 7 "payout_slices where status = 'settled'"
+  counts 7 "payout_slices where status = 'settled' and updated_at >= finalized_at"
+  counts 0 "treasury_accounts where updated_at is null"
   counts 0 'bank_files where uploads > 1'
   paid_once_each 7 FILASNDA
   books_are_right FILASNDA

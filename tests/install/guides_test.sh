@@ -1,0 +1,53 @@
+# shellcheck shell=bash disable=SC2154
+# Runs the guides in their order on one installation, each in a terminal of its own.
+# A block ```sh is typed, and each line of a block ```text output must be printed. "…" stands for any text.
+guides=(start/tutorial start/merchants guides/{banks,wallets,payouts,payroll,reconciliation,events,two-people,hub})
+
+type_in() { # page, kind of block
+  blocks_of "$1.md" "$2" | sed "s#3000/#$(free_port)/#" >guide.sh
+  [[ -s guide.sh ]]
+  ends_with 0 bash -e guide.sh </dev/null
+  cat said >>printed
+}
+
+follow() { # page
+  local line
+  : >printed
+  type_in "$1" '```sh'
+  if [[ $(blocks_of "$1.md" '```sh restarted') ]]; then
+    wait "$server" || true
+    start_development
+    type_in "$1" '```sh restarted'
+  fi
+  while read -r line; do
+    grep -qP -- "\\Q${line//…/\\E.*\\Q}\\E" <(tr -s ' ' <printed) || { echo "$1 does not print: $line" >&2 && false; }
+  done < <(blocks_of "$1.md" '```text output' | tr -s ' ')
+}
+
+begin_in_a_clone() {
+  mkdir -p build/release
+  ln -s "$SETTLED_BIN" build/release/bin
+  ln -s "$SETTLED_SOURCE/examples" examples
+  start_development
+}
+
+test_the_guides_follow_one_another_before_the_demo() {
+  begin_in_a_clone
+  for page in "${guides[@]}"; do follow "$page"; done
+  ends_with 0 settlectl demo
+}
+
+test_the_guides_follow_one_another_after_the_demo() {
+  begin_in_a_clone
+  ends_with 0 settlectl demo
+  for page in "${guides[@]}"; do follow "$page"; done
+  ends_with 0 settlectl verify
+}
+
+test_the_french_guides_have_the_same_commands() {
+  for page in start/{tutorial,merchants} guides/{payouts,reconciliation,hub}; do
+    for block in '```sh' '```sh restarted'; do
+      diff <(blocks_of "$page.md" "$block" | sed 's/  *# .*//') <(blocks_of "fr/${page#*/}.md" "$block" | sed 's/  *# .*//')
+    done
+  done
+}
