@@ -1,6 +1,7 @@
 #include "apps/settlectl/help.hpp"
 
 #include "apps/settlectl/command_line.hpp"
+#include "text/closest_name.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
@@ -123,5 +124,15 @@ std::string whole_help(const CLI::App& app) {
     if (one != &app) text += fmt::format("  {:<40}  {}\n", full_name(*one), one->get_description());
   }
   return text;
+}
+
+void suggest_flags(const CLI::App& app) {
+  std::vector<std::string> flags;
+  for (const auto* one = &app; one;
+       one = one->get_subcommands().empty() ? nullptr : one->get_subcommands().front())
+    for (const auto* option : one->get_options()) flags.push_back(option->get_name());
+  for (const auto& word : app.remaining(true))
+    if (const auto near = closest_name(word, flags); word.starts_with("--") && !near.empty())
+      fmt::print(stderr, "Did you mean {}?\n", near);
 }
 }  // namespace settled::ctl

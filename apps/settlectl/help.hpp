@@ -12,5 +12,7 @@ namespace settled::ctl {
 void add_nouns(CLI::App& app);
 /// The options of the whole program, its exit codes, and a line for each command.
 std::string whole_help(const CLI::App& app);
+/// After a wrong command line: prints the nearest flag for each that was not understood.
+void suggest_flags(const CLI::App& app);
 
 }  // namespace settled::ctl

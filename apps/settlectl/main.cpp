@@ -102,7 +102,9 @@ int run_line(std::vector<std::string> words, const Context* inherited) {
   } catch (const CLI::ParseError& e) {
     if (std::string_view(e.what()) == CLI::RequiredError::Subcommand(1).what())
       throw Stop(exit_usage, app.help());
-    return app.exit(e) == 0 ? exit_ok : exit_usage;
+    if (app.exit(e) == 0) return exit_ok;
+    suggest_flags(app);
+    return exit_usage;
   }
   if (line.context.as_approver) line.context.api_key.clear();
   if (!key.empty()) line.context.api_key = key_from(key);

@@ -25,7 +25,7 @@ constexpr PlainShow plain_shows[] = {
     {"bank incident", "inc_01j9…", "incidents/"},
     {"participant", "bookshop", "records/participant/"},
     {"client", "awa", "records/client/"},
-    {"key", "key_01j9…", "keys?"},
+    {"key", "06j8zb5s", "keys?"},
     {"webhook", "whk_01j9…", "webhooks/"},
 };
 

@@ -51,7 +51,7 @@ constexpr ReleasedName released_names[] = {
     {"resolve", "doubt resolve-all"},
     {"actions", "action"},
     {"banks", "bank status"},
-    {"bank-files", "bank files"},
+    {"bank-files", "bank file list"},
     {"incidents", "bank incident"},
     {"directory", "bank directory"},
     {"secret put", "connector secret set"},
@@ -80,11 +80,13 @@ constexpr ReleasedName released_names[] = {
     {"recovery", "server recovery"},
 };
 
-/// The place of the first word from `at` on that belongs to no option of the whole program.
-std::size_t after_global_options(const CLI::App& app, const CommandWords& words, std::size_t at) {
+/// The place of the first word from `at` on that belongs to no option of this command, or of one above it.
+std::size_t after_options(const CLI::App& command, const CommandWords& words, std::size_t at) {
   while (at < words.size() && words[at].starts_with('-')) {
     const auto equals = words[at].find('=');
-    const auto* option = app.get_option_no_throw(words[at].substr(0, equals));
+    const CLI::Option* option = nullptr;
+    for (const auto* one = &command; one && !option; one = one->get_parent())
+      option = one->get_option_no_throw(words[at].substr(0, equals));
     if (!option) break;
     at += equals == std::string::npos && option->get_expected_max() > 0 ? 2U : 1U;
   }
@@ -105,9 +107,15 @@ bool is_meant_as_noun(const CLI::App& noun, const CommandWords& words, const std
 }
 
 void replace_released_name(const CLI::App& app, CommandWords& words) {
-  const auto first = after_global_options(app, words, 0);
+  const auto first = after_options(app, words, 0);
   if (first == words.size()) return;
-  const auto second = after_global_options(app, words, first + 1);
+  if (words[first] == "help") words[first] = "--help";
+  const auto* alone = std::ranges::find(released_names, words[first], &ReleasedName::released);
+  if (alone == std::end(released_names) && !command_named(app, words[first])) return;
+  const std::string_view name_today =
+      alone == std::end(released_names) ? std::string_view(words[first]) : alone->today;
+  const auto second = after_options(
+      *command_named(app, std::string(name_today.substr(0, name_today.find(' ')))), words, first + 1);
   const auto next = second < words.size() ? words[second] : std::string();
   const auto* row = std::ranges::find_if(released_names, [&](const ReleasedName& name) {
     return name.released == words[first] || name.released == words[first] + ' ' + next;
@@ -138,9 +146,9 @@ Text no_such_command(const CLI::App& parent, const std::string& word) {
 CommandWords with_todays_name(const CLI::App& app, CommandWords words) {
   replace_released_name(app, words);
   const CLI::App* parent = &app;
-  for (auto at = after_global_options(app, words, 0);
+  for (auto at = after_options(app, words, 0);
        at < words.size() && !words[at].starts_with('-') && !commands_below(*parent).empty();
-       at = after_global_options(app, words, at + 1)) {
+       at = after_options(*parent, words, at + 1)) {
     const auto* named = command_named(*parent, words[at]);
     if (!named) throw Stop(exit_usage, no_such_command(*parent, words[at]));
     parent = named;

@@ -26,10 +26,13 @@ test_each_released_command_takes_its_released_flags() {
     read -ra flags <<<"${line#"${words[*]}"}"
     ends_with 0 settlectl "${words[@]}" --any --help
     for flag in "${flags[@]}"; do
-      [[ ${words[0]}$flag =~ ^bulk--(pause|resume|stop|rerun)$ ]] || said "  $flag"
+      [[ ${words[0]}$flag =~ ^(bulk--(pause|resume|stop|rerun)|bank-files--content)$ ]] || said "  $flag"
     done
   done <"$SETTLED_SOURCE/tests/install/released_commands.txt"
   ends_with 69 settlectl bulk blk_1 --pause --resume --stop --rerun
+  ends_with 69 settlectl bank-files fil_1 --content
+  ends_with 69 settlectl connector reset dakar
+  ends_with 69 settlectl calendars --name UEMOA drop UEMOA 2026-05-27
 }
 
 test_a_misspelt_noun_verb_or_setting_gets_the_nearest_one() {
@@ -37,6 +40,8 @@ test_a_misspelt_noun_verb_or_setting_gets_the_nearest_one() {
   said 'Did you mean "account"?'
   ends_with 64 settlectl payment lsit
   said 'Did you mean "list"? settlectl payment --help'
+  ends_with 64 settlectl payout list --limt 2
+  said 'Did you mean --limit?'
   ends_with 64 settlectl timelin
   said 'Did you mean "settlement timeline"?'
   printf '[server]\nhttp_prot = 1\n' >settled.toml

@@ -194,7 +194,7 @@ class Demo {
     }
     for (int waited = 0; waited < context_.timeout_seconds && !compared(); ++waited)
       std::this_thread::sleep_for(std::chrono::seconds(1));
-    show({"bank", "files"});
+    show({"bank", "file", "list"});
     show({"account", "proof", treasury}, exit_failed);
   }
 

@@ -224,7 +224,13 @@ void add_evidence(CLI::App& app, Line& line) {
   auto* again = command(*evidence, "reseal", "Accept a history whose seals were replaced. Needs SECRET_KEY",
                         "  settlectl evidence reseal --reason 'rows corrected, see report 12'\n");
   again->add_option("--reason", o->reason, "Is kept with the former seal, in the table reseals")->required();
-  for (auto* c : {out, again, key})
+  // A release took them before any verb.
+  for (const auto& [flag, value] : {std::pair("--from", &o->from),
+                                    {"--to", &o->to},
+                                    {"--out", &o->file},
+                                    {"--database-url", &o->database_url}})
+    evidence->add_option(flag, *value)->group("");
+  for (auto* c : {out, again})
     c->add_option("--database-url", o->database_url, "Default: that of endpoint.json");
   evidence->callback([=, &line] {
     line.run = [=, &line] {

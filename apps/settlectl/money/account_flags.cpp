@@ -34,7 +34,7 @@ void add_accounts(CLI::App& app, Line& line) {
   open->add_option("--name", o.name, "For people");
   open->add_option("--floor", o.floor, "Where available ends: 0, or minus a credit line");
   open->add_option("--external-id", o.external_id,
-                   "Of a nostro: its number at the bank, as statements give it");
+                   "Of a nostro or a treasury account: its number at the bank, as statements give it");
   open->add_flag("--default", o.is_default, "The currency's nostro where we hold none at the payee's bank");
   open->add_flag("--if-missing", o.if_missing, "Do nothing where such an account is there");
   open->callback([&, options] { line.run = [&] { return account_open(line.context, o); }; });
@@ -66,7 +66,8 @@ void add_accounts(CLI::App& app, Line& line) {
   set->add_option("--floor", s.floor, "Where available ends: 0, or minus a credit line");
   set->add_option("--low", s.low, "A balance that comes below it is told as an event; none: no threshold");
   set->add_option("--high", s.high, "The same above it");
-  set->add_option("--external-id", s.external_id, "Of a nostro: its number at the bank; none: no number");
+  set->add_option("--external-id", s.external_id,
+                  "Of a nostro or a treasury account: its number at the bank; none: no number");
   auto* close = set->add_flag("--close", s.close, "No orders any more");
   set->add_flag("--open", s.open, "Orders again")->excludes(close);
   set->callback([&, options] { line.run = [&] { return account_set(line.context, s); }; });

@@ -1,4 +1,4 @@
-// settlectl bank files: what we have written for banks, and what they have sent.
+// settlectl bank file: what we have written for banks, and what they have sent.
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/payouts/slices.hpp"
@@ -70,12 +70,15 @@ int show_bank_files(const Context& context, const BankFileFlags& o) {
 
 void add_bank_files(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BankFileFlags>();
-  auto* c = command(app, "bank files", "Files to and from banks",
-                    "  settlectl bank files --state quarantined\n"
-                    "  settlectl bank files fil_01j9…\n"
-                    "  settlectl bank files fil_01j9… --content >pain001.xml\n");
-  auto* id = c->add_option("ID", o->id, "One file, with the bank's answers and its payments");
-  c->add_flag("--content", o->content, "Print its bytes")->needs(id);
+  auto* noun = command(app, "bank file", "Files to and from banks")->require_subcommand(1);
+  auto* c = command(*noun, "list", "The newest ones", "  settlectl bank file list --state quarantined\n");
+  auto* one = command(*noun, "show", "One file, with the bank's answers and its payments",
+                      "  settlectl bank file show fil_01j9… --content >pain001.xml\n");
+  one->add_option("ID", o->id)->required();
+  one->add_flag("--content", o->content, "Print its bytes");
+  run_with(one, line, o, show_bank_files);
+  // For the released "bank-files ID".
+  c->add_flag("--content", o->content)->needs(c->add_option("ID", o->id)->group(""))->group("");
   c->add_option("--connector", o->connector, "Only of this connector");
   c->add_option("--state", o->state, "written, in_doubt, delivered, withdrawn, read or quarantined");
   c->add_option("--limit", o->limit, "So many files at most")->capture_default_str();
