@@ -22,7 +22,9 @@ std::optional<Refusal> check_amount(const SettlementOrder& order, const AmountLi
   const bool below = breach->side == LimitBreach::Side::below_min;
   return Refusal{below ? Errc::amount_below_min : Errc::amount_above_max, "/amount", breach->detail,
                  below ? say("at_least", format_for_people(breach->limit, order.amount.currency))
-                       : say("at_most", format_for_people(breach->limit, order.amount.currency))};
+                       : say("at_most", format_for_people(breach->limit, order.amount.currency) +
+                                            " (MAX_TRANSACTION_AMOUNT_" +
+                                            std::string(order.amount.currency.code()) + ')')};
 }
 
 /// Compares all screened fields with the blocked list. The list may name a bank by its BIC.
