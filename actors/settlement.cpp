@@ -154,10 +154,11 @@ bool last_word(const SettlementState& state, const Attempt& attempt, Micros aske
   return final_absence(state, attempt, asked_at);
 }
 
-void expire(AdvanceSettlement& step, const Text& why) {
+void expire(AdvanceSettlement& step, const SettlementState& state, const Text& why) {
   step.path.push_back(Event::expire);
   step.failure_code = to_string(Errc::expired);
-  step.failure_detail = say_order("expired", why);
+  // A collection has held no money that could be available again.
+  step.failure_detail = collects(state.settlement->order) ? why : say_order("expired", why);
 }
 
 Text refusal_text(const RailAnswer& answer) {
@@ -270,7 +271,7 @@ void after_absence(AdvanceSettlement& step, const SettlementState& state) {
   const int absences = state.absences + 1;
   // One long doubt is no reason to give up: the bank may have been away for all that time.
   if (!hold.held() && absences > 1 && timed_out(state))
-    return expire(step, say_rail("lost_too_often", state.settlement->connector, absences));
+    return expire(step, state, say_rail("lost_too_often", state.settlement->connector, absences));
   if (!hold.held() && (absences >= state.context->settings.absences_max || attempts_spent(state, absences)))
     return;  // see `wait_for_bank`
   const Micros cut_off = cut_off_of(state, hold);
@@ -295,7 +296,7 @@ AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt,
     // The bank was asked in quarantine, before the order was given up, or by the circuit breaker.
     if (!bank_has_it(state, attempt.answer)) {
       if (state.gives_up.empty() || !last_word(state, attempt, asked_at)) return step;
-      expire(step, state.gives_up);
+      expire(step, state, state.gives_up);
       if (attempt.answer.outcome == Outcome::not_found) step.proof = proof_of_absence(state, asked_at);
       return step;
     }
@@ -508,7 +509,7 @@ void give_up(SettlementSelf self, Text why) {
     return inquire(self);
   }
   AdvanceSettlement step;
-  expire(step, state.gives_up);
+  expire(step, state, state.gives_up);
   record(self, std::move(step));
 }
 

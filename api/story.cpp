@@ -22,6 +22,7 @@ class Narrator {
     Slots slots{{"sum", verbatim(sum())},
                 {"reference", verbatim(seen({"bank_reference"}))},
                 {"by", verbatim(seen({"rejected_by", "by", "caller", "requested_by", "client"}))},
+                {"words", verbatim(seen({"words"}))},
                 {"text", verbatim(seen({"why", "text", "reason"}))}};
     slots["why"] = filled("stopped_" + seen({"because"}), slots);
     slots["fact"] =
@@ -62,11 +63,14 @@ class Narrator {
     std::ranges::replace(name, '.', '_');
     const bool collects = text_of(order_, "kind") == "collection";
     if (name == "noted" && seen_.member("channel")) return "noted_" + seen({"channel"});
+    if (name == "inquired" && seen_.member("words") && seen({"asked"}) == "unknown") return "unclear";
     if (name == "confirming" && text_of(whole_, "sent") != "accepted" &&
         text_of(whole_, "asked") != "accepted")
       return "no_answer";
     if (name == "executing" && whole_.member("proof")) return "sent_again";
     if (name == "executing" && seen_.member("amount")) return collects ? "collecting" : "reserved";
+    if (name == "break_closed" && seen({"by"}) == runtime_client) return "break_ended";
+    if (name == "completed" && whole_.member("late")) return "paid_late";
     if (name == "completed" && whole_.member("booked_by")) return "decided_paid";
     if (name == "completed") return seen_.member("bank_reference") ? "paid_reference" : "paid";
     if (name != "failed" && name != "rolled_back") return name;

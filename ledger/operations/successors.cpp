@@ -144,6 +144,7 @@ SettlementPtr SettlementSteps::send_back_late_money(const SettlementPtr& ended, 
               JsonObject{}
                   .text("status", to_string(paid.status))
                   .raw("steps", R"(["COMPLETED"])")
+                  .raw("late", "true")
                   .text("words", "the customer paid after the end; the money goes back")
                   .done());
   const SettlementPtr row(std::move(paid));

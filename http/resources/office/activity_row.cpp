@@ -4,7 +4,9 @@
 #include "domain/settlements/payment_legs.hpp"
 #include "http/list_filter.hpp"
 #include "text/catalogue/office.hpp"
+#include "text/catalogue/titles.hpp"
 #include "text/json/json_text.hpp"
+#include "text/payment_words.hpp"
 
 namespace settled {
 namespace {
@@ -75,7 +77,7 @@ std::vector<SheetCell> activity_titles(Lang lang) {
         say_office("export_amount"), say_office("export_currency"), say_office("export_fee"),
         say_office("export_payer"), say_office("export_payer_id"), say_office("export_payee"),
         say_office("export_payee_id"), say_office("export_reference"), say_office("export_purpose"),
-        verbatim("ID")})
+        verbatim("ID"), heading("col_state")})
     titles.push_back({title.in(lang)});
   return titles;
 }
@@ -102,7 +104,8 @@ void add_activity_rows(CellRows& rows, const ActivityPage& page, const Viewer& v
                     {payee.id},
                     {s.order.obligation_id},
                     {s.order.purpose},
-                    {s.id.text()}});
+                    {s.id.text()},
+                    {state_in_words(item.stage).in(viewer.lang)}});
   }
 }
 }  // namespace settled
