@@ -35,7 +35,8 @@ export function bankTitle(connector: Connector): string {
     connector.banks.length
       ? connector.banks.includes(code)
       : !isOperator(code) && !banks.value?.some((other) => other.banks.includes(code));
-  const used = withNostro.value.filter(isItsOwn);
+  const used =
+    connector.state === "not_paying" && connector.unpaid_banks.length ? connector.unpaid_banks : withNostro.value.filter(isItsOwn);
   const all = (used.length ? used : connector.banks).map(bankName);
   return all.length ? `${all.slice(0, 2).join(", ")}${all.length > 2 ? ` +${all.length - 2}` : ""} (${connector.name})` : connector.name;
 }

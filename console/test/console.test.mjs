@@ -90,7 +90,7 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
 
   const second = await person(night.keys.second);
   await second.goto(`${night.url}/console`);
-  await second.locator(".strip a").first().waitFor();
+  await heading(second, "(DAKAR)");
   await second.keyboard.press("6");
   await second.getByText("Fatou Ndiaye of their treasury, by phone").first().waitFor();
   assert.equal(await second.locator(".seal b").textContent(), code);
@@ -199,7 +199,7 @@ test("an order that was sent again leaves the unpaid ones, and leads to the new 
   await page.getByRole("button", { name: "Send again" }).click();
   await page.getByText("1 was cancelled. Ask the payer first").waitFor();
   await page.locator("dialog").getByRole("button", { name: "Send again" }).click();
-  await page.getByText("Nothing is left to do.").waitFor();
+  await page.getByText(/^Paid at /).waitFor();
   await page.goto(`${night.url}/console/failed`);
   await page.getByText("Nothing of this time is left to send again.").waitFor();
   await page.goto(`${night.url}/console/payments/${cancelled.id}`);
@@ -301,7 +301,7 @@ test("by keyboard alone, a payment over two operators shows its way and the reas
   assert.ok(page.url().endsWith(id));
   assert.equal(await page.locator(".way li").count(), 2);
   await page.getByText("Why this operator").first().waitFor();
-  await page.getByText("We ask for 30.00 GHS of +233241234567.").waitFor();
+  await page.getByText("We ask the payer for 30.00 GHS.").waitFor();
   assert.ok((await page.locator(".term.chosen").count()) > 0);
 });
 
@@ -330,7 +330,7 @@ test("a file shows its errors and the account that pays, and is paid after its a
   await page.getByRole("button", { name: /^Pay / }).press("Enter");
   await page.getByText("The money leaves the account Caisse du Golfe").waitFor();
   await page.locator("dialog").getByRole("button", { name: /^Pay / }).press("Enter");
-  await heading(page, "Done: 1 paid, 0 failed");
+  await heading(page, "Done: 1 paid, 1 not paid");
 });
 
 test("the hub shows who is missing, and a break shows who looks after it", async () => {
@@ -361,7 +361,7 @@ test("a statement is dropped, a suggestion is accepted by keyboard, and a charge
   await own.getByRole("link", { name: "ML77" }).click();
   await heading(own, /the bank has 35\sXOF less than our books/);
   await own.getByText("<b>Frais</b>").waitFor();
-  await own.locator(".bars div", { hasText: /under a day\s*1\s35\sXOF/ }).waitFor();
+  await own.locator(".bars div", { hasText: /under a day\s*1 · 35\sXOF/ }).waitFor();
   await own.getByText("1 of 4").waitFor();
   await tabTo(own, "Accept");
   await own.keyboard.press("a");
@@ -564,7 +564,7 @@ test("a dead letter is corrected, and its file shows the bank's answer", async (
   await night.ask("POST", "/api/v1/payouts", { account: payer.id, amount: "75000", currency: "XOF", beneficiary }, { Prefer: "wait=30" });
   const own = await person();
   await own.goto(`${night.url}/console/payouts?show=dead`);
-  await heading(own, "1 slice was not paid");
+  await heading(own, "1 payment has failed");
   await own.getByRole("row", { name: /Awa Diop.*AC04/ }).click();
   await own.getByRole("button", { name: "Correct and send again…" }).press("Enter");
   await own.getByLabel("IBAN or account number").fill("SN09SN0100152000048500003035");

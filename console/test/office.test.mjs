@@ -229,32 +229,6 @@ test("a merchant collects, refunds, resends the webhook and exports, and is refu
   assert.deepEqual(refused, []);
 });
 
-test("a treasurer pays a foreign IBAN, and the next time chooses its beneficiary", async () => {
-  await door.openAccount({ kind: "treasury", bank: "SANDSNDA", currency: "XOF", external_id: "SBX-SANDSNDA-XOF" }, "900000");
-  await door.openAccount({ kind: "vostro", bank: "ABIDCIAB", currency: "XOF", name: "Lagune" }, "900000");
-  const iban = "FR1420041010050500013M02606";
-  const typed = {
-    Beneficiary: "Câbles du Rhône",
-    "IBAN or account number": iban,
-    BIC: "PSSTFRPP",
-    Town: "Lyon",
-    "Country, two letters": "fr",
-  };
-  for (const beneficiary of [typed, { "Earlier beneficiaries": "C" }]) {
-    await follow(admin, "Payments");
-    await press(admin, "New payment");
-    await type(admin, { "What to do": "Pay a bank", Account: "Lagune", ...beneficiary, Amount: "5 000" });
-    await review(admin);
-    await finish(admin, "Send the payment");
-    await heading(admin, "Câbles du Rhône");
-  }
-  const wanted = { name: "Câbles du Rhône", iban, bank: "PSSTFRPP", town: "Lyon", country: "FR" };
-  assert.deepEqual(
-    (await get("payouts")).data.map((one) => one.beneficiary),
-    [wanted, wanted],
-  );
-});
-
 test("the month shows each merchant and operator", async () => {
   await follow(admin, "Today");
   await press(admin, "Month");
@@ -364,6 +338,44 @@ test("a payout, a transfer and an order between banks are sent from the same for
     await heading(admin, /25\s000\sXOF/);
   }
   await until("all are paid", async () => (await get("activity?amount=25000&outcome=succeeded")).data.length === 3);
+});
+
+test("a treasurer pays a foreign IBAN, and the next time chooses its beneficiary", async () => {
+  const iban = "FR1420041010050500013M02606";
+  const typed = {
+    Beneficiary: "Câbles du Rhône",
+    "IBAN or account number": iban,
+    BIC: "PSSTFRPP",
+    Town: "Lyon",
+    "Country, two letters": "fr",
+  };
+  for (const beneficiary of [typed, { "Earlier beneficiaries": "C" }]) {
+    await follow(admin, "Payments");
+    await press(admin, "New payment");
+    await type(admin, { "What to do": "Pay a bank", Account: "Lagune", ...beneficiary, Amount: "5 000" });
+    await review(admin);
+    await finish(admin, "Send the payment");
+    await heading(admin, "Câbles du Rhône");
+    await until("it is paid", async () => (await get("payouts")).data[0].stage === "paid");
+  }
+  const wanted = { name: "Câbles du Rhône", iban, bank: "PSSTFRPP", town: "Lyon", country: "FR" };
+  assert.deepEqual(
+    (await get("payouts?limit=2")).data.map((one) => one.beneficiary),
+    [wanted, wanted],
+  );
+});
+
+test("an order that has paid nothing neither adds nor removes a beneficiary", async () => {
+  const [{ account, beneficiary }] = (await get("payouts")).data;
+  const known = async () => (await get(`accounts/${account}/beneficiaries?name=cables`)).data.map((one) => one.beneficiary);
+  const settlement_date = new Date(Date.now() + 5 * 86_400_000).toISOString().slice(0, 10);
+  for (const iban of ["FR7630006000011234567890189", beneficiary.iban]) {
+    const order = { account, amount: "500", currency: "XOF", settlement_date, beneficiary: { ...beneficiary, iban } };
+    const { id } = await door.ask(door.first, "POST", "payouts", order);
+    assert.deepEqual(await known(), [beneficiary]);
+    await door.ask(door.first, "POST", `payouts/${id}/cancel`, {});
+  }
+  assert.deepEqual(await known(), [beneficiary]);
 });
 
 test("an account gets a credit line and is closed, and a calendar gets a holiday", async () => {

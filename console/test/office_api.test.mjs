@@ -84,8 +84,8 @@ test("find knows the names of accounts and employees, and a number without its c
   assert.match(await titles("zoe n'guessan"), /^900 XOF .* N’Guessan Zoé$/);
   assert.match(await titles("05 55 50 07 71"), /^800 XOF.*\n900 XOF/);
   assert.equal(await titles("%"), "");
-  const [payout] = (await get(`payouts?created_to=${yesterday}&outcome=succeeded`)).data;
-  assert.ok((await titles(payout.beneficiary.name)).includes(payout.beneficiary.name));
+  assert.match(await titles("nguessan zoe"), /Zoé/);
+  assert.match(await titles("pecheries"), /Pêcheries de Mbour/);
   assert.equal((await door.call(merchant, "GET", `accounts/${employer}/beneficiaries`)).status, 404);
 });
 

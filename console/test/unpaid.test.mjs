@@ -71,13 +71,13 @@ test("a dead letter is dismissed with a reason, and cannot be sent again afterwa
   assert.equal(await page.getByRole("button", { name: /send again|Dismiss/ }).count(), 0);
   assert.deepEqual((await get("dead-letters")).data, []);
   await visit(`payments/${slices[0].id}`);
-  await sees("Dismissed: Paid in cash");
+  await sees("Dismissed. Paid in cash");
 });
 
 test("a payout that came back is a task until it is sent again, and then names who was paid", async () => {
   await bankReturns(await payOut("Moussa Ba", "64000"), "64000");
   await visit("payouts");
-  await heading(page, /^Money of 1 slice came back$/);
+  await heading(page, /^1 payment was returned$/);
   await visit("failed");
   await page.locator("section", { hasText: /Payouts that came back.*Moussa Ba/ }).waitFor();
   await visit("todo");
@@ -98,12 +98,12 @@ test("a part that came back is shown as a part: it is not sent again, and the re
   await bankReturns(payout, "5000");
   await visit(`payments/${payout.slices[0].id}`);
   await sees(/The bank has sent 5\s000\sXOF back/);
-  await page.locator(".state", { hasText: "a part came back" }).waitFor();
+  await page.locator(".state", { hasText: "Partly returned" }).waitFor();
   await visit("todo");
-  await task(/Fatou Sy · 5\s000\sXOF.*A part came back/)
+  await task(/Fatou Sy · 5\s000\sXOF.*Partly returned/)
     .getByRole("link")
     .click();
-  await page.locator("section", { hasText: /A part came back.*Has not come back\s*15\s000\sXOF/ }).waitFor();
+  await page.locator("section", { hasText: /Partly returned.*Has not come back\s*15\s000\sXOF/ }).waitFor();
   assert.equal(await button("Correct and send again…").count(), 0);
   await dismiss("The supplier has given a discount");
   await button("Recall the rest…").click();

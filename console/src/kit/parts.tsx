@@ -298,7 +298,7 @@ export function Dialog({ title, effects = [], children, verb, danger, missing, p
         )}
         <footer>
           <button type="button" disabled={busy} onClick={() => dialog.current!.close()}>
-            {t("leave_it")}
+            {t(verb.startsWith(t("leave_it")) ? "go_back" : "leave_it")}
           </button>
           <button type="submit" class={danger ? "danger" : "primary"} aria-disabled={busy}>
             {verb}

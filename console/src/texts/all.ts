@@ -71,7 +71,8 @@ export const all = {
   key_back: ["Back to the list", "Retour à la liste"],
   key_help: ["This help", "Cette aide"],
   close: ["Close", "Fermer"],
-  leave_it: ["Go back", "Retour"],
+  go_back: ["Go back", "Retour"],
+  leave_it: ["Cancel", "Annuler"],
   save: ["Save", "Enregistrer"],
   add: ["Add", "Ajouter"],
   copy: ["copy", "copier"],
@@ -152,6 +153,10 @@ export const all = {
   no_such_bank: ["There is no bank connection {name}. There are:", "Il n'y a pas de liaison bancaire {name}. Il y a :"],
   works: ["Answers as usual.", "Répond normalement."],
   silent_in_words: ["Payments are paused. Next check {next}.", "Les paiements attendent. Prochain essai {next}."],
+  not_paying_in_words: [
+    "It answers our questions, but turns new orders away.",
+    "Elle répond à nos questions, mais refuse les nouveaux ordres.",
+  ],
   all_other_banks: ["all other banks", "toutes les autres banques"],
   last_hours: ["The last {hours} hours: answer times and outages", "Les {hours} dernières heures : temps de réponse et pannes"],
   slowest: ["Slowest answers: {time}", "Réponses les plus lentes : {time}"],
@@ -314,7 +319,7 @@ export const all = {
   // Payments.
   flow: ["Where the payments are", "Où sont les paiements"],
   flow_received: ["received", "reçus"],
-  flow_waiting: ["waiting", "en attente"],
+  flow_waiting: ["waiting or in review", "en attente ou en examen"],
   flow_at_bank: ["in progress", "en cours"],
   flow_in_doubt: ["in doubt", "en doute"],
   flow_unpaid: ["not paid", "non payés"],
@@ -328,8 +333,8 @@ export const all = {
     "Seuls {count} paiements d'aujourd'hui ont été comptés. {paid} d'entre eux sont payés",
   ],
   day_note: [
-    "{waiting} waiting, {bank} in progress, {doubt} in doubt, {unpaid} not paid. Transfers between our own wallets are not counted here.",
-    "{waiting} en attente, {bank} en cours, {doubt} en doute, {unpaid} non {unpaid|payé|payés}. Les transferts entre nos portefeuilles ne sont pas comptés ici.",
+    "{waiting} waiting or in review, {bank} in progress, {doubt} in doubt, {unpaid} not paid. Transfers between our own wallets are not counted here.",
+    "{waiting} en attente ou en examen, {bank} en cours, {doubt} en doute, {unpaid} non {unpaid|payé|payés}. Les transferts entre nos portefeuilles ne sont pas comptés ici.",
   ],
   payments_empty: ["No payment yet. They appear here as they come.", "Aucun paiement. Ils apparaissent ici dès leur arrivée."],
   no_match: ["No payment matches these filters.", "Aucun paiement ne correspond à ces filtres."],
@@ -351,7 +356,7 @@ export const all = {
   ],
   next_not_sent: ["Not sent yet. No money has moved.", "Pas encore envoyé. Aucun argent n'a bougé."],
   next_at_bank: ["Sent. The bank's answer is on its way.", "Envoyé. La réponse de la banque est attendue."],
-  next_paid: ["Paid at {at}. Nothing is left to do.", "Payé à {at}. Il ne reste rien à faire."],
+  next_paid: ["Paid at {at}.", "Payé à {at}."],
   next_sent_again: [
     "This order was not paid, and was sent again as a new order.",
     "Cet ordre n'a pas été payé, et a été renvoyé sous forme de nouvel ordre.",
@@ -457,6 +462,7 @@ export const all = {
   matched_obligation_id: ["by its obligation", "par obligation"],
   matched_trace_id: ["by its trace", "par trace"],
   matched_iban: ["by its IBAN", "par IBAN"],
+  matched_account_number: ["by account number", "par numéro de compte"],
   matched_msisdn: ["by phone number", "par téléphone"],
 
   // Signatures.
@@ -666,8 +672,8 @@ export const all = {
     "Nous l'avons abandonné, mais la banque dit avoir payé. Ne le renvoyez pas. Appelez-la. Si elle a raison, comptabilisez-le comme payé.",
   ],
   advice_contradiction: [
-    "The bank accepted it, and now says that it does not know it. It may have paid: do not send it again. Call the bank, and record its answer.",
-    "La banque l'a accepté, et dit maintenant ne pas le connaître. Elle a peut-être payé : ne le renvoyez pas. Appelez-la, et notez sa réponse.",
+    "The bank's answers leave open whether it has paid; the break has its words. Do not send it again. Call the bank, and record its answer.",
+    "Les réponses de la banque ne disent pas si elle a payé ; l'écart les cite. Ne le renvoyez pas. Appelez-la, et notez sa réponse.",
   ],
   advice_stuck_in_transit: [
     "The money was collected, but has neither reached the payee nor gone back. Remove what stops it. If that is not possible, close the break and say where the money goes.",
@@ -857,7 +863,7 @@ export const all = {
   leg_taken_back: ["given back by the payee", "rendu par le bénéficiaire"],
   leg_repayment: ["refund", "remboursement"],
   way_of_money: ["The way of the money", "Le trajet de l'argent"],
-  our_ledger: ["a customer account", "un compte client"],
+  our_ledger: ["our customer", "notre client"],
   fee: ["Fee", "Frais"],
   given_back: ["Refunded", "Remboursé"],
   why_this_way: ["Why this operator", "Pourquoi cet opérateur"],

@@ -199,6 +199,9 @@ export const officeTexts = {
   route_by_bank: ["Local clearing, to the payee's bank", "Compensation locale, vers la banque du bénéficiaire"],
   route_by_operator: ["Over the operator of the payee's number", "Par l'opérateur du numéro du bénéficiaire"],
   route_inside: ["Inside this ledger, if the payee has a wallet here", "Dans ce grand livre, si le bénéficiaire y a un portefeuille"],
+  route_of_payout: ["By bank transfer, over one of our banks", "Par virement, depuis l'une de nos banques"],
+  between_wallets: ["Between accounts here", "Entre comptes internes"],
+  over_connector: ["Over the connector {name}", "Par le connecteur {name}"],
   leaves: ["Leaves", "Départ"],
 
   // Accounts.
@@ -232,6 +235,7 @@ export const officeTexts = {
   entry_in: ["Payment in", "Paiement reçu"],
   entry_out: ["Payment out", "Paiement émis"],
   entry_other: ["Funding or adjustment", "Apport ou ajustement"],
+  entry_back: ["Return or reversal", "Retour ou extourne"],
   fund: ["Add funds", "Approvisionner"],
   fund_title: ["Add funds to {name}", "Approvisionner {name}"],
   fund_effect: [

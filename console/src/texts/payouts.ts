@@ -37,10 +37,7 @@ export const payoutTexts = {
     "A bank has refused a payment to this account for compliance.",
     "Une banque a refusé un paiement vers ce compte pour des raisons de conformité.",
   ],
-  stopped_recalled: [
-    "Recalled by two people, or because its key was stolen.",
-    "Rappelée par deux personnes, ou parce que sa clé a été volée.",
-  ],
+  stopped_recalled: ["It was recalled.", "Elle a été rappelée."],
   stopped_dismissed: ["Somebody has dismissed it.", "Quelqu'un l'a classée sans suite."],
   filed_filed: ["No answer yet", "Sans réponse"],
   filed_accepted: ["Accepted", "Accepté"],
@@ -68,6 +65,10 @@ export const payoutTexts = {
     "La ville et le pays sont requis pour un virement à l'étranger.",
   ],
   beneficiary_known: ["Earlier beneficiaries", "Bénéficiaires précédents"],
+  beneficiary_namesake: [
+    "This name was also paid at another account. Confirm the number with the beneficiary.",
+    "Ce nom a aussi été payé sur un autre compte. Confirmez le numéro auprès du bénéficiaire.",
+  ],
   beneficiary_search: ["Search them by name", "Les chercher par nom"],
   beneficiary_country: ["Country, two letters", "Pays, deux lettres"],
   replay_slice: ["Correct and send again", "Corriger et renvoyer"],

@@ -113,7 +113,7 @@ function Row({ bank, outage }: { bank: Connector; outage?: Incident }) {
         <Link href={address}>{bank.name}</Link>
         <small>{bank.banks.join(", ") || t("all_other_banks")}</small>
       </div>
-      <p>{bankInWords(bank) || withoutTrouble(bank)}</p>
+      <p>{bank.state === "not_paying" ? t("not_paying_in_words") : bankInWords(bank) || withoutTrouble(bank)}</p>
       <div class="figure answers">
         {bank.answer_ms && !isDown(bank) && answers(bank) && (
           <>

@@ -30,6 +30,9 @@ const choices: [string, TextId][] = [
   ["method_column", "file_method_column"],
 ];
 
+/** The codes of West and Central Africa have three digits. */
+const countryOf = (account?: Account): string => account?.msisdn?.match(/^\+(2[2-4]\d)/)?.[1] ?? "";
+
 function firstSaid(draft?: Draft): Said {
   if (draft)
     return {
@@ -104,6 +107,7 @@ export function Upload({ draft }: { draft?: Draft }) {
               const account = value as Account | undefined;
               choose(account);
               say("account", account?.id ?? "");
+              if (!said.country || said.country === countryOf(payer)) say("country", countryOf(account));
             }}
           />
         )}

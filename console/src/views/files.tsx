@@ -128,7 +128,7 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
             [t("file_rows"), count(job.rows)],
             job.wrong > 0 && [t("file_wrong"), <span class="act">{count(job.wrong)}</span>],
             job.repeated > 0 && [t("file_repeated"), count(job.repeated)],
-            job.to_be_held > 0 && job.state === "CHECKED" && [t("file_to_be_held"), count(job.to_be_held)],
+            job.to_be_held > 0 && !job.ended_at && [t("file_to_be_held"), count(job.to_be_held)],
             ...job.pays_again.map((twin): [string, ComponentChildren] => [
               t("file_paid_before"),
               <Link href={to("files", twin.job)}>{t("file_same_rows", { count: twin.rows })}</Link>,
@@ -180,7 +180,7 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
             job.had_left !== null && [t("file_had_left"), count(job.had_left)],
             job.approved_by && [t("in_doubt"), count(job.in_doubt)],
             job.approved_by && [t("file_not_sent"), count(job.not_sent)],
-            job.state === "RUNNING" && [t("file_left"), left(job)],
+            job.state === "RUNNING" && !job.to_be_held && [t("file_left"), left(job)],
           ]}
         />
       </div>

@@ -76,7 +76,11 @@ export function Find() {
               <Link href={to(views[hit.type] ?? "find", hit.type === "incident" ? "" : hit.id)}>
                 <small>{known(`type_${hit.type}`, hit.type)}</small>
                 <b>{hit.title}</b>
-                {disputed(hit) ? <span class="act">{t("bank_disagrees")}</span> : <StageWord stage={hit.stage} />}
+                {disputed(hit) ? (
+                  <span class="act">{t("bank_disagrees")}</span>
+                ) : (
+                  <span>{hit.stage && <StageWord stage={hit.stage} />}</span>
+                )}
                 <small>{known(`matched_${hit.matched}`, hit.matched)}</small>
                 <When when={hit.at} />
               </Link>

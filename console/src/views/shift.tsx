@@ -294,7 +294,7 @@ function Told({ report, since, until }: { report: Report; since: string; until: 
             numbersFrom={1}
             rows={report.payments.map((row) => [
               row.connector + row.currency,
-              <Named name={row.connector === "house" ? t("route_inside") : row.connector || "–"} code={row.currency} />,
+              <Named name={row.connector === "house" ? t("between_wallets") : row.connector || "–"} code={row.currency} />,
               ...parts.map((part) =>
                 row[part].count ? (
                   <>

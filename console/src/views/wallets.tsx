@@ -141,7 +141,11 @@ function Week({ accounts, report }: { accounts: Account[]; report?: DailyReport 
 
 function Operators({ accounts, report }: { accounts: Account[]; report?: DailyReport }) {
   const most = Math.max(...accounts.map((account) => Number(account.balance)), 1);
-  const over = (account: Account): Connector | undefined => banks.value?.find((bank) => bank.banks.includes(account.bank ?? ""));
+  const over = ({ bank }: Account): Connector | undefined => {
+    const found = banks.value?.find((one) => one.banks.includes(bank ?? ""));
+    const onlyOthersFail = found?.state === "not_paying" && found.unpaid_banks.length > 0 && !found.unpaid_banks.includes(bank ?? "");
+    return onlyOthersFail ? { ...found, state: "working" } : found;
+  };
   return (
     <table class="plain accounts">
       <thead>

@@ -90,12 +90,21 @@ function Entries({ account }: { account: Account }) {
           {
             head: t("f_type"),
             width: "12rem",
-            phone: "a",
-            cell: (one) => t(!isPayment(one.journal) ? "entry_other" : one.direction === rises ? "entry_in" : "entry_out"),
+            cell: (one) =>
+              t(
+                !isPayment(one.journal)
+                  ? one.counterparty
+                    ? "entry_back"
+                    : "entry_other"
+                  : one.direction === rises
+                    ? "entry_in"
+                    : "entry_out",
+              ),
           },
           {
             head: t("counterparty"),
             width: "minmax(0, 1fr)",
+            phone: "a",
             cell: (one) => <Named name={one.counterparty ?? "–"} code={one.reference} />,
           },
           {

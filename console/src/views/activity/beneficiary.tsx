@@ -1,8 +1,10 @@
 // The beneficiary of a payout: one that the account has paid before, or a new one.
 import { useState } from "preact/hooks";
 import { type Account, type Page, query, type Slice } from "../../api";
+import { at, money } from "../../format";
 import { Control, type Option, type Spec, type Values } from "../../kit/fields";
 import { may, useAsked } from "../../store";
+import { t } from "../../text";
 
 export const beneficiaryFields: Spec[] = [
   { name: "name", label: "beneficiary_name", needed: true },
@@ -27,7 +29,16 @@ export function KnownBeneficiaries({ values, change }: { values: Values; change:
   const page = useAsked<Page<Slice>>(path, 0).data;
   const known = page?.data.map(typedAs) ?? [];
   if (!name && !known.length) return null;
-  const options = known.map((one, index): Option => [index, `${one.name} · ${one.account_number}`]);
+  // With the last payment, which tells two accounts of one name apart.
+  const options = (page?.data ?? []).map(
+    (last, index): Option => [
+      index,
+      [last.beneficiary.name, known[index]?.account_number, money(last.amount, last.currency), at(last.created_at)].join(" · "),
+    ],
+  );
+  const hasNamesake = known.some(
+    (one) => one.name === values.name && values.account_number && one.account_number !== String(values.account_number).replace(/\s/g, ""),
+  );
   const chosen = known.findIndex((one) => ["name", "account_number", "bank"].every((field) => one[field] === values[field]));
   return (
     <>
@@ -39,6 +50,7 @@ export function KnownBeneficiaries({ values, change }: { values: Values; change:
         value={chosen < 0 ? "" : chosen}
         change={(index) => index !== "" && change({ ...values, ...known[Number(index)] })}
       />
+      {hasNamesake && <p class="trouble">{t("beneficiary_namesake")}</p>}
     </>
   );
 }

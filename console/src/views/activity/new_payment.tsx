@@ -73,7 +73,14 @@ async function review(values: Values) {
         [t("payer_pays"), <b>{money(quote?.sender_pays ?? amount, currency)}</b>],
         [t("fee"), money(quote?.fee ?? "0", currency)],
         [t("payee_gets"), <b>{money(quote?.receiver_gets ?? amount, currency)}</b>],
-        [t("route"), route.length ? <Lines lines={route} /> : t(byBank ? "route_by_bank" : preview ? "route_by_operator" : "route_inside")],
+        [
+          t("route"),
+          route.length ? (
+            <Lines lines={route} />
+          ) : (
+            t(type === "payout" ? "route_of_payout" : byBank ? "route_by_bank" : preview ? "route_by_operator" : "route_inside")
+          ),
+        ],
         window && [t("leaves"), window.state === "open" ? t("now") : at(window.opens_at)],
       ]}
     />

@@ -6,7 +6,7 @@ import { FormPanel } from "../../kit/form";
 import { Opens } from "../../kit/page";
 import { Answer, Copied, Facts, Section, StageWord, Trouble, When } from "../../kit/parts";
 import { Link, to } from "../../route";
-import { may, useAsked } from "../../store";
+import { may, ofTheHouse, useAsked } from "../../store";
 import { t } from "../../text";
 import { Payment } from "../payment";
 import { OnePayout } from "../payouts/payout";
@@ -78,10 +78,16 @@ function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
 function OfAnyKind({ id }: { id: string }) {
   const payment = useAsked<unknown>(`/api/v1/payments/${id}`, 60);
   const transfer = useAsked<Shown<"Transfer">>(payment.refusal?.status === 404 ? `/api/v1/transfers/${id}` : null, 15);
+  // A participant sees a slice only as a part of its payout.
+  const mayBeSlice = transfer.refusal?.status === 404 && !ofTheHouse();
+  const payout = useAsked<unknown>(mayBeSlice ? `/api/v1/payouts/${id}` : null, 0);
+  if (payout.data) return <OnePayout id={id} />;
   if (payment.data) return <OneWalletPayment id={id} />;
   if (transfer.data) return <OneTransfer transfer={transfer.data} />;
-  if (transfer.refusal?.status === 404) return <Payment id={id} />;
-  return <Answer note={<Trouble refusal={payment.refusal?.status === 404 ? transfer.refusal : payment.refusal} />}>{t("asking")}</Answer>;
+  if (transfer.refusal?.status === 404 && (!mayBeSlice || payout.refusal)) return <Payment id={id} />;
+  return (
+    <Answer note={<Trouble refusal={[payment.refusal, transfer.refusal].find((one) => one && one.status !== 404)} />}>{t("asking")}</Answer>
+  );
 }
 
 export const OnePayment = ({ id }: { id: string }) =>

@@ -6,7 +6,7 @@ import { Times } from "../../kit/charts";
 import { Grid } from "../../kit/grid";
 import { Card, Empty, FigureCard } from "../../kit/page";
 import { Money, Trouble } from "../../kit/parts";
-import { may, useAsked } from "../../store";
+import { banks, may, useAsked } from "../../store";
 import { t } from "../../text";
 import { useParticipants } from "../settings/kinds";
 
@@ -44,7 +44,7 @@ export function PeriodFigures({ span, rows, currency }: { span: Span; rows: Volu
           label={t("volume_by_day")}
           height={190}
           course="from zero"
-          days
+          days={span.days <= 7}
           times={days.map((day) => Date.parse(`${day}T00:00`) / 1_000)}
           show={(value) => rounded(value, currency)}
           short={compact}
@@ -86,12 +86,17 @@ function Share({
   );
 }
 
+function railName(of: string): string {
+  if (of === "house") return t("between_wallets");
+  return banks.value?.some(({ name }) => name === of) ? t("over_connector", { name: of }) : bankName(of) || t("not_routed");
+}
+
 export function Shares(props: { span: Span; currency: string }) {
   const participants = new Map(useParticipants());
   return (
     <div class="cards">
       <Share {...props} by="participant" nameOf={(of) => participants.get(of) ?? of} />
-      <Share {...props} by="bank" nameOf={(of) => (of === "house" ? t("route_inside") : bankName(of) || t("not_routed"))} />
+      <Share {...props} by="bank" nameOf={railName} />
     </div>
   );
 }

@@ -136,7 +136,7 @@ export function Today() {
         <PeriodFigures span={span} currency={currency} rows={rows.filter((one) => one.currency === currency)} />
       )}
       {isDay && day && <Figures day={day} weekBefore={before?.find((one) => one.currency === day.currency)} midnight={midnight} />}
-      {currency && ofTheHouse() && <Shares span={span} currency={currency} />}
+      {!isDay && currency && ofTheHouse() && <Shares span={span} currency={currency} />}
       {asked.data && !currency && (
         <div class="card">
           <Empty icon={ChartLine}>
