@@ -1,5 +1,5 @@
-// Foresees when an account of ours at a bank or an operator runs dry (docs/guides/reconciliation.md). It is an estimate,
-// and moves no money.
+// Foresees when an account of ours at a bank or an operator runs dry (docs/guides/reconciliation.md). It is
+// an estimate, and moves no money.
 #pragma once
 #include "domain/account.hpp"
 #include "domain/calendars/window.hpp"

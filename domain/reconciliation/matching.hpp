@@ -1,6 +1,6 @@
 // Matching: which lines of the bank and which entries of ours are the same money. A pure function. A wrong
-// match is worse than none, so what has two readings is only a suggestion. docs/guides/reconciliation.md has the
-// rules for users.
+// match is worse than none, so what has two readings is only a suggestion. docs/guides/reconciliation.md has
+// the rules for users.
 #pragma once
 #include "domain/reconciliation/open_items.hpp"
 

@@ -1,5 +1,5 @@
-// Reads a file of bank statements in any of its formats, with little memory. docs/reference/statements.md has the rules
-// for users.
+// Reads a file of bank statements in any of its formats, with little memory. docs/reference/statements.md has
+// the rules for users.
 #pragma once
 #include "domain/bulk/file_bytes.hpp"
 #include "domain/statements/sheet_reading.hpp"

@@ -1,6 +1,6 @@
-// One node of a cluster (docs/operate/cluster.md). Its ports and its readers run all the time. While it has the
-// lease, it also runs all actors of an owner. Each term gets new ones, so nothing in memory is left from an
-// earlier term.
+// One node of a cluster (docs/operate/cluster.md). Its ports and its readers run all the time. While it has
+// the lease, it also runs all actors of an owner. Each term gets new ones, so nothing in memory is left from
+// an earlier term.
 #pragma once
 #include "runtime/cluster/lease_watch.hpp"
 #include "runtime/system.hpp"

@@ -1,6 +1,6 @@
-// The periods of the history, and how far the check has proved them (docs/operate/retention.md). A period is *closed*
-// when its end is recorded, and *sealed* when all rules have held for it. They are numbered from 1, and
-// sealed in this order.
+// The periods of the history, and how far the check has proved them (docs/operate/retention.md). A period is
+// *closed* when its end is recorded, and *sealed* when all rules have held for it. They are numbered from 1,
+// and sealed in this order.
 #pragma once
 #include "security/evidence/seal_key.hpp"
 #include "storage/check/pg_period_pass.hpp"

@@ -1,4 +1,5 @@
-// Reads what a file of evidence has (docs/operate/retention.md), in one snapshot. A role that may only read is enough.
+// Reads what a file of evidence has (docs/operate/retention.md), in one snapshot. A role that may only read
+// is enough.
 #pragma once
 #include "domain/ids.hpp"
 #include "security/evidence/evidence_writer.hpp"

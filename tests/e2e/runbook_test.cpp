@@ -1,5 +1,5 @@
-// Runs every command of docs/operate/runbook.md, in the situation of its section. The French page has the same
-// commands.
+// Runs every command of docs/operate/runbook.md, in the situation of its section. The French page has the
+// same commands.
 //
 // Of a block "```sh", each line is a command. "```sh no-test" is left out, and a block with another name is
 // run by tests/install/backup_test.sh. "```csv first.csv" is written to that file.

@@ -101,7 +101,8 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "ce nœud n'a pas lu l'ancre dans l'archive, et ne peut donc pas déceler un historique falsifié. Sur le "
      "nœud qui tient le grand livre, lancez `settlectl server job run history`, puis réessayez-y"},
     {"seal_replaced",
-     "seal {number} in the database is not the one that this node has seen. See docs/operate/runbook.md#history",
+     "seal {number} in the database is not the one that this node has seen. See "
+     "docs/operate/runbook.md#history",
      "le sceau {number} de la base n'est pas celui que ce nœud a vu. Voir docs/fr/runbook.md#history"},
     {"archive_not_ours",
      "the database says that seal {number} is archived, and no node has signed that. See "

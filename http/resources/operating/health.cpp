@@ -55,7 +55,8 @@ Task in_short(Call&) {
 void concern_shape(Shape out, const Concern& one, Lang lang) {
   const ConcernRow& row = row_of(one.kind);
   out.named("Concern");
-  out.text("kind", row.name, {.says = "docs/operate/monitoring.md lists them. More may come.", .like = "grave_break"});
+  out.text("kind", row.name,
+           {.says = "docs/operate/monitoring.md lists them. More may come.", .like = "grave_break"});
   out.text("severity", to_string(row.severity),
            {.says = "page wakes a person, attention needs one now, and a notice can wait.",
             .one_of = "page|attention|notice"});

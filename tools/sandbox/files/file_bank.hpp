@@ -18,8 +18,8 @@ class FileBank {
   FileBank(std::filesystem::path folder, bool checks_duplicates, BankAccess access, Bank& bank,
            StatementBook& statements, FaultBook& faults);
 
-  /// Serves the folders below /files, as docs/reference/bank-files.md says, and POST /sandbox/files/statements
-  /// (file_routes.cpp).
+  /// Serves the folders below /files, as docs/reference/bank-files.md says, and POST
+  /// /sandbox/files/statements (file_routes.cpp).
   void add_routes(HttpServer& server);
 
  private:

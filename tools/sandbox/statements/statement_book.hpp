@@ -39,7 +39,8 @@ class StatementBook {
   BankLog log_;  // after the members that its constructor fills
 };
 
-/// Makes a statement wrong. `faults` are words with commas between them; docs/reference/sandbox.md lists them.
+/// Makes a statement wrong. `faults` are words with commas between them; docs/reference/sandbox.md lists
+/// them.
 std::optional<Refusal> plant_faults(DayStatement& statement, std::string_view faults);
 
 }  // namespace settled::sandbox
