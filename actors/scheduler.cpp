@@ -254,6 +254,15 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
   if (s.reconciler)
     add(self, "reconcile", "fetch the banks' statements, and compare the books with them", s.reconcile_every,
         [=] { reconcile(self); });
+  if (s.treasurer)
+    add(self, "treasury",
+        "follow own transfers, propose refills, ask operators for their balances, and sign the cover",
+        std::chrono::minutes(10), [=] {
+          const auto& at = self->state.settings;
+          self->request(at.treasurer, at.books_checker_max, LookAfterTreasury{})
+              .then([=](const HistoryDone& done) { ended(self, "treasury", done.ok, done.result); },
+                    job_fails(self, "treasury"));
+        });
   if (s.historian)
     add(self, "history", "make the partitions of the next month, and watch over the seals",
         std::chrono::minutes(1),

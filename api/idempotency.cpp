@@ -1,5 +1,6 @@
 #include "api/idempotency.hpp"
 
+#include "domain/books/own_transfer.hpp"
 #include "domain/payouts/beneficiary.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
@@ -57,6 +58,12 @@ Digest payment_digest(const SettlementOrder& o, std::string_view refund_of) {
                        o.payee.phone.text(), o.payer.bank, o.payee.bank,
                        named_account(o) ? named_account(o).text() : "", std::to_string(o.amount.minor),
                        o.amount.currency.code(), o.obligation_id, o.purpose, o.metadata}));
+}
+
+Digest own_transfer_digest(const SettlementOrder& o) {
+  return sha256(lines({"own-transfer/1", to_string(o.flow), to_string(o.own.type), o.payer.account.text(),
+                       o.payee.account.text(), std::to_string(o.amount.minor), o.amount.currency.code(),
+                       o.obligation_id, o.purpose, to_string(o.method)}));
 }
 
 Digest payout_digest(const SettlementOrder& o) {

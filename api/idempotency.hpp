@@ -47,6 +47,7 @@ Digest order_digest(const OrderIn& in);
 Digest payment_digest(const SettlementOrder& order, std::string_view refund_of = {});
 /// Of a payout, or of the replay of a dead letter.
 Digest payout_digest(const SettlementOrder& order);
+Digest own_transfer_digest(const SettlementOrder& order);
 /// Of a transfer or its refund. A transfer_id that serves as the `key` is no part of it.
 Digest transfer_digest(const SettlementOrder& order, std::string_view key);
 /// False if the order of members cannot matter in this JSON text.

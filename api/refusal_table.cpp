@@ -102,6 +102,12 @@ constexpr std::array problem_rows{
     Row{Errc::changed_meanwhile,
         409,
         {"Somebody has changed it meanwhile", "Quelqu'un l'a modifié entre-temps"}},
+    Row{Errc::unbalanced, 422, {"The entry does not balance", "L'écriture n'est pas équilibrée"}},
+    Row{Errc::period_closed, 409, {"The period is closed", "La période est clôturée"}},
+    Row{Errc::cover_short,
+        422,
+        {"Customers' money would not be covered", "Les fonds des clients ne seraient pas couverts"}},
+    Row{Errc::chart_gap, 409, {"The chart of accounts has a gap", "Le plan comptable est incomplet"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -109,8 +115,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::changed_meanwhile) + 1,
-              "a row for every code");
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::chart_gap) + 1, "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }
 }  // namespace

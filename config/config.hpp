@@ -176,6 +176,8 @@ struct LimitsConfig {
   /// The same for what a client of the house pays, nets or declares to the hub in another participant's name.
   /// A record of the kind `mandate` gives one client sums of its own.
   FundingLimits on_behalf_max;
+  /// And for transfers between the house's own accounts.
+  FundingLimits own_transfer_max;
   /// How much of our funds at an operator one participant's payments may use up in a day, if several
   /// participants have wallets. What it has collected there is not counted. 100: no limit.
   int operator_share_percent = 50;

@@ -241,6 +241,7 @@ std::vector<Setting<Config>> make_config_settings() {
       amount_limits(),
       sums_by_currency("limits.funding_alone_max", AT(limits.funding_alone_max)),
       sums_by_currency("limits.on_behalf_max", AT(limits.on_behalf_max)),
+      sums_by_currency("limits.own_transfer_max", AT(limits.own_transfer_max)),
       number<Config>("limits.operator_share_percent", AT(limits.operator_share_percent), 1, 100, "percent"),
       number<Config>("settlement.unknown_limit_s", AT(settlement.unknown_limit), 1, 604'800, "seconds"),
       path<Config>("compliance.blocked_list", AT(compliance.blocked_list), "a file: name; reason; source"),

@@ -1,6 +1,7 @@
 // The interface of all connectors. A connector translates. It never decides whether to send again, which the
 // settlement's actor does, and it never blocks its caller.
 #pragma once
+#include "connectors/balance_source.hpp"
 #include "domain/rails/rail.hpp"
 
 #include <chrono>
@@ -58,6 +59,8 @@ class Connector {
 
   /// Null: its bank gives no statements this way. It lives as long as the connector.
   virtual StatementSource* statements() { return nullptr; }
+  /// The same for its balance.
+  virtual BalanceSource* balances() { return nullptr; }
   /// Null: its bank takes no files. It lives as long as the connector.
   virtual const FileChannel* files() const { return nullptr; }
 };

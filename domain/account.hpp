@@ -20,17 +20,30 @@ enum class AccountKind : std::uint8_t {
   fee,
   suspense,
   clearing,
-  transit,  // money that has come in and is on its way on; only the ledger opens and uses it
+  transit,      // money that has come in and is on its way on; only the ledger opens and uses it
+  own_transit,  // the house's money between two of its accounts at banks
+  cost,
+  income,
+  tax,
+  equity,
 };
+inline constexpr const char* all_account_kinds =
+    "nostro, vostro, wallet, treasury, fee, suspense, clearing, transit, own_transit, cost, income, tax, "
+    "equity";
 std::string_view to_string(AccountKind kind);
 std::optional<AccountKind> account_kind_from(std::string_view text);
 
-/// A debit increases a debit-normal account: what others hold for us (nostro, treasury, clearing). A credit
-/// increases every other account: what we owe or own (vostro, wallet, fee, suspense, transit). `balance`
-/// counts in that direction.
+/// A debit increases a debit-normal account: what others hold for us, and our costs. A credit increases every
+/// other account: what we owe or own. `balance` counts in that direction.
 constexpr bool debit_normal(AccountKind kind) {
-  return kind == AccountKind::nostro || kind == AccountKind::treasury || kind == AccountKind::clearing;
+  using enum AccountKind;
+  return kind == nostro || kind == treasury || kind == clearing || kind == own_transit || kind == cost;
 }
+constexpr bool of_a_customer(AccountKind kind) {
+  return kind == AccountKind::vostro || kind == AccountKind::wallet;
+}
+/// It only says why the house has more or less. So it has no floor, and no funding.
+constexpr bool is_nominal(AccountKind kind) { return kind >= AccountKind::own_transit; }
 
 enum class AccountStatus : std::uint8_t { open, closed };
 std::string_view to_string(AccountStatus status);
@@ -70,6 +83,10 @@ struct Account {
 /// An account of ours at a bank or a wallet operator, which sends statements of it.
 constexpr bool has_statements(AccountKind kind) {
   return kind == AccountKind::nostro || kind == AccountKind::treasury;
+}
+/// The kinds of which the house has an own account in each currency, which people may name by its kind.
+constexpr bool names_house_account(AccountKind kind) {
+  return !of_a_customer(kind) && !has_statements(kind) && kind != AccountKind::transit;
 }
 inline constexpr std::size_t external_id_max = 64;
 

@@ -122,6 +122,43 @@ Micros first_moment_below_zero(const std::vector<LiquidityOutlook::Point>& point
       static_cast<double>(before.available) / static_cast<double>(before.available - dry->available);
   return before.at + std::llround(part * static_cast<double>(dry->at - before.at));
 }
+
+/// A refill is proposed when the money would not last a day that is so much busier than usual, and fills up
+/// for a still busier one.
+constexpr double busy_day = 1.1, busiest_day = 1.25;
+
+/// Until then no refill of a later business day can have arrived.
+Micros reach_of_refill(std::span<const WindowAnswer> sessions, Micros now) {
+  const auto later = std::ranges::find_if(
+      sessions, [&](const WindowAnswer& one) { return one.value_date > sessions.front().value_date; });
+  const Micros next_chance = later == sessions.end() ? now + one_day : opening_of(*later);
+  return std::max(next_chance, now + 8 * one_hour) + time_to_act + one_hour;
+}
+
+/// `usual`: for each point of the outlook, what the usual payments have changed by then.
+void plan_refill(LiquidityOutlook& outlook, std::span<const double> usual,
+                 std::span<const WindowAnswer> sessions, Micros now) {
+  const auto course_on = [&, reach = reach_of_refill(sessions, now)](double day) {
+    auto points = outlook.expected;
+    for (std::size_t i = 0; i < points.size(); ++i)
+      points[i].available += as_amount(std::min(0.0, usual[i]) * (day - 1));
+    std::erase_if(points, [&](const auto& point) { return point.at > reach; });
+    return points;
+  };
+  const Micros dry_at = first_moment_below_zero(course_on(busy_day));
+  // While the banks are closed, only what must leave at their opening is proposed.
+  const Micros opens = sessions.empty() ? now : opening_of(sessions.front());
+  if (dry_at == 0 ||
+      (opens > now + one_hour && (outlook.runs_dry_at == 0 || outlook.runs_dry_at > opens + time_to_act)))
+    return;
+
+  const auto need =
+      -std::ranges::min(course_on(busiest_day), {}, &LiquidityOutlook::Point::available).available;
+  std::int64_t step = 1;  // two digits are enough
+  while (need / step >= 100) step *= 10;
+  outlook.refill = (need + step - 1) / step * step;
+  outlook.refill_by = std::max(opens, last_chance_before(dry_at, sessions, now));
+}
 }  // namespace
 
 LiquidityOutlook foresee(const LiquidityFacts& facts, std::span<const WindowAnswer> sessions, Micros now) {
@@ -131,10 +168,12 @@ LiquidityOutlook foresee(const LiquidityFacts& facts, std::span<const WindowAnsw
                            .weeks = usual.weeks(),
                            .next_cut_off = sessions.empty() ? 0 : cut_off_of(sessions.front())};
   std::vector<LiquidityOutlook::Point> with_luck;
+  std::vector<double> usual_changes;
   const auto expect = [&](Micros at) {
     const auto left =
         as_amount(static_cast<double>(available(facts.account)) + usual.change() - due_until(facts, at));
     outlook.expected.push_back({at, left});
+    usual_changes.push_back(usual.change());
     with_luck.push_back({at, left + as_amount(std::abs(usual.change()) * usual_error)});
     outlook.to_add = std::max(outlook.to_add, -left);
   };
@@ -146,6 +185,7 @@ LiquidityOutlook foresee(const LiquidityFacts& facts, std::span<const WindowAnsw
   }
   outlook.scheduled = as_amount(due_until(facts, outlook.expected.back().at)) - outlook.queued;
   outlook.runs_dry_at = first_moment_below_zero(outlook.expected);
+  plan_refill(outlook, usual_changes, sessions, now);
   if (outlook.runs_dry_at == 0) return outlook;
   outlook.add_by = last_chance_before(outlook.runs_dry_at, sessions, now);
   outlook.urgent = must_act_now(first_moment_below_zero(with_luck), sessions, now);

@@ -1,4 +1,4 @@
-// Foresees when an account of ours at a bank or an operator runs dry (docs/guides/reconciliation.md). It is
+// Foresees when an account of ours at a bank or an operator runs dry (docs/guides/treasury.md). It is
 // an estimate, and moves no money.
 #pragma once
 #include "domain/account.hpp"
@@ -46,6 +46,9 @@ struct LiquidityOutlook {
   Micros add_by = 0;        // the last moment before that at which the banks are open, or now
   std::int64_t to_add = 0;  // so that it lasts to the end of `expected`
   bool urgent = false;
+  /// The own transfer to make now, and its last moment. 0: none is needed yet.
+  std::int64_t refill = 0;
+  Micros refill_by = 0;
 };
 
 /// Looks ahead to the last cut-off of the second business day, and at most a week. `sessions` are those of

@@ -78,6 +78,10 @@ constexpr std::array names{
     ErrcName{Errc::no_owner, "no_owner", true},
     ErrcName{Errc::owner_lost, "owner_lost", true},
     ErrcName{Errc::changed_meanwhile, "changed_meanwhile", false},
+    ErrcName{Errc::unbalanced, "unbalanced", false},
+    ErrcName{Errc::period_closed, "period_closed", false},
+    ErrcName{Errc::cover_short, "cover_short", false},
+    ErrcName{Errc::chart_gap, "chart_gap", false},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

@@ -83,6 +83,10 @@ enum class Errc : std::uint8_t {
   no_owner = 64,               // this node reaches no owner of the ledger
   owner_lost = 65,             // during the request
   changed_meanwhile = 66,
+  unbalanced = 67,  // debits and credits differ
+  period_closed = 68,
+  cover_short = 69,  // customers' money would not be covered, or no statement shows that it is
+  chart_gap = 70,    // the chart has no number for an account
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

@@ -31,6 +31,13 @@ void answer_page(PendingRequest& asker, const auto& items, const auto& next, con
   });
 }
 
+/// A page of a list that is in memory as a whole. Its cursor counts the items before it.
+void answer_part(PendingRequest& asker, const auto& all, std::int64_t skipped, int limit, const auto& shape) {
+  const auto first = std::clamp<std::int64_t>(skipped, 0, std::ssize(all)),
+             end = std::min<std::int64_t>(first + limit, std::ssize(all));
+  answer_page(asker, std::span(all.begin() + first, all.begin() + end), end < std::ssize(all) ? end : 0,
+              shape);
+}
 /// A list of one page. Released clients read its items under `name`, so they stand there, too.
 void answer_list(PendingRequest& asker, std::string_view name, const auto& items, const auto& shape) {
   answer_with(asker, 200, [&](Shape out) {

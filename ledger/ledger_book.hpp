@@ -11,6 +11,7 @@
 // After a decision the memory is ahead of the database. So the caller commits the batch before it answers, or
 // discards the book.
 #pragma once
+#include "ledger/books/journal_operations.hpp"
 #include "ledger/checks/restore_check.hpp"
 #include "ledger/operations/account_operations.hpp"
 #include "ledger/operations/fact_operations.hpp"
@@ -54,16 +55,19 @@ class LedgerBook {
 
   SettlementSteps steps{settings_, core_,      records_, open_,     actions_, breaks_,
                         transit_,  incidents_, risk_,    screener_, funds_,   facts};
-  OrderOpener orders{settings_, core_,      open_,   risk_, screener_, funds_,
-                     on_behalf, risk_check, restore, facts, steps};
-  OrderQueue queue{settings_, core_, records_, open_, risk_, screener_, funds_, restore, steps};
   FactBook fact_book{settings_, core_, breaks_, steps};
+  OwnTransfers own{settings_, core_, records_, open_, breaks_, sums_, steps, fact_book};
+  OrderOpener orders{settings_, core_,      open_,   risk_, screener_, funds_,
+                     on_behalf, risk_check, restore, facts, steps,     own};
+  OrderQueue queue{settings_, core_, records_, open_, risk_, screener_, funds_, restore, steps, own};
+
   BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,
                                    incidents_, screener_, funds_,   steps, fact_book};
   FactOperations fact_operations{settings_, core_, breaks_, steps, fact_book, break_operations};
   TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_operations};
   StatementOperations statements{settings_, core_, records_,  breaks_,
                                  funds_,    steps, fact_book, break_operations};
+  JournalOperations journal{settings_, core_, records_, open_, funds_, fact_book, break_operations};
   NettingOperations netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
   AccountOperations accounts{settings_, core_, records_, open_, breaks_, funds_, sums_};
   RuleOperations rule_operations{settings_, core_, records_, rules_,   participants_,

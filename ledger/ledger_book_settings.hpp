@@ -29,6 +29,8 @@ struct LedgerBookSettings {
   std::function<std::int64_t(Currency)> funding_alone_max = [](Currency) { return largest_balance; };
   /// The same for what a client of the house does in another participant's name.
   std::function<std::int64_t(Currency)> on_behalf_max = [](Currency) { return largest_balance; };
+  /// And for the house's own transfers.
+  std::function<std::int64_t(Currency)> own_transfer_max = [](Currency) { return largest_balance; };
   /// How much of our funds at an operator one of several participants may use up in a day.
   int operator_share_percent = 100;
   /// Without its reference the same money could be recorded twice.

@@ -3,6 +3,7 @@
 #pragma once
 #include "messages/accounts.hpp"
 #include "messages/bank_watch.hpp"
+#include "messages/books/own_books.hpp"
 #include "messages/differences.hpp"
 #include "messages/notes.hpp"
 #include "messages/operating.hpp"
@@ -57,8 +58,9 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<ReadInFlight>::with<InFlight>, caf::replies_to<ProveByStatement>::with<ActionAnswered>,
     caf::replies_to<TellFacts>::with<ActionAnswered>, caf::replies_to<FundByStatement>::with<Count>,
     caf::replies_to<ReportDifferences>::with<Count>, caf::replies_to<ScreenAgain>::with<Count>,
-    caf::replies_to<RevokeStolenKey>::with<KeyRevoked>,
-    caf::replies_to<ReadOwnApprovals>::with<OwnApprovals>>;
+    caf::replies_to<RevokeStolenKey>::with<KeyRevoked>, caf::replies_to<ReadOwnApprovals>::with<OwnApprovals>,
+    caf::replies_to<ProposeEntry>::with<EntryProposed>, caf::replies_to<ConfirmArrival>::with<RecordsFound>,
+    caf::replies_to<BookArrivals>::with<Count>, caf::replies_to<FollowOwnTransfers>::with<UnderWay>>;
 
 /// actors/rails/connector: exchanges messages with one bank.
 using ConnectorActor = caf::typed_actor<caf::replies_to<SendPayment>::with<RailAnswer>,

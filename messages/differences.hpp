@@ -25,6 +25,11 @@ struct FundByStatement {
   std::vector<IncomingMoney> credits;
 };
 
+/// Answered with Count: how many were booked.
+struct BookArrivals {
+  std::vector<Arrival> arrivals;
+};
+
 /// Closes the breaks whose difference is gone, and then opens new ones. Answered with Count: how many were
 /// opened.
 struct ReportDifferences {

@@ -1,7 +1,10 @@
 // What actors/scheduler asks storage/history/pg_archivist to do.
 #pragma once
-#include "messages/actors.hpp"
+#include "domain/clock.hpp"
+#include "messages/local.hpp"
 #include "text/text.hpp"
+
+#include <caf/typed_actor.hpp>
 
 namespace settled {
 

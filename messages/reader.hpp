@@ -1,7 +1,7 @@
 // The questions that the database answers.
 #pragma once
 #include "messages/bank_watch.hpp"
-#include "messages/daily.hpp"
+#include "messages/books/daily.hpp"
 #include "messages/office.hpp"
 #include "messages/operating.hpp"
 #include "messages/payments.hpp"

@@ -30,11 +30,15 @@ BlockedList blocked_list(const std::string& path) {
 }
 }  // namespace
 
+bool windows_are_always_open(const Config& config) {
+  return config.settlement.windows == WindowUse::always_open ||
+         (config.settlement.windows == WindowUse::by_environment &&
+          config.environment == Environment::development);
+}
+
 Policy policy_of(const Config& config) {
   Policy policy{.blocked = blocked_list(config.compliance.blocked_list),
-                .windows_always_open = config.settlement.windows == WindowUse::always_open ||
-                                       (config.settlement.windows == WindowUse::by_environment &&
-                                        config.environment == Environment::development),
+                .windows_always_open = windows_are_always_open(config),
                 .outside_window = config.settlement.outside_window,
                 .insufficient_funds = config.settlement.insufficient_funds};
   ensure(policy.limits.set(config.settlement.amount_limits).empty(), "the configuration was checked");

@@ -5,6 +5,7 @@
 #include "domain/rules/rules.hpp"
 
 namespace settled {
+bool windows_are_always_open(const Config& config);
 /// Reads the blocked list. Throws a StartFailure that names every wrong line.
 Policy policy_of(const Config& config);
 /// For LedgerBookSettings::listed.

@@ -41,13 +41,14 @@ Text state_in_words(std::string_view state) {
 }
 
 Text kind_in_words(std::string_view kind) {
-  static constexpr std::array<Word, 7> words{{
+  static constexpr std::array<Word, 8> words{{
       {"settlement", [] { return say_payment("kind_settlement"); }},
       {"transfer", [] { return say_payment("kind_transfer"); }},
       {"refund", [] { return say_payment("kind_refund"); }},
       {"collection", [] { return say_payment("kind_collection"); }},
       {"payout", [] { return say_payment("kind_payout"); }},
       {"reversal", [] { return say_payment("kind_reversal"); }},
+      {"own_transfer", [] { return say_payment("kind_own_transfer"); }},
       {"repayment", [] { return say_payment("kind_repayment"); }},
   }};
   return found_in(words, kind);

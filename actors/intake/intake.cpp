@@ -73,7 +73,7 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
     NewSettlement& order = call.orders[i];
     order.order.purpose = without_card_numbers(std::move(order.order.purpose));
     order.order.metadata = json_without_card_numbers(std::move(order.order.metadata));
-    const bool inside = stays_inside(order.order);
+    const bool inside = needs_no_rail(order.order);
     const auto rail = rail_for(state, order.order);
     auto admission =
         state.judge(order.order, state.rules, *state.settings.policy, now, state.settings.zone_offset);

@@ -244,7 +244,8 @@ class Reconciliation {
       for (const SettlementId id : some) nothing_new.payments.push_back({id});
       ask<ActionAnswered>(settings_.intake, std::move(nothing_new));
     });
-    std::int64_t funded = 0;
+    std::int64_t funded =
+        next.arrivals.empty() ? 0 : ask<Count>(settings_.ledger, BookArrivals{next.arrivals}).value;
     if (!rule.fund_max.empty())
       in_portions(next.incoming, [&](std::vector<IncomingMoney> some) {
         funded += ask<Count>(settings_.ledger, FundByStatement{account, std::move(some)}).value;

@@ -83,7 +83,7 @@ EventView for_partner(EventView event) {
 }
 
 bool sees(const Viewer& viewer, const Settlement& s) {
-  if (is_slice(s.order)) return viewer.of_the_house();
+  if (is_slice(s.order) || is_own_transfer(s.order)) return viewer.of_the_house();
   const auto& bank = viewer.bank;
   return bank.empty() || one_bank(bank, s.order.payer.bank) || one_bank(bank, s.order.payee.bank);
 }
@@ -111,7 +111,8 @@ std::vector<std::string> parties_of(const Viewer& viewer) {
 
 void only_settlements_of(const Viewer& viewer, ListSettlements& question) {
   question.flows = flows_where([](const FlowRow& row) {
-    return row.carrier != Carrier::ledger && !row.gives_back && !row.follows_refund;
+    return row.carrier != Carrier::ledger && !row.gives_back && !row.follows_refund &&
+           row.kind != OrderKind::own_transfer;
   });
   question.only_bank = viewer.bank;
   // The beneficiary's bank is no party to a payout.
@@ -127,6 +128,7 @@ void only_transfers_of(const Viewer& viewer, ListSettlements& question) {
 void only_activity_of(const Viewer& viewer, ListSettlements& question) {
   question.as_ordered = true;
   question.flows = flows_where([&](const FlowRow& row) {
+    if (row.kind == OrderKind::own_transfer) return false;
     return row.carrier != Carrier::banks || viewer.scopes.has(Scope::settlements_read);
   });
   question.only_bank = viewer.bank;

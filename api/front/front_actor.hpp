@@ -61,6 +61,7 @@ struct FrontActors {
   NatsBridgeActor nats = {};  // null: NATS is not configured
   ClusterActor cluster = {};  // null: this process is in none
   ConcernsActor concerns = {};
+  BookkeeperActor bookkeeper = {};
 };
 
 struct FrontLimits {

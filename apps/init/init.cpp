@@ -187,7 +187,8 @@ class Installer {
     if (const auto format = flag("--log-format", ""); !format.empty())
       values["log.format"] = toml_text(format);
     if (!wish_.daily_max.empty())
-      values["limits.funding_alone_max"] = values["limits.on_behalf_max"] = toml_list(wish_.daily_max);
+      values["limits.funding_alone_max"] = values["limits.on_behalf_max"] =
+          values["limits.own_transfer_max"] = toml_list(wish_.daily_max);
     return values;
   }
 

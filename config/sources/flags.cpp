@@ -59,7 +59,8 @@ CLI::App* add_init(CLI::App& app, InitOptions& request) {
       ->type_name("HOST")
       ->excludes(certificate);
   init->add_option("--daily-max", request.daily_max,
-                   "what one person may fund, and pay in a participant's name, in a day (default: nothing)")
+                   "what one person may fund, pay for a participant, and move between our accounts in a day "
+                   "(default: nothing)")
       ->type_name("XOF=AMOUNT");
   init->add_option("--controls", request.controls,
                    "the level of controls; 1 is for programs that level 2 stops (default 2)")

@@ -31,7 +31,7 @@ std::vector<std::string> with_bic(const Own& own, const std::string& who, Enviro
 }
 
 RailTerms file_terms(const Own& own, bool between_banks, bool recalls) {
-  RailTerms terms{own.payouts, {Flow::payout_slice}, true, recalls};
+  RailTerms terms{own.payouts, {Flow::payout_slice, Flow::own_transfer}, true, recalls};
   if (between_banks) terms.flows.push_back(Flow::between_banks);
   return terms;
 }

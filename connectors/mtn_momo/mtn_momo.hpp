@@ -37,7 +37,10 @@ struct MtnMomoSettings {
   std::string base_url;
   std::string target_environment = "sandbox";
   MomoProduct collection, disbursement;
-  std::string callback_url;        // our /api/v1/callbacks as MTN reaches it; empty: MTN calls nobody back
+  std::string callback_url;  // our /api/v1/callbacks as MTN reaches it; empty: MTN calls nobody back
+  /// MTN keeps an account for each product, so their balances add up. Otherwise only one is asked, and
+  /// nothing counts twice.
+  bool separate_balances = false;
   std::vector<std::string> codes;  // changes of the table
   OperatorLine line;
   /// If `callback_url` is empty: the same, as far as it is known now.
@@ -46,7 +49,7 @@ struct MtnMomoSettings {
   std::vector<std::string> problems(const std::string& who, Environment environment) const;
 };
 
-class MtnMomo final : public Connector {
+class MtnMomo final : public Connector, public BalanceSource {
  public:
   MtnMomo(MtnMomoSettings settings, std::shared_ptr<HttpClient> client);
 
@@ -54,6 +57,8 @@ class MtnMomo final : public Connector {
   Capability capability() const override { return settings_.line.capability; }
   void send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) override;
   void inquire(const SettlementPtr& settlement, Done done) override;
+  BalanceSource* balances() override { return this; }
+  Result<OperatorBalance> balance(Currency currency) override;
 
   /// The X-Reference-Id of a payment: a UUID of version 4 that follows from our reference.
   static Uuid reference_id(std::string_view reference);

@@ -30,6 +30,8 @@ std::vector<Setting<MtnMomoSettings>> settings() {
   all.push_back(
       setting::text<S>("callback_url", &S::callback_url, "https://…/api/v1/callbacks, or empty")
           .means("where MTN reaches our call-backs; its host is registered at MTN. Empty: we only ask"));
+  all.push_back(setting::on_off<S>("separate_balances", &S::separate_balances)
+                    .means("collection and disbursement have an account each, and the cover adds both"));
   all.push_back(codes_setting<S>(&S::codes, "500:NOT_ALLOWED=rejected"));
   return all;
 }

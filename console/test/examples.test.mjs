@@ -81,6 +81,13 @@ const values = {
   RECEIVER: () => `${door.url}/nowhere`,
   WALLET: () => idOf(firstOf("accounts?msisdn=%2B2250755500909")),
   NOSTRO: () => idOf(firstOf("accounts/nostro?bank=ACCRGHAC")),
+  FLOAT: () => idOf(firstOf("accounts/nostro?bank=MTN-GH")),
+  OWN_TRANSFER: () => idOf(firstOf("own-transfers")),
+  JOURNAL_ENTRY: once(async () => {
+    const { id, proposal } = await firstOf("journal-entries");
+    await door.ask(door.second, "POST", `records/journal_entry/${id}/approve`, { digest: proposal.digest });
+    return id;
+  }),
   SETTLEMENT: () => idOf(order({}, true)),
   FAILED: () => idOf(order(tooMuch)),
   WAITING: () => idOf(order({ ...tooMuch, insufficient_funds: "queue" })),

@@ -94,7 +94,7 @@ groups:
           runbook: docs/operate/runbook.md#bank-silent
 
       - alert: SettledMoneyNeedsPeople
-        expr: settled_open_breaks{kind=~"stuck_in_transit|late_success|late_refusal|contradiction|no_verdict|payer_owes"} > 0
+        expr: settled_open_breaks{kind=~"stuck_in_transit|late_success|late_refusal|contradiction|no_verdict|payer_owes|not_arrived"} > 0
         labels: {severity: page}
         annotations:
           summary: "Open breaks of the kind {{ $labels.kind }}: {{ $value }}. Money is stuck, or the books and a bank disagree."

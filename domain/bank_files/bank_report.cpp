@@ -75,7 +75,7 @@ std::vector<std::string> names_in(const ReportedPayment& line) {
 }
 
 /// How many payments, and their sum.
-struct Total {
+struct StatedTotal {
   std::int64_t count = 0;
   BankAmount sum = {};
 
@@ -119,7 +119,7 @@ class ReportReading {
     BankFile file;
     ReportedStatus said = {};
     std::vector<const ReportedGroup*> groups = {};
-    Total listed = {};
+    StatedTotal listed = {};
     bool loaded = false, has_batch = false;
     bool counts_others = false;   // as in ReportedGroup
     bool has_wrong_line = false;  // it may be the refusal of any payment
@@ -216,9 +216,9 @@ class ReportReading {
     return report_.kind == BankReport::Kind::status && line.uetr.empty() && names_in(line).empty();
   }
 
-  Total total_of(OurFile& ours) {
+  StatedTotal total_of(OurFile& ours) {
     load(ours);
-    Total all;
+    StatedTotal all;
     for (const auto& [reference, one] : payments_)
       if (one.file == ours.file.id) all.add(one.settlement->order.amount);
     return all;
@@ -351,7 +351,7 @@ class ReportReading {
   bool totals_fit(OurFile& ours) {
     for (const ReportedGroup* group : ours.groups) {
       if (group->control_sum.empty() && (group->count.empty() || ours.said.status.empty())) continue;
-      const Total all = total_of(ours);
+      const StatedTotal all = total_of(ours);
       if (all.fits(*group)) continue;
       if (ours.listed.count > 0 && ours.listed.fits(*group)) {
         if (!is_refusal(ours.said)) return false;

@@ -2,6 +2,7 @@
 // Holidays without such a rule are listed as single dates.
 #pragma once
 #include "domain/refusal.hpp"
+#include "text/time.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -20,6 +21,10 @@ using Date = std::chrono::sys_days;
 std::string to_string(Date date);
 /// Reads YYYY-MM-DD. Returns nullopt for any other form, and for a day that does not exist.
 std::optional<Date> date_from(std::string_view text);
+/// Both in UTC.
+constexpr Date utc_day_of(Micros at) { return Date(std::chrono::days(at / one_day)); }
+constexpr Micros utc_start_of(Date day) { return day.time_since_epoch().count() * one_day; }
+constexpr Micros utc_end_of(Date day) { return utc_start_of(day) + one_day; }
 Date easter_sunday(int year);  // Gregorian calendar, from 1583
 
 enum class HolidayKind : std::uint8_t {

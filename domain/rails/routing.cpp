@@ -37,7 +37,7 @@ bool stand_in_for_each_other(const RailRule& a, const RailRule& b) {
 
 std::optional<std::size_t> route(const std::vector<RailRule>& rails, const SettlementOrder& order,
                                  const RailWorks& works) {
-  if (stays_inside(order)) return std::nullopt;
+  if (needs_no_rail(order)) return std::nullopt;
   const auto turn = [&](std::size_t i) {
     return std::tuple(rails[i].rank, std::string_view(rails[i].tie), i);
   };

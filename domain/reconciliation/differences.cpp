@@ -33,6 +33,7 @@ class Explainer {
 
   Consequences run() {
     explain_payments();
+    explain_arrivals();
     for (const LeftItem& item : left_.items) {
       if (explained_.contains(&item)) continue;
       if (item.name.of == ItemName::Of::gap)
@@ -52,7 +53,11 @@ class Explainer {
         add(difference::unknown_to_us, item, booking(item) + "A person has undone its match.");
       else if (item.charge && item.amount != item.payment.posting &&
                (!item.payment.id || item.amount + item.charges != item.payment.posting))
-        add(difference::bank_charge, item, booking(item) + "It is a charge.");
+        explain_charge(item);
+      else if (item.own_transfer)
+        add(difference::unknown_to_us, item,
+            booking(item) + "It names the own transfer " + item.own_transfer.text() +
+                ", of which nothing more is expected.");
       else if (item.payment.id)
         explain_payment(item);
       else if (!item.of_hub_notice)
@@ -99,6 +104,36 @@ class Explainer {
                                                    .payment = item.payment.id,
                                                    .reference = item.reference,
                                                    .detail = std::move(detail)});
+  }
+
+  void propose_as_cost(StatementBreak& found) const {
+    found.is_cost = true;
+    found.book_to = left_.cost;
+  }
+
+  /// A reversal repeats the payer's words, such as "school fees".
+  void explain_charge(const LeftItem& line) {
+    if (line.is_like_a_credit)
+      add(difference::bank_charge, line,
+          booking(line) + "It reads like a charge, but it may take a customer's credit back: ask the bank.");
+    else
+      propose_as_cost(add(difference::bank_charge, line, booking(line) + "It is a charge."));
+  }
+
+  void explain_arrivals() {
+    out_.arrivals = arrivals_in(left_);
+    for (const OwnTransfer& transfer : left_.awaited)
+      for (const LeftItem* line : lines_of_arrival(transfer, left_)) {
+        if (holds_nothing(transfer.settlement->status) && !needs_no_rail(transfer.settlement->order))
+          continue;
+        explained_.insert(line);
+        // The word of the bank that pays is still to come.
+        if (!holds_nothing(transfer.settlement->status) && !transfer.awaits_arrival()) continue;
+        add(difference::unknown_to_us, *line,
+            booking(*line) + "It may be of the own transfer " + transfer.settlement->id.text() + " of " +
+                money(transfer.committed()) +
+                ". Do not book it: accept its file, wait for the rest, or confirm that arrival.");
+      }
   }
 
   /// What is left of one payment, besides its own debit.
@@ -329,6 +364,13 @@ class Explainer {
                 (more < 0 ? " less" : " more") + " at the bank than in our books." +
                 (charged ? " The bank states this as its charges." : ""));
     found.posting = more;
+    const bool kept_on_the_way =
+        line.own_transfer && more < 0 && is_all_but_charges(line.line_amount, line.line_amount - more);
+    if (kept_on_the_way) {
+      found.kind = difference::bank_charge;
+      found.detail += " The own transfer " + line.own_transfer.text() + " has arrived with so much less.";
+    }
+    if (charged || kept_on_the_way) propose_as_cost(found);
     return found;
   }
 

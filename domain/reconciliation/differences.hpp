@@ -1,6 +1,7 @@
 // What follows from the items that matching has left: a doubt that a line ends, a funding, or a break with
 // its proposed booking. A pure function; the ledger checks each result again.
 #pragma once
+#include "domain/books/own_transfer.hpp"
 #include "domain/reconciliation/matching.hpp"
 #include "domain/settlements/facts.hpp"
 #include "domain/settlements/settlement.hpp"
@@ -77,6 +78,8 @@ struct LeftItem {
   bool has_failed_elsewhere = false;  // in another file of evidence
   bool beside_balance = false;        // in a statement whose balance would show a copy
   AccountId undoes_funding_of = {};   // of a debit, at level 2
+  bool is_like_a_credit = false;      // of a charge, at level 2: a customer has lately paid in about so much
+  SettlementId own_transfer = {};     // to this account, whose reference it has
 
   bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
 };
@@ -106,8 +109,9 @@ struct Leftovers {
       {};  // a line shows their return, and their doubt has not ended
   DayNumber first_day = 0;
   DayNumber last_due = 0;              // what was booked or reported until this day should be on a statement
-  AccountId clearing = {};             // of the currency
-  bool doubts_go_to_suspense = false;  // a credit whose account may have it already
+  AccountId clearing = {}, cost = {};  // of the currency
+  std::vector<OwnTransfer> awaited = {};  // under way to this account
+  bool doubts_go_to_suspense = false;     // a credit whose account may have it already
   // What people have put into suspense within the last month.
   std::vector<UnknownDebit> debits_in_suspense = {};
   bool has_gap_in_suspense = false;
@@ -136,6 +140,17 @@ struct IncomingMoney {
   DayNumber day = 0;
 };
 
+/// A line shows that an own transfer has reached its account.
+struct Arrival {
+  SettlementId transfer;
+  std::int64_t line = 0;
+  bool has_our_reference = false;
+};
+/// The lines that may be the arrival of this transfer: those with its reference, or else the only one with
+/// its amount.
+std::vector<const LeftItem*> lines_of_arrival(const OwnTransfer& transfer, const Leftovers& left);
+std::vector<Arrival> arrivals_in(const Leftovers& left);
+
 struct StatementBreak {
   const char* kind = nullptr;
   ItemName item;
@@ -145,12 +160,14 @@ struct StatementBreak {
   std::string reference = {}, detail = {};
   bool lost = false;         // the bank has a payment of ours that the books do not have
   bool compensates = false;  // its booking is the compensation of its payment
+  bool is_cost = false;      // it goes to the house's costs, also if that account is not open yet
 };
 
 struct Consequences {
   std::vector<PaidAtBank> paid;
   /// Each is among the breaks as well, in case no rule lets it be funded.
   std::vector<IncomingMoney> incoming;
+  std::vector<Arrival> arrivals;  // the same
   std::vector<StatementBreak> breaks;
   std::vector<SettlementId> to_settle;  // the ledger books what follows from their facts
 };

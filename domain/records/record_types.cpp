@@ -6,6 +6,10 @@
 #include "domain/access/rate_limit.hpp"
 #include "domain/bank_files/file_layout.hpp"
 #include "domain/beneficiaries/bank_directory.hpp"
+#include "domain/books/closing.hpp"
+#include "domain/books/journal_entry.hpp"
+#include "domain/books/own_account.hpp"
+#include "domain/books/own_transfer.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/rails/connector_hold.hpp"
 #include "domain/rails/connector_record.hpp"
@@ -54,7 +58,13 @@ std::span<const RecordType> record_types() {
                               identity_type,
                               rate_limit_type,
                               second_person_type,
-                              hand_match_type};
+                              hand_match_type,
+                              own_account_type,
+                              own_arrival_type,
+                              cover_rule_type,
+                              journal_entry_type,
+                              closing_type,
+                              chart_type};
   return all;
 }
 

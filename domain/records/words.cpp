@@ -4,12 +4,14 @@
 #include "domain/access/access_key.hpp"
 #include "domain/access/identity.hpp"
 #include "domain/access/mandate.hpp"
+#include "domain/books/own_words.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/approvals.hpp"
+#include "text/catalogue/house/books.hpp"
 
 namespace settled {
 namespace {
@@ -148,6 +150,16 @@ Text account_in_words(AccountId id, const AccountOf& account_of) {
       return say_approval("account_clearing", holder);
     case AccountKind::transit:
       return say_approval("account_transit");
+    case AccountKind::own_transit:
+      return say_books("account_own_transit");
+    case AccountKind::cost:
+      return say_books("account_cost", holder);
+    case AccountKind::income:
+      return say_books("account_income", holder);
+    case AccountKind::tax:
+      return say_books("account_tax", holder);
+    case AccountKind::equity:
+      return say_books("account_equity", holder);
   }
   return {};
 }
@@ -160,6 +172,7 @@ std::vector<Text> payment_in_words(const Settlement& s, const AccountOf& account
       format_for_people(whole_payout ? order.payout.amount : order.amount.minor, order.amount.currency),
       side_in_words(order.payer, s.debit_account, account_of),
       side_in_words(order.payee, s.credit_account, account_of))};
+  if (is_own_transfer(order)) all = own_transfer_in_words(s, account_of);
   if (!order.obligation_id.empty()) all.push_back(say_approval("payment_reference", order.obligation_id));
   if (!order.purpose.empty()) all.push_back(say_approval("payment_purpose", order.purpose));
   if (s.waiting == Waiting::compliance)
@@ -180,11 +193,13 @@ InWords action_in_words(const OperatorAction& action, const std::vector<Settleme
 
 bool is_about_the_books(const Record& proposal) {
   return !proposal.removed() &&
-         (proposal.kind == funding_type.name || proposal.kind == account_terms_type.name ||
-          proposal.kind == break_closing_type.name || proposal.kind == hand_match_type.name);
+         (is_of_own_books(proposal) || proposal.kind == funding_type.name ||
+          proposal.kind == account_terms_type.name || proposal.kind == break_closing_type.name ||
+          proposal.kind == hand_match_type.name);
 }
 
 InWords booking_in_words(const Record& proposal, const AccountOf& account_of) {
+  if (is_of_own_books(proposal)) return own_books_in_words(proposal, account_of);
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
   if (proposal.kind == break_closing_type.name) return closing_in_words(value, account_of);
   if (proposal.kind == account_terms_type.name) return {terms_in_words(proposal, value, account_of)};

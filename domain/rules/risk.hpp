@@ -40,7 +40,7 @@ RiskPayment as_counted(RiskPayment payment, const Settlement& s);
 /// True if the rules apply to this order and count it. Money that goes on was assessed before. A refund
 /// is judged, but not counted: it is at most what was counted.
 inline bool has_risk(const SettlementOrder& order) {
-  return is_slice(order) || (!order.parent && !among_banks(order));
+  return is_slice(order) || (!order.parent && !among_banks(order) && !is_own_transfer(order));
 }
 /// `owner`: the phone number of the payer's account, if that is a wallet. Then the money that it pays is its
 /// owner's. REQUIRES: has_risk(order), or it was opened after such an order.

@@ -17,6 +17,7 @@ namespace settled {
 namespace {
 
 std::optional<Refusal> check_amount(const SettlementOrder& order, const AmountLimits& limits) {
+  if (is_own_transfer(order)) return std::nullopt;  // the limits are for customers
   const auto breach = limits.check(order.amount);
   if (!breach) return std::nullopt;
   const bool below = breach->side == LimitBreach::Side::below_min;

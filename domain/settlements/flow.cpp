@@ -4,8 +4,8 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 7> kind_names{"settlement", "transfer", "refund",   "collection",
-                                                     "payout",     "reversal", "repayment"};
+constexpr std::array<std::string_view, 8> kind_names{"settlement", "transfer", "refund",    "collection",
+                                                     "payout",     "reversal", "repayment", "own_transfer"};
 
 constexpr bool takes_out(std::optional<Flow> flow) {
   return flow && row_of(*flow).transit == ViaTransit::out;

@@ -32,10 +32,21 @@ enum class Flow : std::uint8_t {
   refund_collection,    // gives back a payment between two wallets at operators: its payee pays into transit
   refund_payout,        // takes that on to the first payer
   refund_reversal,      // gives it back to the payee, who has approved it after we gave it up
+  own_transfer,         // from one account of the house at a bank to another (domain/books/own_transfer.hpp)
+  own_outside,          // the same, but people have made it at the bank
 };
 
 /// What the API and the events call a settlement. Several flows share one kind.
-enum class OrderKind : std::uint8_t { settlement, transfer, refund, collection, payout, reversal, repayment };
+enum class OrderKind : std::uint8_t {
+  settlement,
+  transfer,
+  refund,
+  collection,
+  payout,
+  reversal,
+  repayment,
+  own_transfer
+};
 
 /// What carries the money.
 enum class Carrier : std::uint8_t {
@@ -43,6 +54,7 @@ enum class Carrier : std::uint8_t {
   banks,      // in settlement windows, over the first connector that fits
   operators,  // day and night; the ledger chooses operator and connector (domain/wallets/payment_route.hpp)
   treasury,   // in settlement windows; the ledger chooses our bank and account (ledger/checks/slicer.hpp)
+  people,     // it has happened outside, and one commit records it
 };
 
 /// What a settlement does with the transit account.
@@ -189,6 +201,16 @@ inline constexpr auto flow_rows = std::array{
             .follows_refund = true,
             .tries_elsewhere = true,
             .if_unpaid = Flow::refund_reversal},
+    FlowRow{.flow = Flow::own_transfer,
+            .name = "own_transfer",
+            .kind = OrderKind::own_transfer,
+            .carrier = Carrier::treasury,
+            .pays_beneficiary = true,
+            .review_outlasts_window = true},
+    FlowRow{.flow = Flow::own_outside,
+            .name = "own_outside",
+            .kind = OrderKind::own_transfer,
+            .carrier = Carrier::people},
 };
 
 constexpr const FlowRow& row_of(Flow flow) { return flow_rows.at(static_cast<std::size_t>(flow)); }

@@ -12,6 +12,11 @@ namespace settled {
 inline bool stays_inside(const SettlementOrder& order) {
   return row_of(order.flow).carrier == Carrier::ledger;
 }
+/// One commit settles it.
+inline bool needs_no_rail(const SettlementOrder& order) {
+  return stays_inside(order) || row_of(order.flow).carrier == Carrier::people;
+}
+inline bool is_own_transfer(const SettlementOrder& order) { return order.kind() == OrderKind::own_transfer; }
 inline bool among_banks(const SettlementOrder& order) { return row_of(order.flow).carrier == Carrier::banks; }
 inline bool from_treasury(const SettlementOrder& order) {
   return row_of(order.flow).carrier == Carrier::treasury;
@@ -68,11 +73,12 @@ inline const Party& outer_party(const SettlementOrder& order) {
   return collects(order) ? order.payer : order.payee;
 }
 inline Party& outer_party(SettlementOrder& order) { return collects(order) ? order.payer : order.payee; }
-/// The account of this ledger that the client has named: it gets a collection, or it pays. None: the flow
-/// finds the accounts.
-inline AccountId named_account(const SettlementOrder& order) {
-  return (collects(order) ? order.payee : order.payer).account;
+/// The side whose account the client has named: it gets a collection or an own transfer, or it pays.
+auto& named_side(auto& order) {
+  return collects(order) || is_own_transfer(order) ? order.payee : order.payer;
 }
+/// None: the flow finds the accounts.
+inline AccountId named_account(const SettlementOrder& order) { return named_side(order).account; }
 /// A side of the order as the fields from_bank and to_bank show it: its bank or operator. Inside this ledger,
 /// the number of its wallet.
 std::string bank_field(const SettlementOrder& order, const Party& side);

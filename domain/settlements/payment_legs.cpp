@@ -87,7 +87,7 @@ PaymentOutcome outcome_of_order(Legs legs) {
 std::string_view activity_type(Flow flow) {
   const FlowRow& row = row_of(flow);
   if (row.gives_back) return "refund";
-  if (row.transit == ViaTransit::out) return "";
+  if (row.transit == ViaTransit::out || row.kind == OrderKind::own_transfer) return "";
   if (row.carrier == Carrier::banks) return "settlement";
   if (row.carrier == Carrier::treasury) return "payout";
   if (row.carrier == Carrier::ledger || flow == Flow::to_another_house) return "wallet_transfer";

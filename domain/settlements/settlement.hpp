@@ -39,6 +39,13 @@ struct PayoutTerms {
   std::string clearing_number = {};  // of the beneficiary's bank; may be empty
 };
 
+enum class OwnType : std::uint8_t { transfer, sweep, refill };
+/// Why the house moves its own money.
+struct OwnTerms {
+  OwnType type = OwnType::transfer;
+  Micros needed_by = 0;  // of a refill that the forecast proposes
+};
+
 /// An order to move money from a payer to a payee. The form of every field has been checked.
 struct SettlementOrder {
   std::string obligation_id;  // the client's name of the obligation, 1–64 characters
@@ -69,6 +76,7 @@ struct SettlementOrder {
   std::string payee_owner = {};  // of the wallet that gets a transfer
 
   PayoutTerms payout = {};
+  OwnTerms own = {};  // only of a new order; afterwards OwnTransfer has them
   /// The first try of its obligation (domain/settlements/tries.hpp). None: it is the first one, or a slice of
   /// the first payout. The ledger sets this and the next.
   SettlementId first_try = {};

@@ -60,6 +60,7 @@ bool EventChoice::takes(const LoggedEvent& one) const {
 
 std::string client_event_type(const SettlementEnd& end) {
   if (end.flow == Flow::refund_reversal) return {};  // its refund has failed before
+  if (row_of(end.flow).kind == OrderKind::own_transfer) return {};
   const auto family = family_of(row_of(end.flow));
   const bool paid = end.kind == "settlement.completed";
   if (end.kind == "settlement.return_undone")

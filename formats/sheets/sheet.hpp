@@ -27,6 +27,8 @@ struct SheetCell {
   std::string unit = {};  // the currency that the format of a number shows
 };
 
+using CellRows = std::vector<std::vector<SheetCell>>;
+
 struct SheetRow {
   std::size_t number = 0;  // as a spreadsheet counts: from 1, with empty rows
   std::vector<SheetCell> cells = {};

@@ -20,7 +20,8 @@ Account account_body(Body& in, const NumberPlans& plans) {
   in.named("NewAccount");
   Account a;
   a.kind = in.choice("kind", true, account_kind_from,
-                     "nostro, vostro, wallet, treasury, fee, suspense, clearing", {.as = "AccountKind"})
+                     "nostro, vostro, wallet, treasury, fee, suspense, clearing, cost, income, tax, equity",
+                     {.as = "AccountKind"})
                .value_or(a.kind);
   a.bank = in.bic("bank", !in.is_described() && (a.kind == nostro || a.kind == vostro),
                   "Required for nostro and vostro.");

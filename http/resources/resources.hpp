@@ -55,6 +55,10 @@ Resource bulk_resource();
 Resource callback_resource();
 Resource bank_statement_resource();
 Resource reconciliation_resource();
+Resource own_transfer_resource();
+Resource journal_entry_resource();
+Resource cover_resource();
+Resource general_ledger_resource();
 
 /// In the order of the OpenAPI document.
 inline constexpr std::array resource_files{order_resource,
@@ -107,6 +111,10 @@ inline constexpr std::array resource_files{order_resource,
                                            bulk_resource,
                                            callback_resource,
                                            bank_statement_resource,
-                                           reconciliation_resource};
+                                           reconciliation_resource,
+                                           own_transfer_resource,
+                                           journal_entry_resource,
+                                           cover_resource,
+                                           general_ledger_resource};
 
 }  // namespace settled

@@ -1,6 +1,9 @@
 #include "ledger/checks/account_checks.hpp"
 
+#include "domain/settlements/kinds.hpp"
 #include "text/catalogue/accounts.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/orders.hpp"
 
 namespace settled {
@@ -42,6 +45,7 @@ Result<AccountId> nostro_at(const LedgerCore& core, const std::string& bank, std
 }
 
 bool on_us(const LedgerCore& core, const Settlement& s) {
+  if (is_own_transfer(s.order)) return needs_no_rail(s.order);
   return !debit_normal(core.accounts().at(s.debit_account).kind) &&
          !debit_normal(core.accounts().at(s.credit_account).kind);
 }
@@ -59,6 +63,23 @@ std::optional<Refusal> closed_while_waiting(const LedgerCore& core, const Settle
     if (const AccountRow& a = core.accounts().at(id); a.status != AccountStatus::open)
       return Refusal{Errc::account_closed, id == s.debit_account ? input::payer_bank : input::payee_bank,
                      say_account("closed_while_waiting", id.text(), a.holder_name())};
+  return std::nullopt;
+}
+
+std::optional<Refusal> not_at_a_bank(const LedgerCore& core, AccountId id, std::optional<Currency> currency,
+                                     const char* field) {
+  const AccountRow* a = core.accounts().find(id);
+  if (!a) return Refusal{Errc::unknown_account, field, say_account("no_account", id.text())};
+  if (!has_statements(a->kind))
+    return Refusal{Errc::invalid_value, field, say_reconciliation("not_our_account", id.text()),
+                   a->kind == AccountKind::fee ? say_books("sweep_from_bank")
+                                               : say_reconciliation("nostro_or_treasury")};
+  if (currency && a->currency != *currency)
+    return Refusal{Errc::currency_mismatch, field,
+                   say_account("another_currency", a->currency.code(), currency->code()),
+                   say_books("accounts_alike")};
+  if (a->status != AccountStatus::open)
+    return Refusal{Errc::account_closed, field, say_account("this_account_closed", id.text())};
   return std::nullopt;
 }
 

@@ -17,4 +17,7 @@ std::optional<Refusal> too_much_for(const AccountRow& account, const Money& amou
 std::optional<Refusal> closed_while_waiting(const LedgerCore& core, const Settlement& s);
 Refusal no_connector(const SettlementOrder& order);
 
+/// Why this is no open account of ours at a bank or an operator, in that currency.
+std::optional<Refusal> not_at_a_bank(const LedgerCore& core, AccountId id, std::optional<Currency> currency,
+                                     const char* field);
 }  // namespace settled

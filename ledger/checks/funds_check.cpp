@@ -118,6 +118,6 @@ std::optional<Refusal> FundsCheck::cannot_receive(const Settlement& s) {
       return refusal;
     }
   }
-  return on_us(core_, s) ? too_much_for(receiver, order.amount) : std::nullopt;
+  return on_us(core_, s) && !is_own_transfer(order) ? too_much_for(receiver, order.amount) : std::nullopt;
 }
 }  // namespace settled

@@ -99,13 +99,15 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) con
   });
 
   const Money whole = order.amount;
+  const auto payers = is_own_transfer(order) ? std::span<const AccountId>(&order.payer.account, 1)
+                                             : std::span(core_.treasury_accounts());
   std::vector<PayoutSource> sources;
   std::optional<Refusal> first_objection;
   for (const RailRule* rail : rails) {
     const PayoutOffer& offer = rail->terms.payouts;
     const auto limit =
         offer.slice_max.contains(whole.currency) ? offer.slice_max.at(whole.currency) : largest_balance;
-    for (const AccountId id : core_.treasury_accounts()) {
+    for (const AccountId id : payers) {
       const AccountRow& account = core_.accounts().at(id);
       if (account.currency != whole.currency || account.status != AccountStatus::open ||
           !one_bank(account.bank_text(), offer.bank))

@@ -28,11 +28,12 @@ class Slicer {
 
   /// Why a row of a file could not be paid, whatever the treasury has. Notes its bank.
   std::optional<Refusal> try_row(SettlementOrder& order) const;
+  /// Our number at the bank. None: it has none.
+  PartyId number_of(AccountId treasury) const;
 
  private:
   Result<std::vector<PayoutSource>> sources_for(SettlementOrder order) const;
-  /// Our number at the bank. None: it has none.
-  PartyId number_of(AccountId treasury) const;
+
   /// Null: the house has loaded none.
   const BankDirectory* directory_of(const std::string& country) const;
 

@@ -2,6 +2,7 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/archived.hpp"
+#include "domain/books/own_words.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -292,6 +293,9 @@ std::optional<Refusal> Decider::funded_before(AccountId account, const std::stri
 }
 
 std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) {
+  if (const Record* open = book_.records().records().proposed(request.kind, request.name);
+      request.approve && open && is_of_own_books(*open))
+    return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))
       return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};

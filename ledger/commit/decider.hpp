@@ -43,6 +43,11 @@ class Decider : BatchView {
   std::optional<AccountChanged> fund(const FundAccount& request);
   std::optional<RecordsFound> decide_record(const DecideRecord& request);
   std::optional<NettingBooked> book_netting(const BookNetting& request);
+  // The house's own books (decider_books.cpp).
+  std::optional<EntryProposed> propose_entry(const ProposeEntry& request);
+  std::optional<RecordsFound> confirm_arrival(const ConfirmArrival& request);
+  std::optional<Count> book_arrivals(const BookArrivals& request);
+  std::optional<UnderWay> follow_own_transfers(const FollowOwnTransfers&);
 
  private:
   ActionAnswered dismiss(const CancelSettlement& request);
@@ -54,6 +59,12 @@ class Decider : BatchView {
   /// Was one of the obligations settled by an earlier netting or by an order, under any key?
   Refusal netted_before(const BookNetting& request);
   Refusal ordered_before(const BookNetting& request);
+  std::optional<EntryFacts> facts_of(const JournalEntry& entry, const std::string& reason);
+  /// The transfer, if its arrival can be booked.
+  Result<OwnTransfer> arriving(SettlementId id);
+  std::optional<RecordsFound> approve_in_own_books(const DecideRecord& request, const Record& proposal);
+  /// True if this batch has changed nothing that the house's own books read in the database.
+  bool own_books_are_stored() const;
 
   const Ids& new_id_;
   OrderDecider orders_;

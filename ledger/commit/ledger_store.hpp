@@ -2,6 +2,7 @@
 // simulation.
 #pragma once
 #include "domain/bank.hpp"
+#include "domain/books/cover.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/facts.hpp"
 #include "domain/settlements/tries.hpp"
@@ -177,6 +178,17 @@ class LedgerStore {
   /// Why the credit of this break cannot go to that account: the bank may have got it only once.
   virtual std::optional<Refusal> doubled_credit(BreakId, AccountId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
+
+  // The house's own books.
+  virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros /*now*/) { return {}; }
+  /// Without an id: all that are under way.
+  virtual std::vector<OwnTransfer> own_transfers(SettlementId) { return {}; }
+  /// The part of the suspense account's balance that no item explains.
+  virtual std::int64_t suspense_rest(Currency) { return 0; }
+  /// A recent payment of this account with this amount.
+  virtual SettlementId payment_like(AccountId, std::int64_t /*amount*/) { return {}; }
+  /// As in Closing.
+  virtual std::string figures_until(Date) { return {}; }
 
   // Two batches can be on their way at once, each in a lane of its own: a connection that writes (decision
   // 0024). Only GroupCommit knows of lanes.

@@ -76,6 +76,9 @@ void load(Self self) {
     };
   state.commits = std::make_shared<GroupCommit>(*state.store, snapshot.batch, std::move(on_written));
   state.book = std::make_shared<LedgerBook>(std::move(snapshot), state.settings.book);
+  state.book->own.look_up = [&state](const SettlementOrder& order) {
+    return state.store->treasury_facts(order, state.book->records().records(), state.settings.book.clock());
+  };
   state.settings.on_records(state.book->records().records());
   report_breaks(state);
   report_slices(state);
@@ -387,6 +390,10 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::fund_by_statement),
       operation(self, &LedgerBook::statements, &StatementOperations::report),
       operation(self, &Decider::book_netting),
+      operation(self, &Decider::propose_entry),
+      operation(self, &Decider::confirm_arrival),
+      operation(self, &Decider::book_arrivals),
+      operation(self, &Decider::follow_own_transfers),
       operation(self, &Decider::open_account),
       operation(self, &Decider::fund),
       operation(self, &LedgerBook::accounts, &AccountOperations::change_account),

@@ -119,6 +119,14 @@ void OrderDecider::find_known_keys(const std::vector<const OpenSettlements*>& re
     payments_.emplace(obligation_of(found.settlement->order), found);
 }
 
+bool OrderDecider::may_open_own(const OpenSettlements& request) const {
+  bool has_news = false;
+  each_pending(
+      [&](const RequestBatch& pending) { has_news = has_news || !pending.rows.own_transfers.empty(); });
+  return !has_news || std::ranges::none_of(
+                          request.items, [](const auto& item) { return is_own_transfer(item.order.order); });
+}
+
 std::optional<Submissions> OrderDecider::open_settlements(const OpenSettlements& request) {
   // A refund changes the row of its transfer. All transfers are looked up before the first order is decided,
   // because a request waits for the next batch as a whole.
@@ -132,9 +140,9 @@ std::optional<Submissions> OrderDecider::open_settlements(const OpenSettlements&
     if (found->id && ((!ours && !may_step(found->id)) || repaid_just_now(found->id))) return std::nullopt;
     transfers.emplace(named, std::move(found));
   }
-  if (!may_open_tries(request)) return std::nullopt;
+  if (!may_open_tries(request) || !may_open_own(request)) return std::nullopt;
   if (book_.restore.known.was_restored &&
-      std::ranges::any_of(request.items, [](const auto& item) { return is_slice(item.order.order); }))
+      std::ranges::any_of(request.items, [](const auto& item) { return from_treasury(item.order.order); }))
     store_.bring_up_to_date(book_.restore.known);
 
   Submissions answer;
@@ -180,6 +188,13 @@ Submission OrderDecider::open(const Caller& caller, const OpenSettlements::Item&
     return {.refusal = store_.is_archived(item.order.order.parent)
                            ? in_the_archive()
                            : Refusal{Errc::not_found, input::subject, say_account("no_transfer")}};
+  // The account was funded by hand with this very money.
+  if (const SettlementOrder& order = item.order.order; is_own_transfer(order) && !order.obligation_id.empty())
+    if (const auto funding = store_.find_funding(order.payee.account, order.obligation_id))
+      return {.refusal = {Errc::reference_exists, input::reference,
+                          say_order("reference_exists", order.payee.account.text(), order.obligation_id,
+                                    funding->journal.text()),
+                          say_order("another_reference")}};
   const auto place = batch_.rows.opened.size();
   auto result =
       mutant("no_unique_idempotency") ? record(caller, item, original) : open_try(caller, item, original);

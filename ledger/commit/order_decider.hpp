@@ -30,6 +30,8 @@ class OrderDecider : BatchView {
                           const Clearance& clearance, const SettlementPtr& original = {});
   /// False if the request has to wait, because the database lacks news about the tries of one of its orders.
   bool may_open_tries(const OpenSettlements& request);
+  /// An own transfer is compared with those in the database. REQUIRES: a request has one at most.
+  bool may_open_own(const OpenSettlements& request) const;
   /// The payment, or the last try, of the obligation that this order names.
   KnownPayment earlier_payment(const NewSettlement& order) const;
   /// Why an order is refused that this payment pays already. Nothing: it may repeat it.

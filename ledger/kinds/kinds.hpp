@@ -60,6 +60,7 @@ Objection plan_operator_collection(const PlanFacts& facts, Draft& draft);
 Objection plan_operator_payout(const PlanFacts& facts, Draft& draft);
 Objection plan_operator_reversal(const PlanFacts& facts, Draft& draft);
 Objection plan_payout_slice(const PlanFacts& facts, Draft& draft);
+Objection plan_own_transfer(const PlanFacts& facts, Draft& draft);
 Objection plan_refund_collection(const PlanFacts& facts, Draft& draft);
 
 /// Why a repayment that had failed cannot be booked after all: others have taken its place.

@@ -5,6 +5,7 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/json/json_text.hpp"
 
@@ -36,7 +37,7 @@ AccountChanged AccountOperations::open_account(AccountId id, const OpenAccount& 
   if (a.kind == AccountKind::clearing && a.bank.empty())
     if (const auto other = core_.house_account(AccountKind::clearing, a.currency))
       return exists(*other, say_account("clearing_exists", a.currency.code(), other->text()));
-  if (a.kind == AccountKind::transit)
+  if (a.kind == AccountKind::transit || a.kind == AccountKind::own_transit)
     return {.account = {},
             .refusal = {Errc::invalid_value, input::kind, say_order("transit_by_ledger"),
                         say_order("another_kind")}};
@@ -52,6 +53,8 @@ AccountChanged AccountOperations::open_account(AccountId id, const OpenAccount& 
   a.balance = a.held = a.version = 0;
   // The account of the outside world has no lowest balance.
   if (a.kind == AccountKind::clearing && a.bank.empty()) a.floor = no_floor;
+  if (is_nominal(a.kind)) a.floor = no_floor;
+  if (is_nominal(a.kind) && a.name.empty()) a.name = to_string(a.kind);
   if (a.floor < -largest_balance && a.floor != no_floor)
     return {.account = {},
             .refusal = {Errc::invalid_value, input::floor,
@@ -83,6 +86,10 @@ std::optional<Refusal> AccountOperations::cannot_fund(const FundAccount& request
   if (target->kind == AccountKind::transit)
     return refuse(Errc::invalid_value, input::subject, say_order("funding_of_transit"),
                   say_account("another_account"));
+  if (is_nominal(target->kind))
+    return refuse(Errc::invalid_value, input::subject,
+                  say_books("funding_of_nominal", to_string(target->kind)),
+                  verbatim("POST /api/v1/journal-entries"));
   const auto clearing = core_.house_account(AccountKind::clearing, request.amount.currency);
   if (clearing == request.account)
     return refuse(Errc::invalid_value, input::subject, say_account("funding_of_clearing"),

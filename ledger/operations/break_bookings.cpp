@@ -6,6 +6,7 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
@@ -37,6 +38,21 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_transit(Settl
     return Refusal{Errc::blocked_party, input::book_to, std::move(why)};
   found.other = to->id;
   return found;
+}
+
+Result<BreakOperations::Difference> BreakOperations::difference_of_lost_transfer(const std::string& book_to,
+                                                                                 const Settlement& s) const {
+  if (amount_gone(s) == 0)
+    return Refusal{Errc::already_resolved, input::subject,
+                   say_books("not_on_its_way", s.id.text(), to_string(OwnState::returned))};
+  const Posting lost{s.debit_account, -amount_gone(s)};
+  if (book_to == to_suspense) return Difference{lost};
+  const AccountRow* to = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
+  if (!to || to->kind != AccountKind::cost || to->currency != s.order.amount.currency ||
+      to->status != AccountStatus::open)
+    return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
+                   verbatim("suspense, cost")};
+  return Difference{lost, to->id};
 }
 
 std::optional<Refusal> BreakOperations::barred(const Posting& posting, AccountId other,
@@ -71,6 +87,11 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_statement(con
       to->kind == AccountKind::transit)
     return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
                    say_reconciliation("places_for_difference", ours.currency.code())};
+  // Its transfer would still be awaited.
+  if (to->kind == AccountKind::own_transit && proposed.posting > 0 &&
+      to->id != known.payment.settlement->debit_account)
+    return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
+                   say_books("confirm_its_arrival")};
   // Money that comes back is booked, whatever has become of its payer.
   if (const Settlement& s = known.payment.settlement; !keeps_facts(open, s) || to->id != s.debit_account)
     if (auto refusal = barred(found.posting, to->id)) return std::move(*refusal);
@@ -115,6 +136,8 @@ Result<BreakOperations::Difference> BreakOperations::difference_of(const OpenBre
       return difference_of_statement(open, book_to, known);
     if (open.kind == Breaks::stuck_in_transit)
       return difference_in_transit(open.subject.settlement(), book_to);
+    if (open.kind == Breaks::not_arrived)
+      return difference_of_lost_transfer(book_to, known.payment.settlement);
     if (is_about_a_report(open)) return difference_of_report(book_to, known.payment);
     return difference_of_answer(open, book_to, known.payment);
   };
@@ -181,6 +204,7 @@ void BreakOperations::close_with(const OpenBreak& open, const Difference& differ
   if (difference.fee > 0)
     facts_.adjust({s->debit_account, difference.fee}, s->fee_account, adjustment_key("fee", s->id), batch);
   if (known.closed) return give_to_owner(open, difference, known.payment, batch);
+  if (open.kind == Breaks::not_arrived) batch.own_transfer_ends.push_back({s->id, {}, settings_.clock()});
   if (difference.leg) {
     steps_.end_waiting(open_.at(difference.leg),
                        {Errc::booked_elsewhere, "", say_control("booked_elsewhere", reason)}, batch);
@@ -213,9 +237,11 @@ void BreakOperations::close_with(const OpenBreak& open, const Difference& differ
 ActionAnswered BreakOperations::close_break(const CloseBreak& request, LedgerBatch& batch, BreakFacts known) {
   const auto open = known.closed ? known.closed : breaks_.find(request.id);
   auto book_to = request.book_to;
-  if (open && book_to == "clearing")
-    if (const auto clearing = core_.house_account(AccountKind::clearing, open->subject.amount.currency))
-      book_to = clearing->text();
+  // An account of the house is opened when it is first named, because the checks and the proposal need it.
+  if (const auto kind = account_kind_from(book_to);
+      open && kind && names_house_account(*kind) && book_to != to_suspense)
+    book_to = core_.own_account(*kind, open->subject.amount.currency, settings_.ids, settings_.clock(), batch)
+                  .text();
   if (!open || (known.closed && !AccountId::from(book_to))) return {.refusal = Breaks::not_open(request.id)};
   const AccountId proposed = open->subject.difference.book_to;
   if (book_to.empty() && is_about_a_report(*open)) book_to = to_nothing;
@@ -225,7 +251,8 @@ ActionAnswered BreakOperations::close_break(const CloseBreak& request, LedgerBat
   if (request.book_to.empty() && settings_.by_effect() && Breaks::has_no_bearer(open->subject))
     return {.refusal = {Errc::missing_field, input::book_to, say_reconciliation("loss_has_no_bearer"),
                         say_reconciliation("name_the_bearer")}};
-  if (known.closed || is_about_a_report(*open) || open->subject.kind == BreakSubject::Kind::statement ||
+  if (known.closed || is_about_a_report(*open) || open->kind == Breaks::not_arrived ||
+      open->subject.kind == BreakSubject::Kind::statement ||
       (settings_.two_people && Breaks::about_money(open->kind)) ||
       (settings_.by_effect() && difference->posting.account)) {
     auto asked =

@@ -4,6 +4,7 @@
 #include "ledger/operations/break_operations.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -21,6 +22,13 @@ std::string reason_of_return(const PastPayment& past) {
 
 PaymentFact by_people(FactKind kind, std::int64_t amount) {
   return {.kind = kind, .channel = FactChannel::people, .amount = amount};
+}
+
+/// A return or a compensation may have taken it out.
+std::int64_t left_in_suspense(const BreakFacts& known) {
+  return keeps_facts(known.closed.value(), known.payment.settlement)
+             ? FactBook::in_suspense(known.payment, {{}, known.in_suspense})
+             : known.in_suspense;
 }
 
 std::string key_of_owner(BreakId closed) { return "owner of " + closed.text(); }
@@ -317,10 +325,8 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_suspense(cons
                                                                             const std::string& book_to,
                                                                             const BreakFacts& known) const {
   const Currency currency = closed.subject.amount.currency;
-  auto amount = known.in_suspense;
-  // A return or a compensation may have taken it out.
+  auto amount = left_in_suspense(known);
   const bool is_fact = keeps_facts(closed, known.payment.settlement);
-  if (is_fact) amount = FactBook::in_suspense(known.payment, {{}, amount});
   if (amount == 0)
     return Refusal{Errc::already_resolved, input::subject, say_try("nothing_in_suspense", closed.id.text())};
   const AccountRow* owner = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
@@ -342,10 +348,46 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_suspense(cons
   }
   const Posting from{core_.house_account(AccountKind::suspense, currency).value(), amount};
   if (auto refusal = barred(from, owner->id)) return std::move(*refusal);
-  const bool funds = closed.kind == difference::unknown_to_us && amount > 0;
+  const bool funds = closed.kind == difference::unknown_to_us && amount > 0 && of_a_customer(owner->kind);
   if (auto refusal = funds ? known.funded_before(owner->id, closed.subject.reference) : std::nullopt)
     return about_field(input::book_to, std::move(*refusal));
   return Difference{.posting = {owner->id, -amount}, .is_funding = funds, .is_part = amount != whole};
+}
+
+std::optional<Refusal> BreakOperations::cannot_clear(const BreakFacts& known, const Posting& owner,
+                                                     const PastPayment& returned) const {
+  const OpenBreak& closed = known.closed.value();
+  auto amount = left_in_suspense(known);
+  if (const Settlement& s = returned.settlement; s.id) {
+    if (std::ranges::count(returned.unnamed_credits, closed.id, &UnnamedCredit::closed) == 0)
+      return Refusal{Errc::invalid_value, input::payment,
+                     say_books("item_is_no_return", closed.id.text(), s.id.text())};
+    if (!moves_returned(owner.account, amount, s) || !is_owed(amount, returned) ||
+        ends_a_loss(amount, returned))
+      return Refusal{Errc::illegal_transition, input::payment,
+                     not_owed(s, owed_to_payer(returned), amount).detail};
+  } else if (owner.account) {
+    const auto found = difference_of(closed, owner.account.text(), known);
+    if (!found) return about_field(input::lines, found.refusal());
+    if (found->fee != 0)
+      return Refusal{Errc::illegal_transition, input::item, say_books("item_has_a_fee"),
+                     verbatim("POST /api/v1/breaks/{id}/close")};
+    amount = -found->posting.amount;
+  }
+  if (owner.amount == -amount) return std::nullopt;
+  const auto size = format_for_people(std::abs(amount), closed.subject.amount.currency);
+  return Refusal{Errc::invalid_value, input::lines, say_books("item_other_amount", closed.id.text()),
+                 amount > 0 ? say_books("debit_suspense", size) : say_books("credit_suspense", size)};
+}
+
+void BreakOperations::clear(BreakFacts& known, AccountId owner, PastPayment& returned, LedgerBatch& batch) {
+  const OpenBreak& closed = known.closed.value();
+  records_.withdraw(break_closing_type.name, closed.id.text(), "an entry has cleared it", settings_.clock(),
+                    core_, batch);
+  if (returned.settlement->id)
+    return join_credit(*std::ranges::find(returned.unnamed_credits, closed.id, &UnnamedCredit::closed),
+                       returned, batch);
+  give_to_owner(closed, *difference_of(closed, owner.text(), known), known.payment, batch);
 }
 
 void BreakOperations::give_to_owner(const OpenBreak& closed, const Difference& difference, PastPayment& past,

@@ -7,6 +7,7 @@
 //   no_verdict        given up here, no answer there      book the payment, or close
 //   returned          a report that is not certain        close, or give it to the payer
 //   payer_owes        written off, and no try is charged  give the loss to the payer, or close
+//   not_arrived       an own transfer has only left       confirm its arrival, or write it off
 //
 // A break that a statement has opened is closed with its proposed booking, or with one that people choose
 // (ledger/operations/statement_operations.hpp). The others move no money when they are closed: a doubt ends
@@ -109,6 +110,13 @@ class BreakOperations {
   static const UnnamedCredit* credit_like_report(const PastPayment& past);
   std::string proposal_for_report(const PastPayment& past) const;
 
+  // An item in suspense, for journal entries (break_facts.cpp). REQUIRES: `known.closed`.
+  /// Without an account, `owner` is for one of the house that is not open yet. `returned`: the payment whose
+  /// return the item is, or an empty one.
+  std::optional<Refusal> cannot_clear(const BreakFacts& known, const Posting& owner,
+                                      const PastPayment& returned) const;
+  void clear(BreakFacts& known, AccountId owner, PastPayment& returned, LedgerBatch& batch);
+
   /// Why screening or the tier of its wallet keeps this account from getting or giving the posting's other
   /// side.
   std::optional<Refusal> barred(const Posting& posting, AccountId other, const std::string& payer = {}) const;
@@ -132,6 +140,7 @@ class BreakOperations {
   Result<Difference> difference_in_transit(SettlementId first, const std::string& book_to) const;
   Result<Difference> difference_of_statement(const OpenBreak& open, const std::string& book_to,
                                              const BreakFacts& known) const;
+  Result<Difference> difference_of_lost_transfer(const std::string& book_to, const Settlement& s) const;
   Result<Difference> difference_of_answer(const OpenBreak& open, const std::string& book_to,
                                           const PastPayment& past) const;
   std::string closing_value(const OpenBreak& open, const std::string& book_to, const Difference& difference,

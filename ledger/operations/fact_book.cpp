@@ -29,7 +29,7 @@ void FactBook::add(PastPayment& past, PaymentFact fact, LedgerBatch& batch) {
 
 std::optional<Posting> FactBook::outside_posting(const Settlement& s) const {
   for (const Posting& posting : postings(s))
-    if (debit_normal(core_.accounts().at(posting.account).kind)) return posting;
+    if (has_statements(core_.accounts().at(posting.account).kind)) return posting;
   return std::nullopt;
 }
 

@@ -107,6 +107,10 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
       return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};
     found.hold(std::move(why));
   }
+  if (is_own_transfer(s.order)) {
+    if (auto refusal = own_.cannot_open(s)) return refusal;
+    found.hold(own_.held_because(caller, s));
+  }
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
   found.whose = on_behalf_.in_whose_name(caller, s);
   found.taken = s.order.amount;
@@ -233,6 +237,7 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
   if (!draft.route.empty())
     core_.event(batch, row->created_at, routed_event, row->id.uuid, std::move(draft.route));
   count(caller, row, amount, found, batch);
+  if (is_own_transfer(row->order)) own_.note_opened(caller, row, batch);
   if (row->order.flow == Flow::refund && row->status == Status::COMPLETED) {
     Settlement given_back = original;
     given_back.refunded += row->order.amount.minor;

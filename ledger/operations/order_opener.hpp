@@ -1,5 +1,6 @@
 // Decides a new order.
 #pragma once
+#include "ledger/books/own_transfers.hpp"
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/on_behalf.hpp"
 #include "ledger/checks/restore_check.hpp"
@@ -19,7 +20,7 @@ class OrderOpener {
  public:
   OrderOpener(const LedgerBookSettings& settings, LedgerCore& core, OpenOrders& open, RiskBook& risk,
               const Screener& screener, FundsCheck& funds, OnBehalf& on_behalf, RiskCheck& risk_check,
-              const RestoreCheck& restore, const PlanFacts& facts, SettlementSteps& steps)
+              const RestoreCheck& restore, const PlanFacts& facts, SettlementSteps& steps, OwnTransfers& own)
       : settings_(settings),
         core_(core),
         open_(open),
@@ -30,7 +31,8 @@ class OrderOpener {
         risk_check_(risk_check),
         restore_(restore),
         facts_(facts),
-        steps_(steps) {}
+        steps_(steps),
+        own_(own) {}
 
   /// Records a new order: with its hold and the intent to send, as waiting, or as FAILED. A refusal records
   /// nothing. `original`: the recorded transfer that a refund gives back, or the dead letter that a payout
@@ -85,6 +87,7 @@ class OrderOpener {
   const RestoreCheck& restore_;
   const PlanFacts& facts_;
   SettlementSteps& steps_;
+  OwnTransfers& own_;
 };
 
 }  // namespace settled

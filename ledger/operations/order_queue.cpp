@@ -155,6 +155,8 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
     return {.next = Next::fail, .refusal = std::move(*refusal)};
   if (bank_is_full && !on_us(core_, s))
     return {.next = Next::wait, .waiting = Waiting::bank, .why = say_order("waits_for_room", s.connector)};
+  if (auto refusal = is_own_transfer(s.order) ? own_.cannot_leave(s) : std::nullopt)
+    return {.next = Next::fail, .refusal = std::move(*refusal)};
   return {.next = Next::go};
 }
 

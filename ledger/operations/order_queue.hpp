@@ -1,6 +1,7 @@
 // Orders that wait without a hold: for their settlement window, for funds, for room at their bank, or for a
 // decision of two people.
 #pragma once
+#include "ledger/books/own_transfers.hpp"
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/restore_check.hpp"
 #include "ledger/checks/screener.hpp"
@@ -17,7 +18,7 @@ class OrderQueue {
  public:
   OrderQueue(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
              OpenOrders& open, RiskBook& risk, const Screener& screener, FundsCheck& funds,
-             const RestoreCheck& restore, SettlementSteps& steps)
+             const RestoreCheck& restore, SettlementSteps& steps, const OwnTransfers& own)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -26,7 +27,8 @@ class OrderQueue {
         screener_(screener),
         funds_(funds),
         restore_(restore),
-        steps_(steps) {}
+        steps_(steps),
+        own_(own) {}
 
   /// Gives each order that waits its turn: the most urgent first, then the oldest. If an account cannot pay
   /// an order, later orders on the same account wait, too, even if it could pay them.
@@ -71,6 +73,7 @@ class OrderQueue {
   FundsCheck& funds_;
   const RestoreCheck& restore_;
   SettlementSteps& steps_;
+  const OwnTransfers& own_;
 };
 
 }  // namespace settled

@@ -1,10 +1,15 @@
 #include "ledger/operations/rule_operations.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/books/own_account.hpp"
 #include "domain/rails/connector_record.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "ledger/checks/account_checks.hpp"
+#include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/connectors.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/windows.hpp"
 
 #include <algorithm>
@@ -75,6 +80,20 @@ std::vector<Refusal> check_open_payments(const auto& change, const OpenOrders& o
            say_connector("drain_first")}};
 }
 
+/// The type of the record cannot see the accounts.
+std::optional<Refusal> check_own_account(const ChangeRecord& change, const LedgerCore& core) {
+  if (change.kind != own_account_type.name || change.value.empty()) return std::nullopt;
+  const auto id = AccountId::from(change.name);
+  if (!id) return Refusal{Errc::unknown_account, input::record_name, say_account("no_account", change.name)};
+  if (auto refusal = not_at_a_bank(core, *id, std::nullopt, input::record_name)) return refusal;
+  constexpr auto field = "/value/refill_from";
+  const auto source =
+      AccountId::from(text_of(json_value_from(change.value).value_or(JsonValue{}), "refill_from"));
+  if (source == id)
+    return Refusal{Errc::invalid_value, field, say_books("same_own_account"), say_account("another_account")};
+  return source ? not_at_a_bank(core, *source, core.accounts().at(*id).currency, field) : std::nullopt;
+}
+
 /// A bank's name moves no money, and a suspension cannot wait for a second person.
 bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
   const auto& bank = request.put_bank;
@@ -83,6 +102,7 @@ bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
 }  // namespace
 
 RecordsFound RuleOperations::change_record(const ChangeRecord& request, LedgerBatch& batch) {
+  if (auto refusal = check_own_account(request, core_)) return {{}, {std::move(*refusal)}};
   if (auto refusals = check_open_payments(request, open_); !refusals.empty())
     return {{}, std::move(refusals)};
   const Micros now = settings_.clock();

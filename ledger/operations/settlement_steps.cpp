@@ -229,6 +229,7 @@ void SettlementSteps::open_house_accounts(Settlement& s, LedgerBatch& batch) {
   const auto open = [&](AccountKind kind) {
     return core_.own_account(kind, currency, settings_.ids, settings_.clock(), batch);
   };
+  if (is_own_transfer(s.order)) s.debit_account = open(AccountKind::own_transit);
   if (!s.credit_account) s.credit_account = open(AccountKind::transit);
   if (s.fee != 0 && !s.fee_account) s.fee_account = open(AccountKind::fee);
 }

@@ -97,9 +97,13 @@ Count StatementOperations::report(const ReportDifferences& request, LedgerBatch&
           open->kind.c_str(), open->subject.id, request.by.empty() ? std::string(runtime_client) : request.by,
           request.reason.empty() ? "the statements show this difference no more" : request.reason, batch);
   const auto before = breaks_.size();
-  for (const StatementBreak& found : request.found)
+  for (StatementBreak found : request.found) {
+    if (found.is_cost)
+      found.book_to = core_.own_account(AccountKind::cost, core_.accounts().at(request.account).currency,
+                                        settings_.ids, settings_.clock(), batch);
     breaks_.open({settings_.ids()}, found.kind, subject_of(request.account, found), found.detail,
                  settings_.clock(), core_, batch);
+  }
   return {static_cast<std::int64_t>(breaks_.size() - before)};
 }
 }  // namespace settled

@@ -275,7 +275,10 @@ ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& a
                            (is_held_for(s, "beyond_daily_sum") || is_held_for(s, "other_beneficiary") ||
                             awaits_own_second_person(s));
   const auto code = held_by_rule(s) || for_a_right ? Errc::risk_refused : Errc::blocked_party;
-  const Refusal rejected{code, "", say_order("rejected_for_compliance", std::move(why), a.reason)};
+  const auto rejected =
+      is_own_transfer(s->order)
+          ? Refusal{Errc::cancelled, "", say_order("cancelled_by", a.requested_by, a.reason)}
+          : Refusal{code, "", say_order("rejected_for_compliance", std::move(why), a.reason)};
   auto all = open_.reviewed_with(s);
   for (SettlementPtr& one : all) one = steps_.fail_waiting(one, rejected, batch);
   return {.action = std::move(a), .settlement = all.front()};

@@ -23,10 +23,18 @@ bool Breaks::keep(const OpenBreak& one) {
   return added;
 }
 
-std::vector<Uuid> Breaks::subjects_with(const char* kind, SettlementId settlement) const {
+std::vector<Uuid> Breaks::subjects_of(const char* kind) const {
   std::vector<Uuid> subjects;
   for (auto at = open_.lower_bound({kind, Uuid{}}); at != open_.end() && at->first.first == kind; ++at)
-    if (at->second.subject.settlement() == settlement) subjects.push_back(at->first.second);
+    subjects.push_back(at->first.second);
+  return subjects;
+}
+
+std::vector<Uuid> Breaks::subjects_with(const char* kind, SettlementId settlement) const {
+  auto subjects = subjects_of(kind);
+  std::erase_if(subjects, [&](const Uuid& one) {
+    return open_.at({kind, one}).subject.settlement() != settlement;
+  });
   return subjects;
 }
 
@@ -57,6 +65,15 @@ bool Breaks::has_unbooked_credit(AccountId account) const {
     const auto& difference = one.second.subject.difference;
     return difference.account == account && difference.posting > 0;
   });
+}
+
+std::vector<std::int64_t> Breaks::unbooked_debits(AccountId account) const {
+  std::vector<std::int64_t> debits;
+  for (const auto& [key, one] : open_)
+    if (const auto& difference = one.subject.difference;
+        difference.account == account && difference.posting < 0)
+      debits.push_back(-difference.posting);
+  return debits;
 }
 
 void Breaks::open(BreakId id, std::string kind, BreakSubject subject, std::string detail, Micros at,

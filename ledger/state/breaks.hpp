@@ -30,7 +30,8 @@ class Breaks {
   static constexpr const char* faulty_file = "faulty_file";  // a bank's file, or a line of it, cannot be used
   static constexpr const char* bank_notice = "bank_notice";  // it has frozen a payment, or refused our recall
   static constexpr const char* payer_owes = "payer_owes";  // a loss in suspense, since another try came back
-  static constexpr std::array<std::string_view, 19> kinds{unknown_outcome,
+  static constexpr const char* not_arrived = "not_arrived";  // an own transfer is overdue
+  static constexpr std::array<std::string_view, 20> kinds{unknown_outcome,
                                                           late_success,
                                                           late_refusal,
                                                           failure_ahead,
@@ -48,11 +49,12 @@ class Breaks {
                                                           difference::opening_differs,
                                                           difference::unexplained,
                                                           bank_notice,
-                                                          payer_owes};
+                                                          payer_owes,
+                                                          not_arrived};
   /// True if closing it decides who has the money, or who bears a loss.
   static bool about_money(std::string_view kind) {
     return kind == late_success || kind == late_refusal || kind == stuck_in_transit || kind == no_verdict ||
-           kind == difference::returned || kind == payer_owes;
+           kind == difference::returned || kind == payer_owes || kind == not_arrived;
   }
 
   /// A loss at a bank that no payment explains. It may be a credit that the bank has taken back, of which a
@@ -76,6 +78,9 @@ class Breaks {
   bool has_conflict(const std::string& participant, const std::string& reference) const;
   /// True if the bank shows more on this account of ours than the books, and a break says so.
   bool has_unbooked_credit(AccountId account) const;
+  /// What the bank shows less on it, break by break.
+  std::vector<std::int64_t> unbooked_debits(AccountId account) const;
+  std::vector<Uuid> subjects_of(const char* kind) const;
   const BreakId* find(const char* kind, const Uuid& subject) const;
   const BreakId* find(const char* kind, SettlementId settlement) const { return find(kind, settlement.uuid); }
   bool contains(const BreakId& id) const { return keys_.contains(id); }

@@ -11,6 +11,7 @@ class DailySums {
  public:
   // What is counted, as the database names it.
   static constexpr const char* funding = "funding";
+  static constexpr const char* own_transfer = "own_transfer";
   static constexpr const char* on_behalf = "on_behalf";  // in another participant's name
   static constexpr const char* own = "own";              // by all clients of a participant, under its name
 

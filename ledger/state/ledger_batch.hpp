@@ -75,9 +75,25 @@ struct FundingRow {
   Money amount;
   Micros at = 0;
   std::string reference = {}, value_date = {};
-  std::string kind = "funding";  // or "adjustment", the difference of a break; or "return"
+  std::string kind = "funding";  // or "adjustment", the difference of a break; "return"; "entry", which may
+                                 // have more lines, and has their debits as its amount
 };
 
+/// An own transfer has arrived or, without a journal, is written off.
+struct OwnTransferEndRow {
+  SettlementId transfer;
+  JournalId arrival;
+  Micros at = 0;
+};
+/// A line of an entry that two people have made.
+struct ManualLineRow {
+  std::string entry;
+  JournalId journal;
+  AccountId account;
+  std::int64_t amount = 0;
+  std::string day;  // in whose figures it counts
+  Micros at = 0;
+};
 struct CompensationRow {
   JournalId id;
   SettlementPtr settlement;
@@ -205,6 +221,9 @@ struct LedgerBatch {
   std::vector<RepaidRow> repaid;
   std::vector<SettlementPtr> returned;  // with what has come back; their journals are among `fundings`
   std::vector<FactRow> facts;
+  std::vector<SettlementPtr> own_transfers;  // among `opened` as well
+  std::vector<OwnTransferEndRow> own_transfer_ends;
+  std::vector<ManualLineRow> manual_lines;
   std::vector<StoppedRow> stopped;
   std::vector<RefusedSliceRow> refused_slices;
   std::vector<BreakId> out_of_suspense;      // closed breaks whose money has gone to its owner

@@ -9,12 +9,6 @@
 #include <utility>
 
 namespace settled {
-namespace {
-/// AccountTable finds these by their bank or phone number.
-constexpr bool of_a_customer(AccountKind kind) {
-  return kind == AccountKind::vostro || kind == AccountKind::wallet;
-}
-}  // namespace
 
 std::string_view to_string(HoldEnd end) {
   return end == HoldEnd::posted ? "posted" : end == HoldEnd::released ? "released" : "expired";
@@ -64,6 +58,8 @@ void LedgerCore::index(const AccountRow& a) {
   }
   // People may open suspense accounts, too. Only the ledger's own has no floor.
   if (a.kind == AccountKind::suspense && a.floor != no_floor) return;
+  // So with costs and the like. The ledger's own has the name of its kind.
+  if (is_nominal(a.kind) && accounts_.whole(a).name != to_string(a.kind)) return;
   // There may be several fee accounts: the oldest is the house's.
   if (a.kind != AccountKind::nostro && a.bank_text().empty())
     house_accounts_.try_emplace({a.kind, a.currency.index()}, a.id);
@@ -94,7 +90,7 @@ AccountId LedgerCore::own_account(AccountKind kind, Currency currency, const Ids
                 .kind = kind,
                 .currency = currency,
                 .name = outside ? "outside world" : std::string(to_string(kind)),
-                .floor = outside || kind == AccountKind::suspense ? no_floor : 0},
+                .floor = outside || kind == AccountKind::suspense || is_nominal(kind) ? no_floor : 0},
                at, batch);
   return id;
 }

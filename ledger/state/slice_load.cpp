@@ -28,14 +28,16 @@ Micros due_from(const Settlement& s) {
 
 void SliceLoad::count(const Settlement& s, int sign) {
   if (!from_treasury(s.order)) return;
-  open_[s.order.amount.currency] += sign;
+  if (is_slice(s.order)) open_[s.order.amount.currency] += sign;
   if (!holds_nothing(s.status)) {
     add_to(at_connector_, s.connector, sign);
     return add_to(on_account_, s.credit_account, sign);
   }
   const Micros from = due_from(s);
-  // A participant could let one wait for its own second person for ever.
-  const auto amount = awaits_own_second_person(s) ? 0 : sign * s.order.amount.minor;
+  // A participant could let one wait for its own second person for ever, and nobody may sign a refill.
+  const bool is_only_proposed =
+      awaits_own_second_person(s) || (is_own_transfer(s.order) && s.waiting == Waiting::compliance);
+  const auto amount = is_only_proposed ? 0 : sign * s.order.amount.minor;
   add_to(due_, std::tuple(s.credit_account, std::string(), from), amount);
   if (!s.order.owner.empty()) add_to(due_, std::tuple(s.credit_account, s.order.owner, from), amount);
   add_to(promised_, s.debit_account, sign * (s.order.amount.minor + s.fee));

@@ -83,6 +83,8 @@ void start_ledger(PartContext& context) {
                .funding_alone_max =
                    daily_max(context.config.limits.funding_alone_max, context.config.environment),
                .on_behalf_max = daily_max(context.config.limits.on_behalf_max, context.config.environment),
+               .own_transfer_max =
+                   daily_max(context.config.limits.own_transfer_max, context.config.environment),
                .operator_share_percent = context.config.limits.operator_share_percent,
                .funding_needs_reference = production,
                .two_people = production,

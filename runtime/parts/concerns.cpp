@@ -1,5 +1,6 @@
 #include "actors/concerns.hpp"
 
+#include "runtime/parts/own_books.hpp"
 #include "runtime/parts/parts.hpp"
 #include "storage/read/pg_concerns.hpp"
 #include "text/catalogue/concerns.hpp"
@@ -36,7 +37,8 @@ void start_concerns(PartContext& context) {
                                from.statement_age,
                                from.backup_age,
                                context.config.history.seal_every,
-                               has_production_rules(context.config.environment)};
+                               has_production_rules(context.config.environment),
+                               cover_sources(context)};
     sources.database = context.supervision.start<caf::detached>(
         {ActorKind::reader, "concern_reader"}, pg_concern_reader, context.database_url, limits);
     sources.of_process = [&context] {

@@ -1,5 +1,6 @@
 #include "actors/scheduler.hpp"
 #include "runtime/bucket.hpp"
+#include "runtime/parts/own_books.hpp"
 #include "runtime/parts/parts.hpp"
 #include "runtime/policy.hpp"
 #include "security/hmac.hpp"
@@ -117,6 +118,7 @@ void start_scheduler(PartContext& context) {
   settings.history_at_start = context.config.history.anchor_in_archive;
   settings.archivist = start_archivist(context, "archive");
   settings.reconciler = context.actors.reconciler;
+  settings.treasurer = start_treasurer(context);
   settings.clock = context.clock;
   settings.steady = context.steady;
   settings.believed = [&context] { return context.believed.now(); };

@@ -70,6 +70,12 @@ void EvidenceCheck::add_line(std::string_view line) {
     found_.made_at = values[3];
   } else if (kind == "row") {
     ++found_.rows;
+    if (values[1] == "cover") {
+      expect(values.size() > 5 && std::ranges::none_of(values, has_control) &&
+             (values[3] == "covered" || values[3] == "shortfall" || values[3] == "missing"));
+      found_.covers.push_back(
+          {std::string(values[2]), std::string(values[3]), std::string(values[4]), std::string(values[5])});
+    }
   } else if (kind == "key") {
     keys_.emplace_back(values[1]);
   } else if (kind == "file") {

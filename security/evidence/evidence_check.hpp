@@ -12,6 +12,10 @@ struct CheckedEvidence {
   std::int64_t seals = 0, sealed_records = 0, rows = 0;
   std::string last_sealed_at;
   std::vector<ListedFile> files;
+  struct Cover {
+    std::string currency, state, owed, held;
+  };
+  std::vector<Cover> covers;  // of a proof of cover
 };
 
 /// A seal and the end of a file have a key and its signature as their last two values.

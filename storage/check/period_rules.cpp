@@ -122,6 +122,12 @@ void Journal::expect_funding(const Uuid& account, std::int64_t amount) const {
   for (const Entry& entry : entries) expect(std::max(entry.amount, negative(entry.amount)) == amount);
 }
 
+void Journal::expect_entry_by_hand(const Uuid& account, std::int64_t debits) const {
+  std::int64_t sum = 0;
+  for (const Entry& entry : entries) sum = plus(sum, std::max<std::int64_t>(0, entry.amount));
+  expect(sum == debits && std::ranges::count(entries, account, &Entry::account) == 1);  // funding entries
+}
+
 // compensation entries
 void Journal::expect_compensation(const Uuid& id, const Payment& of, std::int64_t amount) const {
   expect(of.compensated_by == id && of.status == Status::COMPLETED && of.amount.minor == amount);

@@ -84,6 +84,7 @@ struct Journal {
   bool exists = false;
 
   void expect_funding(const Uuid& account, std::int64_t amount) const;
+  void expect_entry_by_hand(const Uuid& account, std::int64_t debits) const;
   void expect_compensation(const Uuid& id, const Payment& of, std::int64_t amount) const;
   void expect_whole() const;
 };

@@ -12,7 +12,7 @@
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/actors.hpp"
-#include "messages/books_checker.hpp"
+#include "messages/books/books_checker.hpp"
 #include "storage/check/pg_books_check.hpp"
 #include "storage/database_url.hpp"
 

@@ -86,7 +86,8 @@ class Pass {
                            accounts_.at(payment.credit));
     }
     return {hex_of(tree_.finish()),
-            "select * from settlement_transactions where id = any(" + array_of(ended_) + ')'};
+            "select * from settlement_transactions where id = any(" + array_of(ended_) + ')',
+            std::move(sums_)};
   }
 
  private:
@@ -290,10 +291,12 @@ class Pass {
     each_record(records_of(SealedKind::entry), {}, [&](Values& row, const std::string& record) {
       const Uuid journal = row.id(), account_id = row.id();
       const auto version = row.number();
-      row.skip(1);
+      const Date day = certain(date_from(row.text().substr(0, 10)));
       AccountSpan& account = accounts_.at(account_id);
       const Entry entry{account_id, row.number(), account.currency};
       account.add_entry(version, entry.amount, row.number());
+      sums_[{day, LedgerAccount::of(account.currency, account.kind, {account_id})}].add_entry(
+          account.kind, entry.amount, account.balance);
       if (const auto payment = payments_.find(journal); payment != payments_.end()) {
         payment->second.add(entry);
       } else {
@@ -321,9 +324,11 @@ class Pass {
       journals_.at(id).exists = true;
       return journals_.at(id);
     };
-    each_row(select("id, account_id, amount", "journal_entries", "account_id"), [&](Values& row) {
+    each_row(select("id, account_id, amount, kind", "journal_entries", "account_id"), [&](Values& row) {
       const Uuid id = row.id(), account = row.id();
-      found(id).expect_funding(account, row.number());
+      const auto amount = row.number();
+      if (row.text() == "entry") return found(id).expect_entry_by_hand(account, amount);
+      found(id).expect_funding(account, amount);
     });
     each_row(select("id, settlement_id, amount", "compensation_transactions", "debit_account"),
              [&](Values& row) {
@@ -342,6 +347,7 @@ class Pass {
   const PeriodEnd after_, last_;
 
   HashTree tree_;
+  DaySums sums_;
   std::unordered_map<Uuid, AccountSpan> accounts_;
   std::unordered_map<Uuid, Payment> payments_;
   std::unordered_map<Uuid, Journal> journals_;

@@ -4,6 +4,7 @@
 // The pass can only say "right". It may be stricter than the rules of pg_verify.hpp, and never milder. If it
 // has a doubt, those rules decide, and name the fault.
 #pragma once
+#include "domain/books/trial_balance.hpp"
 #include "storage/pg/pg_connect.hpp"
 
 #include <pqxx/transaction_base>
@@ -19,6 +20,7 @@ inline constexpr std::size_t events_of_pass_max = 70'000, accounts_of_pass_max =
 struct ProvedPeriod {
   std::string root;   // of its seal
   std::string ended;  // selects the settlements that became COMPLETED or FAILED in it
+  DaySums sums;
 };
 
 /// Nothing: a rule may be broken, or the period is too large for memory.

@@ -1,5 +1,6 @@
 #include "storage/check/pg_seals.hpp"
 
+#include "storage/books/pg_day_sums.hpp"
 #include "storage/history/pg_sealed_records.hpp"
 #include "storage/rows/pg_kept_sums.hpp"
 #include "storage/rows/pg_names.hpp"
@@ -115,6 +116,7 @@ bool seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number,
   sign_period(tx, number, proved ? proved->root : root_of_period(tx, db, number), key);
   index_period(tx, number);
   keep_payees_of_period(tx, number);
+  keep_day_sums(tx, number, proved ? &proved->sums : nullptr);
   if (proved) tx.exec0("set local enable_nestloop = off");  // few accounts are nostros
   keep_sums_of_period(tx, number, proved ? proved->ended : "");
   failpoint("in_seal_commit");

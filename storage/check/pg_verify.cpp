@@ -6,7 +6,7 @@ namespace settled {
 namespace {
 
 // On debit-normal accounts, a debit raises the balance (domain/account.hpp).
-#define SIGN "(case when a.kind in ('nostro','treasury','clearing') then 1 else -1 end)"
+#define SIGN "(case when a.kind in ('nostro','treasury','clearing','own_transit','cost') then 1 else -1 end)"
 #define OPEN "('FUNDS_LOCKED','EXECUTING','CONFIRMING')"
 
 constexpr SqlCheck checks[] = {
@@ -127,10 +127,12 @@ constexpr SqlCheck checks[] = {
       from journal_entries j
       left join (select e.journal_id, count(*) as n,
                         count(*) filter (where e.account_id = x.account_id and abs(e.amount) = x.amount) as own,
-                        count(*) filter (where e.account_id <> x.account_id and abs(e.amount) = x.amount) as other
+                        count(*) filter (where e.account_id <> x.account_id and abs(e.amount) = x.amount) as other,
+                        count(*) filter (where e.account_id = x.account_id) as named, sum(greatest(e.amount, 0)) as debits
                  from ledger_entries e join journal_entries x on x.id = e.journal_id
                  group by e.journal_id) e on e.journal_id = j.id
-      where (e.n, e.own, e.other) is distinct from (2::bigint, 1::bigint, 1::bigint))"},
+      where case j.kind when 'entry' then (e.named, e.debits) is distinct from (1::bigint, j.amount::numeric)
+                        else (e.n, e.own, e.other) is distinct from (2::bigint, 1::bigint, 1::bigint) end)"},
     {"final time", R"(
       select 'set:' || s.id, case when s.finalized_at is null then 'finalized_at' else 'no finalized_at' end,
              s.status
@@ -239,7 +241,6 @@ constexpr SqlCheck checks[] = {
       from (select *, (select hash from events where stream = 0 and seq = last_seq) from own_seals) s
       where hash is distinct from last_hash)"},
 };
-#undef SIGN
 #undef OPEN
 
 constexpr SqlCheck audits[] = {
@@ -322,6 +323,9 @@ std::string select_findings(std::span<const SqlCheck> rules, const std::string& 
         i == 0 ? "" : " union all", i, rules[i].sql, most);
   return sql;
 }
+
+const char* const sign_of_debit = SIGN;
+#undef SIGN
 
 std::span<const SqlCheck> sql_checks() { return checks; }
 std::span<const SqlCheck> sql_audits() { return audits; }

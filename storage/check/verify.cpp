@@ -72,6 +72,8 @@ void check_payouts(Transaction& tx, Verdict& verdict) {
 void check_seals(Transaction& tx, const PgConnection& db, Verdict& verdict) {
   verdict.archived = count(tx, "select coalesce(sum(settlements), 0) from archives");
   for (const auto& audit : sql_seal_audits()) run(tx, audit, verdict);
+  if (has_column(tx, "day_sums", "day"))
+    for (const auto& audit : sql_own_book_audits()) run(tx, audit, verdict);
   for (const auto& seal :
        tx.exec("select number from seals where number > all(select seal from archive_end) order by number"))
     if (const auto fault = fault_of_seal(tx, db, seal[0].as<int>()); !fault.empty())

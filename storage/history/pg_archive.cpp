@@ -1,6 +1,7 @@
 #include "storage/history/pg_archive.hpp"
 
 #include "security/evidence/evidence_check.hpp"
+#include "storage/books/pg_own_transfers.hpp"
 #include "storage/check/pg_seals.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/history/pg_seal_guard.hpp"
@@ -52,6 +53,8 @@ constexpr const char* choose_settlements = R"(
     union select unnest(settlements || settlement_id) from operator_actions where state = 'pending'
     union select settlement_id from reconciliation_open_items
     union select settlement_id from refused_slices
+    union select id from own_transfers join settlement_transactions using (id)
+          where ended_at is null and status = 'COMPLETED' and compensated_by is null and returned < amount
     union select settlement_id from bank_file_payments where file_id in (select id from bank_files where state in ('written','in_doubt'))
     union select unnest(array[id, rerun_of, replaces]) from bulk_jobs
           where id > {last_id} or state in ('CHECKING','CHECKED','APPROVED','RUNNING','PAUSED');
@@ -211,6 +214,7 @@ class MonthExport {
         ')');
     tx.exec0(filled(copy_staying_log));
     keep_obligations(tx, from_leaving());
+    keep_own_transfers(tx, from_leaving());
     for (std::size_t i = 0; i < rows_.size(); ++i)
       if (!leaving_tables[i].partitioned)
         expect_unchanged(

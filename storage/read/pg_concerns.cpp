@@ -1,6 +1,7 @@
 #include "storage/read/pg_concerns.hpp"
 
 #include "domain/webhooks/webhook.hpp"
+#include "storage/books/pg_cover.hpp"
 #include "storage/check/pg_seals.hpp"
 #include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_columns.hpp"
@@ -43,7 +44,7 @@ std::vector<Concern> concerning_breaks(pqxx::transaction_base& tx, const Concern
   JsonObject large;
   for (const auto& [currency, minor] : limits.large_break) large.number(currency.code(), minor);
   return concerns_about(tx, fmt::format(R"(
-      select case when kind in ('stuck_in_transit','late_success','late_refusal','contradiction','no_verdict','payer_owes') then 'stuck_money'
+      select case when kind in ('stuck_in_transit','late_success','late_refusal','contradiction','no_verdict','payer_owes','not_arrived') then 'stuck_money'
                   when kind in ('unknown_outcome','failure_ahead') then 'open_break'
                   when sum(amount) over (partition by kind, currency) >= coalesce(({}::json ->> currency)::bigint, 1000000)
                     or opened_at < now() - interval '{} days' then 'grave_break'
@@ -160,6 +161,9 @@ class ConcernReader {
   StoredConcerns read(pqxx::work& tx) {
     if (const auto began = Steady::now(); began >= slow_ones_due_) {
       slow_ones_ = concerning_dead_letters(tx);
+      const auto& [records, is_business_day, clock] = limits_.cover;
+      std::ranges::move(CoverReader(tx, *records(), clock()).concerns(is_business_day, limits_.production),
+                        std::back_inserter(slow_ones_));
       if (limits_.production) std::ranges::move(concerning_fundings(tx), std::back_inserter(slow_ones_));
       if (const auto took = Steady::now() - began;
           took > std::chrono::milliseconds(50) && last_event_number(tx) > 10'000)

@@ -1,10 +1,11 @@
 // CONCERN READER: reads the concerns that only the database knows.
 //
 // Spawned by   runtime/, detached, with a connection of its own: neither the probes nor a list wait for it.
-// Remembers    the dead letters for up to ten minutes, if they are slow to find among the failed payments.
+// Remembers    the dead letters and the cover for up to ten minutes, if they are slow to find.
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/concerns.hpp"
+#include "storage/books/pg_bookkeeper.hpp"
 #include "storage/database_url.hpp"
 
 #include <map>
@@ -17,6 +18,7 @@ struct ConcernLimits {
   std::chrono::hours backup_age;  // 0: none is expected
   std::chrono::seconds seal_every;
   bool production = false;
+  CoverSources cover;
 };
 
 ConcernReaderActor::behavior_type pg_concern_reader(const DatabaseUrl& url, const ConcernLimits& limits);

@@ -1,6 +1,6 @@
 // The daily report of payments: made of the recorded settlements and entries, or kept since the day ended.
 #pragma once
-#include "messages/daily.hpp"
+#include "messages/books/daily.hpp"
 #include "messages/operating.hpp"
 
 #include <pqxx/transaction_base>

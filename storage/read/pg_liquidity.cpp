@@ -8,13 +8,13 @@ namespace settled {
 namespace {
 constexpr const char* moved_by_hour = R"(
   select account_id, date_bin('1 hour', minute, 'epoch'), least(sum(came_in), $2), least(sum(went_out), $2)
-  from seal_movements where minute >= $1 group by 1, 2)";
+  from (table seal_movements union all table treasury_movements) moved where minute >= $1 group by 1, 2)";
 
 /// Orders that wait without a hold, and the rows of approved files that are not sent. Of a file that has
 /// begun, each operator is taken to have got its share.
 constexpr const char* due_without_hold = R"(
   select credit_account, greatest(release_at, $1), least(sum(amount), $2) from settlement_transactions
-  where status in ('PENDING', 'VALIDATING') group by 1, 2
+  where status in ('PENDING', 'VALIDATING') and (kind <> 'own_transfer' or status = 'PENDING') group by 1, 2
   union all
   select a.id, greatest((j.choices::json ->> 'pay_at')::timestamptz, $1), div(t.amount * greatest(row_count - last_row, 0), row_count)
   from bulk_jobs j, json_to_recordset(j.totals::json) t(operator text, amount numeric), lateral (
@@ -29,7 +29,8 @@ LiquidityFound read_liquidity(pqxx::transaction_base& tx, const ReadLiquidity& q
                       .c_str());
   std::map<std::string, LiquidityFacts> by_id;
   for (const auto& row :
-       tx.exec("select " + account_columns + " from accounts where kind = 'nostro' and status = 'open'")) {
+       tx.exec("select " + account_columns +
+               " from accounts where (kind = 'nostro' or kind = 'treasury') and status = 'open'")) {
     const Account account = account_from_row(row);
     by_id[to_string(account.id.uuid)] = {.account = account,
                                          .known_from = q.now,

@@ -49,7 +49,9 @@ std::string payments_of_participants(TimeRange time) {
 
 /// The columns that `figures_from` reads, after the currency and one more.
 std::string figure_columns() {
-  const auto forward = [](const FlowRow& row) { return !row.gives_back && row.kind != OrderKind::reversal; };
+  const auto forward = [](const FlowRow& row) {
+    return !row.gives_back && row.kind != OrderKind::reversal && row.kind != OrderKind::own_transfer;
+  };
   // Of a payment with two legs, the one that arrives is counted, with the fee that was taken out of it.
   const auto arrived = "outcome = 'completed' and " + flow_where([&](const FlowRow& row) {
                          return forward(row) && row.transit != ViaTransit::in;

@@ -20,7 +20,8 @@ constexpr const char* facts_of_payments = R"(
     union all
       -- Debits that people have booked by themselves: one of another amount, and that of a payment which a restored backup had
       -- lost. If that was sent again to another bank, no line of its own account shows the debit.
-      select told.kind, told.channel, told.amount, '', '', b.code, true, told.journal, a.id, j.at, 0
+      select told.kind, told.channel, told.amount, '', '', b.code, true, told.journal,
+             case when j.idem_key like 'owner of %' then j.account_id else a.id end, j.at, 0
       from (select b.id, b.item, b.posting, b.account_id, 'set_aside', '' from unknown_references u
             join breaks b on b.kind = 'unknown_to_us' and b.state = 'closed' and b.posting < 0 and left(b.reference, 16) = u.reference
                          and (b.settlement_id is null or b.account_id <> s.credit_account)

@@ -68,10 +68,11 @@ std::string ended_after(pqxx::transaction_base& tx, const KeptUntil& kept, const
                      older, id_at(time.to + 1'000), events, time.has(column));
 }
 
-std::string nostros_of(const std::string& seals) {
-  return "(select b.* from seal_balances b join accounts a on a.id = b.account_id where a.kind = 'nostro' "
-         "and " +
-         seals + " offset 0)";
+std::string spans_of(const char* kind, const std::string& seals) {
+  return fmt::format(
+      "(select b.* from seal_balances b join accounts a on a.id = b.account_id where a.kind = '{}' and {} "
+      "offset 0)",
+      kind, seals);
 }
 
 std::string groups_that_differ(const char* keys, const char* values, const std::string& counted,
@@ -171,8 +172,10 @@ void keep_sums_of_period(pqxx::transaction_base& tx, int number, const std::stri
       "seq <= (select last_seq from seals where number = {0})",
       number);
   keep_sums(tx, ended.empty() ? ended_by(events) : ended);
-  tx.exec0(fmt::format("insert into seal_movements select {}, * from ({}) sums", number,
-                       movements_by_minute(nostros_of("seal = " + std::to_string(number)))));
+  for (const auto& [table, kind] :
+       {std::pair("seal_movements", "nostro"), {"treasury_movements", "treasury"}})
+    tx.exec0(fmt::format("insert into {} select {}, * from ({}) sums", table, number,
+                         movements_by_minute(spans_of(kind, "seal = " + std::to_string(number)))));
 }
 
 std::string wrong_kept_sums() {
@@ -195,7 +198,7 @@ std::string wrong_day_sums() {
 std::string wrong_kept_movements() {
   return groups_that_differ(
       "minute, account_id", "max(last_version), sum(came_in), sum(went_out), sum(other)",
-      movements_by_minute(nostros_of(fmt::format("seal <= (select number {})", newest_seal))),
+      movements_by_minute(spans_of("nostro", fmt::format("seal <= (select number {})", newest_seal))),
       "seal_movements where seal > all(select seal from archive_end)");
 }
 }  // namespace settled

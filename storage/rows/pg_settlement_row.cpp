@@ -99,7 +99,7 @@ constexpr PgColumn<S> own_account_column{
     "own_account", PgArray::Of::uuid,
     [](PgArray& values, const S& s) { values.uuid_or_null(named_account(s.order).uuid); },
     [](S& s, PgText text) {
-      if (text) (collects(s.order) ? s.order.payee : s.order.payer).account = {uuid_from(*text).value()};
+      if (text) named_side(s.order).account = {uuid_from(*text).value()};
     }};
 
 /// It follows from the flow, and is written for those who read the table.

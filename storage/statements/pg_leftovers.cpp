@@ -3,6 +3,7 @@
 #include "domain/reconciliation/repeats.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/payer_charge.hpp"
+#include "storage/books/pg_own_transfers.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_search_index.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -146,6 +147,25 @@ void read_suspense(StatementWork& work, const std::string& account, Leftovers& l
       left.has_gap_in_suspense = true;
     else
       left.debits_in_suspense.push_back({number_in(row[1]), row[2].as<bool>()});
+}
+
+/// Finds the charges that are within a tenth of a stranger's credit of the two months before.
+void doubt_charges(StatementWork& work, const std::string& account, Leftovers& left) {
+  const auto first = std::ranges::find_if(left.items, &LeftItem::charge);
+  if (first == left.items.end()) return;
+  std::set<std::int64_t> credits;
+  for (const auto& row : work.run(R"(
+         select distinct l.minor from bank_statements s join bank_statement_lines l on l.id between s.first_line and s.last_line
+         where s.account_id = $1 and l.minor > 0 and not l.ours and s.last_day + 62 >= )" +
+                                      date_of("$2"),
+                                  account, first->day))
+    credits.insert(number_in(row[0]));
+  for (LeftItem& charge : left.items) {
+    if (!charge.charge) continue;
+    const auto size = -charge.line_amount;
+    if (credits.lower_bound(size - size / 10) != credits.upper_bound(size + size / 9))
+      charge.is_like_a_credit = true;
+  }
 }
 
 Beneficiary beneficiary_of(StatementWork& work, const Account& ours, const ReconciliationRule& rule,
@@ -383,8 +403,12 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
       line.beneficiary = beneficiary_of(work, account, rule, line, named);
     else if (named && rule.distrusts_uploads)
       line.undoes_funding_of = account_of_undone_credit(work, account, line, named);
+    line.is_like_a_credit = rule.distrusts_uploads && (named || line.reversal);
   }
-  if (rule.distrusts_uploads) read_suspense(work, id, left);
+  if (rule.distrusts_uploads) {
+    read_suspense(work, id, left);
+    doubt_charges(work, id, left);
+  }
   split_sums(work, id, ids, left);
   dispute_returned_payments(work, id, left);
   std::erase_if(left.items, [&](const LeftItem& item) { return early.contains(item.name); });
@@ -449,5 +473,10 @@ void describe_leftovers(StatementWork& work, const Account& account, const Recon
        work.run("select id from accounts where kind = 'clearing' and bank = '' and currency = $1",
                 std::string(account.currency.code())))
     left.clearing = {uuid_in(row[0])};
+  for (const auto& row : work.run("select id from accounts where kind = 'cost' and name = 'cost' and bank = "
+                                  "'' and currency = $1 order by id limit 1",
+                                  std::string(account.currency.code())))
+    left.cost = {uuid_in(row[0])};
+  compare_own_transfers(work.transaction(), account.id, left);
 }
 }  // namespace settled

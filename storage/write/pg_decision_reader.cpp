@@ -4,6 +4,7 @@
 #include "domain/rules/rule_records.hpp"
 #include "domain/written/written_amount.hpp"
 #include "ledger/state/breaks.hpp"
+#include "storage/books/pg_suspense.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_facts.hpp"
@@ -164,18 +165,8 @@ std::vector<UnnamedCredit> read_unnamed_credits(pqxx::transaction_base& tx, cons
 }
 
 std::optional<SuspenseItem> read_suspense_item(pqxx::transaction_base& tx, BreakId closed) {
-  // The debit of a lost payment has its owner once that payment is charged. A booking whose file was taken
-  // back has a break that takes it out of suspense again.
-  constexpr const char* still_there = R"(where id = $1 and in_suspense <> 0 and case
-      when kind = 'unknown_to_us' and posting < 0 and left(reference, 16) in (select reference from unknown_references)
-      then left(reference, 16) not in (select left(reference, 16) from settlement_transactions
-                                       where status = 'COMPLETED' and left(reference, 16) in (table unknown_references))
-      else settlement_id is not null or not exists (
-        select from breaks back join ledger_entries e on e.account_id = back.account_id and e.version = substring(back.item from '^entry (\d+)')::bigint
-        join journal_entries j on j.id = e.journal_id
-        where back.account_id = breaks.account_id and (back.state = 'open' or back.in_suspense <> 0)
-          and j.caller = 'settled' and j.idem_key = breaks.item || ' of ' || type_id('brk', breaks.id)) end)";
-  const auto rows = tx.exec_params(std::string(select_breaks) + still_there, to_string(closed.uuid));
+  const auto rows = tx.exec_params(std::string(select_breaks) + "where id = $1 and " + is_still_in_suspense,
+                                   to_string(closed.uuid));
   if (rows.empty()) return std::nullopt;
   constexpr const char* credits = R"(
       select coalesce(sum(back.posting), 0) from breaks join breaks back using (settlement_id)

@@ -2,6 +2,7 @@
 
 #include "domain/rules/rule_records.hpp"
 #include "ledger/state/event_chain.hpp"
+#include "storage/books/pg_own_transfers.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/rows/pg_facts.hpp"
@@ -108,9 +109,10 @@ void note_return(pqxx::transaction_base& tx, const Settlement& s) {
   ensure(changed.affected_rows() == 1, "what comes back was paid");
 }
 
-void take_out_of_suspense(pqxx::transaction_base& tx, BreakId closed) {
-  const auto taken = tx.exec_params("update breaks set in_suspense = 0 where id = $1 and in_suspense <> 0",
-                                    to_string(closed.uuid));
+void take_out_of_suspense(pqxx::transaction_base& tx, BreakId closed, Micros at) {
+  const auto taken = tx.exec_params("update breaks set in_suspense = 0, cleared_at = " + time_param(2) +
+                                        " where id = $1 and in_suspense <> 0",
+                                    to_string(closed.uuid), at);
   ensure(taken.affected_rows() == 1, "an item leaves suspense once");
 }
 
@@ -202,7 +204,8 @@ bool has_decisions(const LedgerBatch& b) {
            b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.returned.empty() &&
            b.nettings.empty() && b.netted.empty() && b.records.empty() && b.incidents.empty() &&
            b.daily_sums.empty() && b.facts.empty() && b.stopped.empty() && b.refused_slices.empty() &&
-           b.out_of_suspense.empty());
+           b.out_of_suspense.empty() && b.own_transfers.empty() && b.own_transfer_ends.empty() &&
+           b.manual_lines.empty());
 }
 
 void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
@@ -217,9 +220,10 @@ void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
   for (const FactRow& row : batch.facts) insert_fact(tx, row.settlement, row.fact);
   for (const StoppedRow& row : batch.stopped) note_stop(tx, row);
   for (const RefusedSliceRow& row : batch.refused_slices) note_refusal(tx, row);
-  for (const BreakId closed : batch.out_of_suspense) take_out_of_suspense(tx, closed);
+  for (const BreakId closed : batch.out_of_suspense) take_out_of_suspense(tx, closed, batch.events.back().at);
   for (const NettingRow& n : batch.nettings) insert_netting(tx, n);
   change_netted(tx, batch.netted);
+  write_own_books(tx, batch);
   for (const Record& record : batch.records) insert_record(tx, record);
   for (const auto& [id, incident] : batch.incidents) write_incident(tx, incident);
   for (const auto& [key, sum] : batch.daily_sums) write_daily_sum(tx, sum);

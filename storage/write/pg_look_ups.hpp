@@ -2,6 +2,11 @@
 // sessions.
 #pragma once
 #include "ledger/commit/ledger_store.hpp"
+#include "storage/books/pg_cover.hpp"
+#include "storage/books/pg_day_sums.hpp"
+#include "storage/books/pg_journal.hpp"
+#include "storage/books/pg_own_transfers.hpp"
+#include "storage/books/pg_suspense.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_undecided.hpp"
@@ -49,6 +54,25 @@ class PgLookUps : public LedgerStore {
 
   void bring_up_to_date(AfterRestore& known) override {
     look_up([&](pqxx::transaction_base& tx) { return read_after_restore(tx, known), true; });
+  }
+
+  TreasuryFacts treasury_facts(const SettlementOrder& transfer, const Records& records, Micros now) override {
+    return look_up(
+        [&](pqxx::transaction_base& tx) { return CoverReader(tx, records, now).treasury_facts(transfer); });
+  }
+  std::vector<OwnTransfer> own_transfers(SettlementId id) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_own_transfers(tx, id); });
+  }
+  std::int64_t suspense_rest(Currency currency) override {
+    for (const auto& item : look_up(read_suspense_items).items)
+      if (!item.id && item.amount.currency == currency) return item.amount.minor;
+    return 0;
+  }
+  SettlementId payment_like(AccountId payer, std::int64_t amount) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_payment_like(tx, payer, amount); });
+  }
+  std::string figures_until(Date last) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_figures(tx, last); });
   }
 
   std::vector<RiskPair> find_new_pairs(std::span<const RiskPair> pairs) override {

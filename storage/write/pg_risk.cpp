@@ -43,7 +43,10 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
          to_string(since) +
          R"(' and s.parent is null and coalesce(s.payout, s.id) = s.id and s.opened_as <> 'FAILED'
       and )" +
-         flow_where([](const FlowRow& row) { return row.carrier != Carrier::banks; }) + R"(
+         flow_where([](const FlowRow& row) {
+           return row.carrier != Carrier::banks && row.kind != OrderKind::own_transfer;
+         }) +
+         R"(
     order by s.id desc limit )" +
          std::to_string(RiskBook::payments_max);
 }

@@ -9,6 +9,8 @@ using namespace settled;
 namespace {
 const Micros first_monday = time_from("2026-11-02").value();
 
+Micros morning_of(int day) { return first_monday + day * one_day + 8 * one_hour; }
+
 /// Monday to Friday, from 08:00 to 15:00.
 std::vector<WindowAnswer> sessions_after(Micros now) {
   std::vector<WindowAnswer> all;
@@ -43,15 +45,40 @@ class GeneratedFloat {
     facts_.account.balance = std::llround(need * std::uniform_real_distribution(0.5, 2.0)(chance_));
     Period period;
     for (Micros at = from; at < to; at += step) {
-      if (at % one_day == 0)
-        mood_ = std::lognormal_distribution(0.0, 0.2)(chance_) * (at / one_day % 30 < 2 ? 1.6 : 1);
-      facts_.known_until = at - one_hour / 2;
+      begin_step(at);
       if (period.warned_at == 0 && period.dry_at == 0)
         if (const auto seen = foresee(facts_, sessions_after(at), at); seen.urgent) period.warned_at = at;
       pass(at);
       if (period.dry_at == 0 && facts_.account.balance < 0) period.dry_at = at;
     }
     return period;
+  }
+
+  /// The treasurer signs each proposed refill while the banks are open, and it arrives two hours later.
+  void live_on_refills(Micros from, Micros to) {
+    std::optional<LiquidityFacts::Due> under_way;
+    for (Micros at = from; at < to; at += step) {
+      begin_step(at);
+      if (under_way && under_way->at <= at) facts_.account.balance += std::exchange(under_way, {})->amount;
+      const auto sessions = sessions_after(at);
+      if (const auto refill = under_way ? 0 : foresee(facts_, sessions, at).refill; refill > 0)
+        under_way = {std::max(at, sessions.front().opens_at * one_second) + 2 * one_hour, refill};
+      pass(at);
+    }
+  }
+
+  void live_on_guesses(int first_day, int end_day) {
+    for (int day = first_day; day < end_day; ++day)
+      if (day % 7 < 5) live(morning_of(day), morning_of(day + (day % 7 == 4 ? 3 : 1)));
+  }
+
+  struct Cost {
+    double dry_hours = 0, idle_money = 0;
+  };
+  /// Adds what has come together since the last call.
+  void add_cost_to(Cost& all) {
+    all = {all.dry_hours + cost_.dry_hours, all.idle_money + cost_.idle_money};
+    cost_ = {};
   }
 
  private:
@@ -72,14 +99,25 @@ class GeneratedFloat {
     return std::llround(sum);
   }
 
+  void begin_step(Micros at) {
+    if (at % one_day == 0)
+      mood_ = std::lognormal_distribution(0.0, 0.2)(chance_) * (at / one_day % 30 < 2 ? 1.6 : 1);
+    facts_.known_until = at - one_hour / 2;
+  }
+
   void pass(Micros at) {
     const double usual = usual_at(at) * mood_ * step / one_hour;
     const auto in = sum_of(usual * coming_in), out = sum_of(usual);
     auto& hour = facts_.hours[at / one_hour * one_hour];
     hour = {hour.came_in + in, hour.went_out + out};
     facts_.account.balance += in - out;
+    if (facts_.account.balance < 0)
+      cost_.dry_hours += 0.5;
+    else
+      cost_.idle_money += static_cast<double>(facts_.account.balance);
   }
 
+  Cost cost_;
   std::mt19937 chance_;
   double payments_, mood_ = 1;
   LiquidityFacts facts_{.account = {}, .known_from = first_monday};
@@ -144,6 +182,26 @@ BOOST_AUTO_TEST_CASE(on_generated_weeks_nine_in_ten_shortfalls_are_foreseen_and_
   BOOST_TEST(shortfalls > 200);
   BOOST_TEST(10 * foreseen >= 9 * shortfalls);
   BOOST_TEST(10 * false_warnings <= warnings);
+}
+
+BOOST_AUTO_TEST_CASE(on_generated_weeks_refills_leave_a_fifth_of_the_dry_hours_with_little_more_idle_money) {
+  constexpr int learnt = liquidity_weeks * 7, end = 12 * 7;
+  GeneratedFloat::Cost learning, guessed, refilled;
+  for (unsigned seed = 101; seed <= 124; ++seed) {  // the margins were tuned on 1 to 24
+    GeneratedFloat account(seed);
+    account.live_on_guesses(0, learnt);
+    account.add_cost_to(learning);
+    GeneratedFloat twin = account;
+    account.live_on_guesses(learnt, end);
+    account.add_cost_to(guessed);
+    twin.live_on_refills(morning_of(learnt), morning_of(end));
+    twin.add_cost_to(refilled);
+  }
+  BOOST_TEST_MESSAGE(refilled.dry_hours << " dry hours for " << guessed.dry_hours << ", with "
+                                        << refilled.idle_money / guessed.idle_money << " of the idle money");
+  BOOST_TEST(guessed.dry_hours > 1'000);
+  BOOST_TEST(5 * refilled.dry_hours <= guessed.dry_hours);
+  BOOST_TEST(refilled.idle_money <= 1.5 * guessed.idle_money);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -426,6 +426,10 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [](const ScreenAgain&) { return Count{}; },
       [](const RevokeStolenKey&) { return KeyRevoked{}; },
       [](const ReadOwnApprovals&) { return OwnApprovals{}; },
+      [](const ProposeEntry&) { return EntryProposed{}; },
+      [](const ConfirmArrival&) { return RecordsFound{}; },
+      [](const BookArrivals&) { return Count{}; },
+      [](const FollowOwnTransfers&) { return UnderWay{}; },
       [](const ReadInFlight&) { return InFlight{}; }};
 }
 

@@ -73,6 +73,16 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
     {"remedy_funded_by_hand",
      "The statement of this clearing account lists it. Book each arrival to clearing.",
      "Le relevé de ce compte de compensation le détaille. Imputez chaque arrivée sur clearing."},
+    {"concern_shortfall", "Customers' money is not covered", "Les fonds des clients ne sont pas couverts"},
+    {"remedy_shortfall",
+     "Find the cause with settlectl cover, and move the sum to a safeguarding account today.",
+     "Cherchez la cause avec settlectl cover, et virez la somme aujourd'hui sur un compte de cantonnement."},
+    {"concern_no_cover", "The cover is not proved", "La couverture n'est pas prouvée"},
+    {"remedy_no_cover",
+     "Mark the safeguarding accounts, and import and accept their statements. settlectl cover names what is "
+     "missing.",
+     "Désignez les comptes de cantonnement, puis importez et acceptez leurs relevés. settlectl cover nomme "
+     "ce qui manque."},
     {"concern_no_statement", "An account has no recent accepted statement",
      "Un compte n'a pas de relevé accepté récent"},
     {"remedy_no_statement", "Fetch one, or import and accept it.",

@@ -147,6 +147,7 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"kind_collection", "money collected", "encaissement"},
     {"kind_payout", "money paid out", "décaissement"},
     {"kind_reversal", "sent back to the payer", "renvoyé au payeur"},
+    {"kind_own_transfer", "own transfer", "virement interne"},
     {"kind_repayment", "refund to the customer", "remboursement au client"},
     {"term_number", "number", "numéro"},
     {"term_success", "success", "réussite"},

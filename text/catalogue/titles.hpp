@@ -10,6 +10,7 @@ inline constexpr auto title_catalogue = std::to_array<Phrase>({
     {"col_last_error", "last error", "dernière erreur"},
     {"col_policy", "policy", "règle"},
     {"col_restarts", "restarts", "redémarrages"},
+    {"col_account", "account", "compte"},
     {"col_amount", "amount", "montant"},
     {"col_approved_by", "approved by", "approuvé par"},
     {"col_asked_for", "asked for", "demande"},

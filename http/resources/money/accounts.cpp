@@ -61,9 +61,7 @@ Task list_of_kind(Call& call, std::string_view fixed_kind) {
   ListAccounts question;
   question.kind = fixed_kind.empty() ? std::string_view((*query)["kind"]) : fixed_kind;
   if (!question.kind.empty() && !account_kind_from(question.kind))
-    call.errors.push_back(
-        not_allowed("kind", question.kind,
-                    verbatim("nostro, vostro, wallet, treasury, fee, suspense, clearing, transit")));
+    call.errors.push_back(not_allowed("kind", question.kind, verbatim(all_account_kinds)));
   question.bank = bank_filter(call, *query, "bank");
   question.phone = phone_filter(call, *query, "msisdn");
   question.currency = currency_filter(call, *query);

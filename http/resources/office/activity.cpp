@@ -1,24 +1,19 @@
 // The one list of payments of all kinds, its export, and the audit log.
 #include "domain/records/json_fields.hpp"
 #include "domain/settlements/payment_legs.hpp"
-#include "formats/sheets/csv.hpp"
-#include "formats/sheets/workbook.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_out.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/office/activity_row.hpp"
 #include "http/resources/resources.hpp"
+#include "http/sheet_answer.hpp"
 #include "http/tasks.hpp"
 #include "text/catalogue/office.hpp"
-
-#include <sstream>
 
 namespace settled {
 namespace {
 constexpr int export_page = 2'000;
-/// A workbook is made in memory. CSV is streamed, and has no limit.
-constexpr std::size_t workbook_rows_max = 50'000;
 
 std::optional<Query> activity_query(Call& call, std::vector<std::string_view> known) {
   known.insert(known.end(),
@@ -52,17 +47,6 @@ Task show_activity(Call& call) {
       say_office("fewer_days"));
 }
 
-std::string as_csv(const CellRows& rows, Lang lang) {
-  std::ostringstream text;
-  CsvWriter csv(text, lang);
-  for (const auto& row : rows) {
-    for (const SheetCell& cell : row)
-      cell.kind == SheetCell::Kind::number ? csv.number(cell.text) : csv.text(cell.text);
-    csv.end_row();
-  }
-  return std::move(text).str();
-}
-
 /// Only one actor at a time has it: the front while a page is read, and then the answer maker.
 struct ActivityExport {
   ListActivity question;
@@ -79,13 +63,7 @@ struct ActivityExport {
     for (ActivityPage& page : std::exchange(pages, {}))
       add_activity_rows(rows, std::exchange(page, {}), viewer);
     const auto name = say_office("export_name").in(viewer.lang);
-    Response response;
-    response.content_type = as_workbook ? workbook_type : "text/csv; charset=utf-8";
-    response.headers.emplace_back("Content-Disposition",
-                                  "attachment; filename=\"" + name + (as_workbook ? ".xlsx\"" : ".csv\""));
-    response.body =
-        as_workbook ? write_workbook(name, rows) : (first ? "\xEF\xBB\xBF" : "") + as_csv(rows, viewer.lang);
-    return response;
+    return as_workbook ? workbook_response(name, rows) : csv_response(name, rows, viewer.lang, first);
   }
 };
 
@@ -96,9 +74,7 @@ Task export_next_page(const std::shared_ptr<ActivityExport>& job) {
       job->question.filters.before = page.next;
       job->pages.push_back(page);
       job->rows_read += page.items.size();
-      if (job->as_workbook && job->rows_read > workbook_rows_max)
-        return t.decline({Errc::invalid_value, "?format", say_office("workbook_too_long", workbook_rows_max),
-                          say_office("csv_or_fewer")});
+      if (job->as_workbook && job->rows_read > workbook_rows_max) return t.decline(workbook_too_long());
       if (page.next && (job->as_workbook || page.items.empty())) return export_next_page(job)(context, asker);
       const auto rest = page.next ? t.continued(context, export_next_page(job)) : nullptr;
       context.answer_later(asker, [=](PendingRequest& one) {
@@ -156,11 +132,7 @@ Response audit_as_csv(const EventPage& page, bool first, Lang lang) {
                     {one.about},
                     {one.payload}});
   }
-  Response response;
-  response.content_type = "text/csv; charset=utf-8";
-  response.headers.emplace_back("Content-Disposition", R"(attachment; filename="audit.csv")");
-  response.body = (first ? "\xEF\xBB\xBF" : "") + as_csv(rows, lang);
-  return response;
+  return csv_response("audit", rows, lang, first);
 }
 
 Task export_audit_page(const ListAudit& question, Lang lang) {

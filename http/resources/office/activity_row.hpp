@@ -7,8 +7,6 @@
 
 namespace settled {
 
-using CellRows = std::vector<std::vector<SheetCell>>;
-
 void activity_shape(Shape out, const ActivityItem& item, const ActivityPage& page, const Viewer& viewer);
 std::vector<SheetCell> activity_titles(Lang lang);
 void add_activity_rows(CellRows& rows, const ActivityPage& page, const Viewer& viewer);

@@ -29,6 +29,9 @@ void outlook_shape(Shape out, const LiquidityOutlook& outlook) {
   out.amount("to_add", outlook.to_add, currency, {"So that the money lasts to the end of this outlook."});
   out.time("add_by", outlook.add_by,
            {"The last moment before runs_dry_at at which the banks are open, or now."});
+  out.amount("refill", outlook.refill, currency,
+             {"The own transfer to make now, with a margin for a busy day. 0: none is needed yet."});
+  out.time("refill_by", outlook.refill_by, {"Its last moment."});
   out.list("expected", outlook.expected,
            [&](const auto& point) {
              out.named("BalanceAt");
@@ -46,10 +49,7 @@ Task show_liquidity(Call& call) {
     std::ranges::stable_sort(all, {}, [](const LiquidityOutlook& one) {
       return std::tuple(!one.urgent, one.add_by == 0, one.add_by);
     });
-    const auto first = std::clamp<std::int64_t>(skipped, 0, std::ssize(all)),
-               end = std::min<std::int64_t>(first + limit, std::ssize(all));
-    answer_page(asker, std::span(all.begin() + first, all.begin() + end), end < std::ssize(all) ? end : 0,
-                outlook_shape);
+    answer_part(asker, all, skipped, limit, outlook_shape);
   };
   return [answer, now = call.now](FrontContext context, const PendingPtr& asker) {
     const auto with_facts = [=](PendingRequest&, const LiquidityFound& found) {
@@ -67,13 +67,14 @@ Task show_liquidity(Call& call) {
 }  // namespace
 
 Resource liquidity_resource() {
-  return {.shapes = {described<outlook_shape>},
-          .routes = {{.method = "GET",
-                      .pattern = "/api/v1/liquidity",
-                      .summary = "When each nostro and float will run dry, the most urgent first",
-                      .needs = house_only(Scope::accounts_read),
-                      .answer = "[Liquidity]",
-                      .refusals = {Errc::search_too_long},
-                      .read = show_liquidity}}};
+  return {
+      .shapes = {described<outlook_shape>},
+      .routes = {{.method = "GET",
+                  .pattern = "/api/v1/liquidity",
+                  .summary = "When each account at a bank or an operator will run dry, the most urgent first",
+                  .needs = house_only(Scope::accounts_read),
+                  .answer = "[Liquidity]",
+                  .refusals = {Errc::search_too_long},
+                  .read = show_liquidity}}};
 }
 }  // namespace settled

@@ -6,6 +6,7 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/operating/work_lists.hpp"
+#include "http/resources/reconciliation/compare_again.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
 #include "text/catalogue/controls.hpp"
@@ -143,11 +144,15 @@ Task ask_approval(Call& call, ApproveAction approval) {
   approval.caller = call.acting();
   approval.digest = *digest;
   // The intake passes it on to the ledger and wakes the settlement.
-  return ask<ActionAnswered>(&FrontActors::intake, std::move(approval),
-                             [](PendingRequest& asker, const ActionAnswered& answered) {
-                               if (refused(asker, answered.refusal)) return;
-                               answer_with(asker, 200, approved_shape, answered, asker.viewer);
-                             });
+  return [approval](FrontContext context, const PendingPtr& pending) {
+    context.ask<ActionAnswered>(&FrontActors::intake, approval, pending,
+                                [context](PendingRequest& asker, const ActionAnswered& answered) {
+                                  if (refused(asker, answered.refusal)) return;
+                                  // The statements may show it already.
+                                  if (is_own_transfer(answered.settlement->order)) compare_soon(context);
+                                  answer_with(asker, 200, approved_shape, answered, asker.viewer);
+                                });
+  };
 }
 
 Task approve_action(Call& call) {

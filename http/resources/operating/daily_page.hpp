@@ -1,6 +1,6 @@
 // The daily report as a file for spreadsheets, and as a page to print.
 #pragma once
-#include "messages/daily.hpp"
+#include "messages/books/daily.hpp"
 #include "text/text.hpp"
 
 #include <string>

@@ -27,7 +27,8 @@ void daily_report_shape(Shape out, const ReadDay& day, const DayReport& report) 
   out.list("payments", report.payments, [&](const auto& one) {
     out.text_or_null("operator", one.at,
                      {"The operator or bank that has our money; null: the money stayed in our ledger."});
-    out.text("kind", one.kind, {.one_of = "settlement|transfer|refund|collection|payout|reversal|repayment"});
+    out.text("kind", one.kind,
+             {.one_of = "settlement|transfer|refund|collection|payout|reversal|repayment|own_transfer"});
     out.text(
         "state", one.state,
         {.says = "RETURNED and COMPENSATED: what payers got back on this day; a compensation has negative "

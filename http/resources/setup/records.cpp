@@ -319,7 +319,7 @@ Task approve_record(Call& call) {
   if (kind == hand_match_type.name)
     return ask_change(call.now, &FrontActors::reconciler, *std::move(decision), &FrontLimits::statement_max);
   if (kind == statement_acceptance_type.name || kind == statement_retraction_type.name ||
-      kind == break_closing_type.name)
+      kind == break_closing_type.name || kind == journal_entry_type.name || kind == own_arrival_type.name)
     return approve_and_compare(call, *decision);
   return ask_decision(call.now, *std::move(decision));
 }
@@ -353,9 +353,9 @@ Task withdraw_proposal(Call& call) {
 }
 
 const std::vector<Errc> decision_refusals{
-    Errc::not_found,        Errc::already_resolved,   Errc::same_person,
-    Errc::digest_mismatch,  Errc::illegal_transition, Errc::insufficient_funds,
-    Errc::reference_exists, Errc::hub_mismatch,       Errc::connector_in_use};
+    Errc::not_found,          Errc::already_resolved,   Errc::same_person,      Errc::digest_mismatch,
+    Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists, Errc::hub_mismatch,
+    Errc::connector_in_use,   Errc::period_closed};
 }  // namespace
 
 void answer_changed_record(PendingRequest& asker, const Records& records, std::string_view kind,

@@ -1,6 +1,6 @@
 // What actors/scheduler asks storage/check/pg_books_checker to do.
 #pragma once
-#include "messages/daily.hpp"
+#include "messages/books/daily.hpp"
 #include "messages/operating.hpp"
 
 #include <caf/typed_actor.hpp>

@@ -1,0 +1,124 @@
+#include "actors/treasurer.hpp"
+
+#include "domain/books/own_account.hpp"
+#include "domain/settlements/holds.hpp"
+#include "text/catalogue/house/books.hpp"
+
+#include <caf/scoped_actor.hpp>
+#include <caf/send.hpp>
+#include <caf/typed_event_based_actor.hpp>
+
+namespace settled {
+namespace {
+class TreasuryRound {
+ public:
+  TreasuryRound(caf::actor_system& system, const TreasurerSettings& settings)
+      : settings_(settings), asker_(system) {}
+
+  HistoryDone run() {
+    for (const OwnTransfer& transfer : ask<UnderWay>(settings_.ledger, FollowOwnTransfers{}).transfers)
+      follow(transfer);
+    if (records_->names(own_account_type.name).empty() && !last_closing(*records_))
+      return {true, say_books("job_proofs", 0)};
+
+    const auto facts = ask<LiquidityFound>(settings_.reader, ReadLiquidity{now_});
+    outlooks_ = foresee_all(facts, ask<SessionsFound>(settings_.intake, sessions_for(facts)), now_);
+    for (const LiquidityOutlook& outlook : outlooks_) {
+      const OwnAccount own = own_account_at(*records_, outlook.account.id, now_);
+      if (own.safeguarding) ask_for_balance(outlook.account);
+      if (own.refill_from && outlook.refill > 0 && !awaiting_.contains(outlook.account.id))
+        propose_refill(outlook, own.refill_from);
+    }
+    const auto proofs = ask<HistoryDone>(settings_.bookkeeper, KeepProofs{});
+    return {proofs.ok && trouble_.empty(), and_also(trouble_, proofs.result)};
+  }
+
+ private:
+  template <class Answer, class Whom, class Question>
+  Answer ask(const Whom& whom, Question question) {
+    std::optional<Answer> answer;
+    std::string failure;
+    asker_->request(whom, std::chrono::minutes(1), std::move(question))
+        .receive([&](Answer& given) { answer = std::move(given); },
+                 [&](const caf::error& why) { failure = asker_->system().render(why); });
+    if (!answer) throw std::runtime_error(failure);
+    return std::move(*answer);
+  }
+
+  void follow(const OwnTransfer& transfer) {
+    const Settlement& s = transfer.settlement;
+    // Its lines may have come before the word of the bank that pays.
+    if (transfer.awaits_arrival() && now_ - s.finalized_at < one_hour)
+      for (const AccountId account : {transfer.from(), transfer.to()})
+        caf::anon_send(settings_.reconciler, Reconcile{.account = account});
+    const bool is_outdated =
+        transfer.terms.needed_by != 0 && s.waiting == Waiting::compliance && now_ - s.created_at > one_day;
+    if (is_outdated)
+      ask<ActionAnswered>(settings_.intake, CancelSettlement{std::string(runtime_client), s.id,
+                                                             "nobody has signed it for a day"});
+    else
+      awaiting_.insert(transfer.to());
+  }
+
+  void ask_for_balance(const Account& account) {
+    const auto is_there = [&](const LiquidityOutlook& one) {
+      return one.account.bank == account.bank && one.account.currency == account.currency;
+    };
+    const auto source = settings_.balance_source(account.bank);
+    // Its answer does not say which of several accounts it is about.
+    if (!source || std::ranges::count_if(outlooks_, is_there) > 1) return;
+    if (auto said = source->balance(account.currency))
+      ask<HistoryDone>(settings_.bookkeeper, KeepBalance{account.id, said->minor, std::move(said->answer)});
+    else if (said.refusal().code != Errc::currency_mismatch)  // then only a statement can show this account
+      trouble_ = and_also(trouble_, said.refusal().detail);
+  }
+
+  /// People or a bank have said no to one within the last hours.
+  bool was_turned_down(AccountId account) {
+    const auto page = ask<OwnTransferPage>(settings_.bookkeeper, ListOwnTransfers{.account = account});
+    return std::ranges::any_of(page.items, [&](const OwnTransfer& one) {
+      return one.to() == account && one.terms.needed_by != 0 && one.committed() == 0 &&
+             now_ - one.settlement->created_at < 4 * one_hour;
+    });
+  }
+
+  void propose_refill(const LiquidityOutlook& outlook, AccountId from) {
+    const Account& to = outlook.account;
+    if (was_turned_down(to.id)) return;
+    const auto source =
+        std::ranges::find(outlooks_, from, [](const LiquidityOutlook& one) { return one.account.id; });
+    const auto free = source == outlooks_.end() ? 0 : available(source->account) - source->queued;
+    SettlementOrder order = own_transfer_order(
+        from, to.id, {free > 0 ? std::min(free, outlook.refill) : outlook.refill, to.currency});
+    order.own = {OwnType::refill, outlook.refill_by};
+    order.allow_repeat = true;
+    const NewSettlement refill{.idempotency_key = "refill " + to.id.text() + ' ' + rfc3339(now_),
+                               .order = std::move(order),
+                               .trace_id = {}};
+    const auto result =
+        ask<Submissions>(settings_.intake, SubmitSettlements{std::string(runtime_client), {refill}})
+            .results.at(0);
+    if (result.kind == Submission::Kind::refused)
+      trouble_ = and_also(trouble_, say_books("no_refill", to.id.text(), result.refusal.detail));
+  }
+
+  const TreasurerSettings& settings_;
+  caf::scoped_actor asker_;
+  const std::shared_ptr<const Records> records_ = settings_.records();
+  const Micros now_ = settings_.clock();
+  std::vector<LiquidityOutlook> outlooks_;
+  std::set<AccountId> awaiting_;  // a transfer to them is under way
+  Text trouble_;
+};
+}  // namespace
+
+TreasurerActor::behavior_type treasurer(TreasurerActor::pointer self, const TreasurerSettings& settings) {
+  return {[self, settings](const LookAfterTreasury&) -> caf::result<HistoryDone> {
+    try {
+      return TreasuryRound(self->system(), settings).run();
+    } catch (const std::exception& e) {
+      return caf::make_error(caf::sec::runtime_error, e.what());
+    }
+  }};
+}
+}  // namespace settled

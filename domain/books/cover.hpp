@@ -1,0 +1,84 @@
+// The cover of a currency at the end of a day: what we owe customers, against what banks and operators say
+// that they hold for them. Our own figure for an account is no evidence, so it appears nowhere.
+#pragma once
+#include "domain/books/own_transfer.hpp"
+#include "domain/books/trial_balance.hpp"
+
+#include <functional>
+
+namespace settled {
+
+/// What a bank or an operator has said of a safeguarding account.
+struct StatedBalance {
+  Account account = {};
+  std::optional<Total> balance = {};  // nothing: its statement is missing
+  std::string statement = {};         // the id of its file; empty: the operator's API has answered
+  std::string sha256 = {};            // of that file or answer
+  Micros stated_at = 0;               // when we got it
+};
+
+enum class CoverState : std::uint8_t { covered, shortfall, missing };
+std::string_view to_string(CoverState state);
+
+struct Cover {
+  /// An own transfer that counts.
+  struct InTransit {
+    SettlementId transfer = {};
+    std::int64_t amount = 0;
+    Date debited = {};
+  };
+  Currency currency = {};
+  Date day = {};
+  // What we owe. One customer's overdraft does not lower it.
+  Total wallets = 0, vostros = 0, payments_in_transit = 0, suspense = 0;
+  std::vector<StatedBalance> accounts = {};
+  int transit_days = 0;
+  std::vector<InTransit> in_transit = {};
+
+  Total owed() const { return wallets + vostros + payments_in_transit + suspense; }
+  /// As far as it is known.
+  Total held() const;
+  Total surplus() const { return held() - owed(); }
+  CoverState state() const;
+  /// Null: it is no safeguarding account.
+  const StatedBalance* stated(AccountId account) const;
+
+  /// `unclaimed`: the credits in suspense. A loss there does not make up for them.
+  void count_debts(const DaySums& sums, Total unclaimed);
+  /// True if one statement has shown its debit, and the other one could show its credit and does not.
+  bool may_count(const OwnTransfer& transfer) const;
+  /// `unexplained`: open credits on its two accounts. They may be its arrival or its return, which a balance
+  /// has already.
+  void count_in_transit(const OwnTransfer& transfer, Total unexplained);
+};
+
+/// Whether the banks of a currency work on a day.
+using IsBusinessDay = std::function<bool(const Records&, Currency, Date)>;
+
+/// Older statements say too little to let money leave the safeguarding accounts.
+inline constexpr std::chrono::days cover_age_max{5};
+
+/// What the database knows that bears on a new own transfer.
+struct TreasuryFacts {
+  std::vector<OwnTransfer> transfers = {};  // of the last weeks, under way, or with its reference
+  std::optional<Cover> proved = {};         // the newest one that lacks no statement
+  Total swept = 0;                          // fees, ever
+  Total unclaimed = 0;                      // credits in suspense
+  Total unshown = 0;  // what people have put on safeguarding accounts by hand, and no statement shows
+};
+
+/// An entry of the clearing account, which every funding by hand passes.
+struct ClearingEntry {
+  enum class Of : std::uint8_t { customer, bank_account, booking };
+  Of of = Of::booking;
+  JournalId journal = {};
+  AccountId account = {};
+  std::int64_t amount = 0;  // a debit is positive
+  std::string reference = {};
+  Micros at = 0;
+  bool shown = false;  // of a bank account: a statement has it
+};
+/// The fundings, or their rests, for which no statement shows money. Both lists have the oldest first.
+std::vector<ClearingEntry> fundings_without_money(std::vector<ClearingEntry> entries);
+
+}  // namespace settled

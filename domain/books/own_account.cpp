@@ -1,0 +1,87 @@
+#include "domain/books/own_account.hpp"
+
+#include "domain/bank.hpp"
+#include "domain/input.hpp"
+#include "domain/records/json_fields.hpp"
+#include "text/catalogue/requests.hpp"
+
+namespace settled {
+namespace {
+void read_pay_in(const JsonValue& value, OwnAccount& own, std::vector<Refusal>& problems) {
+  JsonFields fields(value, "/pay_in", {"name", "account_number", "bank", "town", "country"}, problems);
+  own.pay_in.name = fields.text("name", true);
+  own.pay_in.bank = fields.text("bank", true);
+  if (const auto bic = bic_from(own.pay_in.bank); !bic && !own.pay_in.bank.empty())
+    fields.refuse("bank", bic.refusal());
+  const auto number = fields.text("account_number", true);
+  if (auto id = bank_account_from(number))
+    own.pay_in.id = std::move(*id);
+  else if (!number.empty())
+    fields.refuse("account_number", std::move(id.refusal()));
+  own.address = {.town = fields.text("town", false, 35), .country = fields.text("country", false, 2)};
+}
+
+OwnAccount read_own_account(const JsonValue& value, std::vector<Refusal>& problems) {
+  JsonFields fields(value, "", {"safeguarding", "pay_in", "refill_from"}, problems);
+  OwnAccount own{.safeguarding = fields.flag("safeguarding")};
+  if (const JsonValue* pay_in = fields.find("pay_in", false, JsonKind::object))
+    read_pay_in(*pay_in, own, problems);
+  const auto source = fields.text("refill_from", false);
+  own.refill_from = AccountId::from(source).value_or(AccountId{});
+  if (!own.refill_from && !source.empty())
+    fields.refuse_word("refill_from", source, say_request("account_id"));
+  return own;
+}
+
+int read_transit_days(const JsonValue& value, std::vector<Refusal>& problems) {
+  constexpr int over_a_weekend = 3;
+  return JsonFields(value, "", {"transit_days"}, problems)
+      .whole("transit_days", false, 0, transit_days_max)
+      .value_or(over_a_weekend);
+}
+
+void check_cover_rule(const RecordCheck& check) {
+  if (const auto currency = currency_from(check.name); !currency)
+    check.problems.push_back(about_field(input::record_name, currency.refusal()));
+  read_transit_days(check.value, check.problems);
+}
+
+JsonValue value_or_nothing(const Record* record) {
+  return json_value_from(record ? record->value : "{}").value();
+}
+}  // namespace
+
+// The ledger checks its accounts.
+const RecordType own_account_type{
+    .name = "own_account",
+    .purpose = "whether an account of ours holds customers' money, and how it is refilled",
+    .check = [](const RecordCheck& check) { read_own_account(check.value, check.problems); },
+    .changed_with = Scope::operations_write,
+    .two_people = true,
+    .at_once = true};
+
+OwnAccount own_account_at(const Records& records, AccountId account, Micros at) {
+  std::vector<Refusal> none;
+  return read_own_account(value_or_nothing(records.in_force(own_account_type.name, account.text(), at)),
+                          none);
+}
+
+std::vector<AccountId> safeguarding_accounts(const Records& records, Micros at) {
+  std::vector<AccountId> all;
+  for (const auto name : records.names(own_account_type.name))
+    if (const AccountId id = AccountId::from(name).value(); own_account_at(records, id, at).safeguarding)
+      all.push_back(id);
+  return all;
+}
+
+const RecordType cover_rule_type{.name = "cover_rule",
+                                 .purpose = "how long money between our own accounts counts as cover",
+                                 .check = check_cover_rule,
+                                 .two_people = true};
+
+int transit_days(const Records& records, Currency currency, Micros at) {
+  std::vector<Refusal> none;
+  return read_transit_days(value_or_nothing(records.in_force(cover_rule_type.name, currency.code(), at)),
+                           none);
+}
+}  // namespace settled

@@ -1,0 +1,47 @@
+#include "runtime/parts/own_books.hpp"
+
+#include "actors/treasurer.hpp"
+#include "domain/rules/rule_records.hpp"
+#include "runtime/policy.hpp"
+#include "runtime/time_zone.hpp"
+
+namespace settled {
+
+CoverSources cover_sources(PartContext& context) {
+  const ZoneOffset offset = [zones = std::make_shared<TimeZones>()](std::string_view zone, std::int64_t at) {
+    return zones->offset(zone, at);
+  };
+  const auto is_business_day = [offset, always = windows_are_always_open(context.config)](
+                                   const Records& records, Currency currency, Date day) {
+    if (always) return true;
+    const Rules rules = rules_from(records);
+    const auto session = decide(rules.windows, rules.calendars,
+                                {currency, own_transfer_order({}, {}, {0, currency}).method,
+                                 (utc_start_of(day) - one_day) / one_second, day},
+                                offset);
+    return session.state == WindowState::none ? std::chrono::weekday(day).iso_encoding() <= 5
+                                              : session.value_date == day;
+  };
+  return {[&context] { return context.records.get(); }, is_business_day, context.clock};
+}
+
+TreasurerActor start_treasurer(PartContext& context) {
+  FrontActors& actors = context.actors;
+  const CoverSources sources = cover_sources(context);
+  actors.bookkeeper = context.supervision.start<caf::detached>(
+      {ActorKind::reader, "bookkeeper"}, pg_bookkeeper,
+      BookkeeperSettings{context.database_url, sources, context.process.seal_key()});
+  const auto balance_source = [&context](const std::string& code) -> std::shared_ptr<BalanceSource> {
+    // What a test system says is no evidence.
+    for (const RailPtr& rail : context.connectors.registry.running())
+      if (rail->connector && rail->connector->balances() && rail->config.status != ConnectorStatus::testing &&
+          std::ranges::count(rail->rule.banks, code) > 0)
+        return {rail->connector, rail->connector->balances()};
+    return nullptr;
+  };
+  return context.supervision.start<caf::detached>(
+      {ActorKind::reconciler, "treasurer"}, treasurer,
+      TreasurerSettings{actors.ledger, actors.intake, actors.searcher, actors.reconciler, actors.bookkeeper,
+                        sources.records, balance_source, context.clock});
+}
+}  // namespace settled

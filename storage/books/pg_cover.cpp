@@ -1,0 +1,187 @@
+#include "storage/books/pg_cover.hpp"
+
+#include "domain/books/own_account.hpp"
+#include "storage/books/pg_day_sums.hpp"
+#include "storage/books/pg_own_transfers.hpp"
+#include "storage/books/pg_suspense.hpp"
+#include "storage/pg/pg_results.hpp"
+#include "storage/rows/pg_period.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+#include "storage/statements/pg_items.hpp"
+#include "text/catalogue/house/books.hpp"
+
+#include <fmt/format.h>
+
+namespace settled {
+namespace {
+/// An operator's answer stands for the end of a day if it is so near to it.
+constexpr Micros near_midnight = one_hour / 4;
+constexpr std::chrono::days a_day{1};
+
+/// A statement of several days has the balance of each. Of several for one day, the one counts that no other
+/// follows.
+StatedBalance read_stated(pqxx::transaction_base& tx, Account account, Date day, Micros now) {
+  const auto query =
+      fmt::format(R"(
+    with of_day as (select * from {} s where account_id = $1 and last_day >= $2::date and first_day <= $2::date)
+    select 1, round(s.scale * (s.closing - coalesce((select sum(v.amount) from {} v where s.last_day > $2::date
+                      and v.id between s.first_line and s.last_line and v.status = 'booked' and v.day > $2::date), 0))),
+           type_id('bst', f.id), encode(f.file_hash, 'hex'), f.imported_at
+    from (select * from of_day s order by exists (select from of_day t where t.opening = s.closing and t.opening <> t.closing), last_day, id desc limit 1) s
+    join bank_statements_raw f on f.id = s.file_id
+    union all
+    select 2, balance, '', encode(sha256(convert_to(answer, 'UTF8')), 'hex'), at from stated_balances
+    where account_id = $1 and day = $2::date and at >= {} order by 1 limit 1)",
+                  balanced_statements_sql, lines_sql, moment(std::min(now, utc_end_of(day)) - near_midnight));
+  for (const auto& row : tx.exec_params(query, to_string(account.id.uuid), to_string(day)))
+    return {std::move(account), total_from(row[1].c_str()), row[2].c_str(), row[3].c_str(),
+            micros_from(row[4].c_str())};
+  return {std::move(account)};
+}
+
+Total read_open_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer, Date day) {
+  const auto lines =
+      best_lines_of("select id from reconciliation_open_items where account_id in ($1, $2) and is_line");
+  return total_from(tx.exec_params1("select sum(v.minor)" + lines +
+                                        "where v.minor > 0 and v.day between $3::date - 3 and $4::date",
+                                    to_string(transfer.from().uuid), to_string(transfer.to().uuid),
+                                    to_string(transfer.debit_shown.value()), to_string(day))[0]
+                        .c_str());
+}
+}  // namespace
+
+const DaySums& CoverReader::sums_until(Date day) {
+  if (!sums_.contains(day)) sums_[day] = read_day_sums(tx_, {day + a_day, day}, DayOf::posting);
+  return sums_.at(day);
+}
+
+std::vector<Account> CoverReader::marked_at(Micros at) {
+  std::vector<Account> all;
+  for (const AccountId id : safeguarding_accounts(records_, at))
+    all.push_back(account_from_row(
+        tx_.exec_params1("select " + account_columns + " from accounts where id = $1", to_string(id.uuid))));
+  return all;
+}
+
+std::set<Currency> CoverReader::currencies(Date day) {
+  std::set<Currency> all;
+  for (const Account& account : marked_at(now_)) all.insert(account.currency);
+  for (const auto& [key, sum] : sums_until(day))
+    if (of_a_customer(key.second.kind) && sum.credits + sum.overdrawn != sum.debits)
+      all.insert(key.second.currency);
+  return all;
+}
+
+// A later mark must not mend a past shortfall. Only the days before a currency's first mark take those of
+// today.
+std::vector<StatedBalance> CoverReader::stated_balances(Currency currency, Date day) {
+  std::vector<StatedBalance> all;
+  for (const Micros at : {std::min(now_, utc_end_of(day) - 1), now_}) {
+    for (Account& account : marked_at(at))
+      if (account.currency == currency) all.push_back(read_stated(tx_, std::move(account), day, now_));
+    if (!all.empty()) break;
+  }
+  return all;
+}
+
+Cover CoverReader::cover(Currency currency, Date day) {
+  const Micros end = std::min(now_ + 1, utc_end_of(day));
+  Cover cover{.currency = currency,
+              .day = day,
+              .accounts = stated_balances(currency, day),
+              .transit_days = transit_days(records_, currency, end - 1)};
+  cover.count_debts(sums_until(day), read_unclaimed(tx_, currency, end));
+  for (const OwnTransfer& transfer : read_own_transfers(
+           tx_, is_recent_transfer(end) + " and t.id < " + id_at(end + 2 * one_week) + " order by t.id"))
+    if (cover.may_count(transfer)) cover.count_in_transit(transfer, read_open_credits(tx_, transfer, day));
+  return cover;
+}
+
+bool CoverReader::has_statements_of(Currency currency, Date day) {
+  const Cover stated{.accounts = stated_balances(currency, day)};
+  // What an operator has said some minutes ago does not end a day.
+  const auto is_statement = [](const StatedBalance& one) { return !one.statement.empty(); };
+  return stated.state() != CoverState::missing &&
+         (day < utc_day_of(now_) || std::ranges::any_of(stated.accounts, is_statement));
+}
+
+Date CoverReader::newest_day(Currency currency, const IsBusinessDay& is_business_day) {
+  const Date today = utc_day_of(now_);
+  for (Date day = today; day > today - 10 * a_day; day -= a_day)
+    if (has_statements_of(currency, day) || (day < today && is_business_day(records_, currency, day)))
+      return day;
+  return today - a_day;
+}
+
+std::optional<Cover> CoverReader::last_proved(Currency currency) {
+  for (Date day = utc_day_of(now_); day >= utc_day_of(now_) - cover_age_max; day -= a_day)
+    if (has_statements_of(currency, day)) return cover(currency, day);
+  return std::nullopt;
+}
+
+CoverView CoverReader::view(Cover cover) {
+  const Currency currency = cover.currency;
+  CoverView view{.day_has_ended = utc_end_of(cover.day) <= now_,
+                 .fundings = read_fundings_without_money(tx_, currency)};
+  view.cover = std::move(cover);
+  for (const auto& row : tx_.exec_params("select balance from accounts where kind = 'fee' and bank = '' and "
+                                         "currency = $1 order by id limit 1",
+                                         std::string(currency.code())))
+    view.fees_not_swept = number_in(row[0]) - read_swept_fees(tx_, currency);
+  view.funding_count = std::ssize(view.fundings);
+  for (const ClearingEntry& one : view.fundings) view.funding_sum += one.amount;
+  std::reverse(view.fundings.begin(), view.fundings.end());
+  view.fundings.resize(std::min(view.fundings.size(), CoverView::fundings_max));
+  return view;
+}
+
+TreasuryFacts CoverReader::treasury_facts(const SettlementOrder& transfer) {
+  const Currency currency = transfer.amount.currency;
+  TreasuryFacts known{
+      .transfers = read_own_transfers(
+          tx_, fmt::format("s.currency = '{}' and ({} or key = nullif({}, ''))", currency.code(),
+                           is_recent_transfer(now_), tx_.quote(bare_reference(transfer.obligation_id)))),
+      .swept = read_swept_fees(tx_, currency)};
+  if (own_account_at(records_, transfer.payee.account, now_).safeguarding)
+    return known;  // the cover cannot fall
+  known.proved = last_proved(currency);
+  known.unclaimed = read_unclaimed(tx_, currency, now_ + 1);
+  for (const Account& account : marked_at(now_))
+    if (account.currency == currency) known.unshown += read_unshown(tx_, account.id, now_);
+  return known;
+}
+
+std::vector<Concern> CoverReader::concerns(const IsBusinessDay& is_business_day, bool required) {
+  std::vector<Concern> all;
+  if (!required && safeguarding_accounts(records_, now_).empty()) return all;
+  for (const Currency currency : currencies(utc_day_of(now_) - a_day)) {
+    const std::string code(currency.code());
+    std::optional<Cover> newest = cover(currency, newest_day(currency, is_business_day));
+    if (newest->state() == CoverState::missing) {
+      if (required || !newest->accounts.empty())
+        all.push_back({ConcernKind::no_cover, code,
+                       newest->accounts.empty()
+                           ? say_books("none_marked", code)
+                           : say_books("cover_lacks_statement", code, to_string(newest->day))});
+      newest = last_proved(currency);
+    }
+    if (newest && newest->state() == CoverState::shortfall)
+      all.push_back({ConcernKind::shortfall,
+                     code,
+                     say_books("cover_of_day", code, to_string(newest->day)),
+                     0,
+                     1,
+                     {{as_balance(-newest->surplus()), currency}}});
+  }
+  return all;
+}
+
+void keep_balance(pqxx::transaction_base& tx, const KeepBalance& said, Micros now) {
+  for (const Micros of_day : {now - near_midnight, now})
+    tx.exec_params0(R"(
+      insert into stated_balances as k values ($1, $2, $3, $4, $5) on conflict (account_id, day)
+      do update set at = excluded.at, balance = excluded.balance, answer = excluded.answer where excluded.at - $6::timestamptz < $6::timestamptz - k.at)",
+                    to_string(said.account.uuid), to_string(utc_day_of(of_day)), rfc3339(now), said.balance,
+                    said.answer, rfc3339(utc_end_of(utc_day_of(of_day))));
+}
+}  // namespace settled
