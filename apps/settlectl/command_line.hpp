@@ -73,6 +73,9 @@ void add_hub(CLI::App& app, Line& line);
 void add_bulk(CLI::App& app, Line& line);
 void add_statements(CLI::App& app, Line& line);
 void add_reconciliation(CLI::App& app, Line& line);
+void add_cover(CLI::App& app, Line& line);
+void add_treasury(CLI::App& app, Line& line);
+void add_books(CLI::App& app, Line& line);
 
 // The commands around an installation, in install/.
 void add_demo(CLI::App& app, Line& line);

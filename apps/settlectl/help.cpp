@@ -17,19 +17,35 @@ struct Noun {
 /// They are commands by themselves.
 constexpr std::string_view group_without_verbs = "Every day";
 constexpr Noun nouns[] = {
-    {"Every day", "status", "what needs attention"},  {"Every day", "find", "by id, name or number"},
-    {"Every day", "verify", "check the books"},       {"Every day", "doctor", "check the installation"},
-    {"Every day", "demo", "fill a trial server"},     {"Payments", "settlement", "orders between banks"},
-    {"Payments", "transfer", "between wallets here"}, {"Payments", "payment", "over mobile money"},
-    {"Payments", "payout", "to bank accounts"},       {"Payments", "bulk", "payrolls and other files"},
-    {"Payments", "hub", "a Mojaloop hub's cycles"},   {"Two people", "doubt", "outcomes nobody knows"},
-    {"Two people", "action", "decisions to approve"}, {"Books", "account", "balances and entries"},
-    {"Books", "statement", "what the banks booked"},  {"Books", "break", "where a bank disagrees"},
-    {"Books", "report", "a shift, a day, exports"},   {"Books", "evidence", "for auditors"},
-    {"Setup", "bank", "outages, files, directory"},   {"Setup", "connector", "the ways to banks"},
-    {"Setup", "calendar", "holidays and windows"},    {"Setup", "participant", "banks and merchants"},
-    {"Setup", "client", "people and systems"},        {"Setup", "key", "keys of the API"},
-    {"Setup", "record", "fees, limits, rules"},       {"Setup", "webhook", "events to your systems"},
+    {"Every day", "status", "what needs attention"},
+    {"Every day", "find", "by id, name or number"},
+    {"Every day", "verify", "check the books"},
+    {"Every day", "cover", "is customers' money safe"},
+    {"Every day", "doctor", "check the installation"},
+    {"Every day", "demo", "fill a trial server"},
+    {"Payments", "settlement", "orders between banks"},
+    {"Payments", "transfer", "between wallets here"},
+    {"Payments", "payment", "over mobile money"},
+    {"Payments", "payout", "to bank accounts"},
+    {"Payments", "bulk", "payrolls and other files"},
+    {"Payments", "hub", "a Mojaloop hub's cycles"},
+    {"Two people", "doubt", "outcomes nobody knows"},
+    {"Two people", "action", "decisions to approve"},
+    {"Books", "account", "balances and entries"},
+    {"Books", "statement", "what the banks booked"},
+    {"Books", "break", "where a bank disagrees"},
+    {"Books", "treasury", "the house's own money"},
+    {"Books", "books", "entries, journal, closing"},
+    {"Books", "report", "a shift, a day, exports"},
+    {"Books", "evidence", "for auditors"},
+    {"Setup", "bank", "outages, files, directory"},
+    {"Setup", "connector", "the ways to banks"},
+    {"Setup", "calendar", "holidays and windows"},
+    {"Setup", "participant", "banks and merchants"},
+    {"Setup", "client", "people and systems"},
+    {"Setup", "key", "keys of the API"},
+    {"Setup", "record", "fees, limits, rules"},
+    {"Setup", "webhook", "events to your systems"},
     {"Setup", "server", "backups, jobs, cluster"},
 };
 
@@ -61,7 +77,6 @@ std::string first_screen() {
   for (std::size_t i = 0; i < lines; ++i) text += fmt::format("{:<40}{}\n", columns[0][i], columns[1][i]);
   return text +
          "\nThe usual verbs are list, show, send, add, set, remove and approve. Examples:\n"
-         "  settlectl settlement send orders.csv\n"
          "  settlectl payout --help               the verbs of a noun\n"
          "  settlectl --help-all                  all options, exit codes and commands\n";
 }

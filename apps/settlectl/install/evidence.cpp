@@ -12,6 +12,7 @@
 #include "storage/history/pg_seal_guard.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/history.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <CLI/CLI.hpp>
@@ -101,6 +102,10 @@ int check_evidence(const Context& context, const std::string& file, const std::s
     print(say_history("evidence_sealed", grouped(found.sealed_records), grouped(found.seals),
                       found.last_sealed_at));
   print(say_history("evidence_rows", grouped(found.rows)));
+  for (const auto& [currency, state, owed, held] : found.covers)
+    print(say_books("ctl_proof_says", currency, Text(books_phrase("cover_is_" + state), {}), grouped(owed),
+                    grouped(held)),
+          state == "covered" ? Colour::plain : Colour::red);
   if (!whole) print(say_history("details_missing"), Colour::yellow);
   if (whole && std::ranges::any_of(found.files, is_encrypted)) print(say_history("details_encrypted"));
   print(say_history("evidence_signed_by", found.public_key));
@@ -233,6 +238,7 @@ void add_evidence(CLI::App& app, Line& line) {
   for (auto* c : {out, again})
     c->add_option("--database-url", o->database_url, "Default: that of endpoint.json");
   evidence->callback([=, &line] {
+    if (evidence->got_subcommand("cover")) return;
     line.run = [=, &line] {
       if (check->parsed()) return check_evidence(line.context, o->file, o->key);
       if (key->parsed()) return print_seal_key(line.context);

@@ -106,7 +106,8 @@ void add_breaks(CLI::App& app, Line& line) {
   close->add_option("ID", o->id, "brk_…")->required();
   close->add_option("--reason", o->reason, "For the record; 1 to 500 characters")->required();
   close->add_option("--book-to", o->book_to,
-                    "suspense, clearing, nothing, or an account (default: the proposed booking). Of a closed "
+                    "suspense, clearing, cost, income, equity, nothing, or an account (default: the proposed "
+                    "booking). Of a closed "
                     "break: the account that gets its item in suspense");
   close->callback([&line, o] { line.run = [&line, o] { return close_break(line.context, *o); }; });
   auto* note = command(*breaks, "note", "Add a note to an open one, for colleagues",

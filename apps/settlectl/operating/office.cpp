@@ -3,9 +3,10 @@
 
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/client/lists.hpp"
+#include "apps/settlectl/client/parameters.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
-#include "text/catalogue/history.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <CLI/CLI.hpp>
@@ -17,14 +18,6 @@
 
 namespace settled::ctl {
 namespace {
-/// The options of a command, under the names of the API's parameters.
-using Parameters = std::map<std::string, std::string>;
-
-std::string query_from(const Parameters& given) {
-  std::string query = "?";
-  for (const auto& [name, value] : given) query += filter(name, value);
-  return query;
-}
 
 std::vector<json> first_page(const Context& context, const std::string& path, const Parameters& given) {
   ApiClient client(context);
@@ -55,14 +48,7 @@ int show_activity(const Context& context, Parameters& given) {
          {right(say_office("export_amount")), money},
          {say_office("export_outcome"), shown_status},
          {"ID", "id"}});
-  ApiClient client(context);
-  const auto answer =
-      client.stream("/api/v1/activity/export" + query_from(given), "", [](std::string_view bytes) {
-        return std::fwrite(bytes.data(), 1, bytes.size(), stdout) == bytes.size();
-      });
-  require(answer, client.url());
-  if (!answer.error.empty()) throw Stop(exit_away, say_history("download_cut"));
-  return exit_ok;
+  return download(context, "/api/v1/activity/export" + query_from(given));
 }
 
 std::vector<ListColumn> with_figures(std::vector<ListColumn> columns) {
@@ -98,6 +84,7 @@ int show_liquidity(const Context& context, Parameters&) {
        {right(say_office("outlook_scheduled")), "scheduled", figure},
        {say_office("outlook_dry"), "runs_dry_at", moment},
        {right(say_office("outlook_add")), "to_add", figure},
+       {right(say_books("col_refill")), "refill", figure},
        {say_office("outlook_by"), [](const json& one) {
           return coloured(moment(one, "add_by"), one.at("state") == "urgent" ? Colour::red : Colour::plain);
         }}});
@@ -146,18 +133,6 @@ int show_preview(const Context& context, Parameters&) {
        {right(say_office("export_amount")), "amount", figure}});
 }
 
-/// An option in capitals is a required word.
-void with_options(CLI::App* c, Line& line, int (*run)(const Context&, Parameters&),
-                  const std::vector<std::pair<std::string, std::string>>& options = {}) {
-  const auto given = std::make_shared<Parameters>();
-  for (const auto& [name, help] : options) {
-    const bool is_word = std::isupper(name.front()) != 0;
-    auto flag = is_word ? name : "--" + name;
-    std::ranges::replace(flag, '_', '-');
-    c->add_option(flag, (*given)[name], help)->required(is_word);
-  }
-  c->callback([&line, run, given] { line.run = [&line, run, given] { return run(line.context, *given); }; });
-}
 }  // namespace
 
 void add_office(CLI::App& app, Line& line) {
@@ -191,7 +166,7 @@ void add_office(CLI::App& app, Line& line) {
                 {"days", "1 to 366 (default: 30)"},
                 {"date", "The last day, in UTC (default: today)"}});
   with_options(
-      command(app, "account liquidity", "When each nostro and float will run dry",
+      command(app, "account liquidity", "When each account at a bank or an operator will run dry",
               "  settlectl account liquidity\n\nExit code 1: an account needs money within two hours.\n"),
       line, show_liquidity);
   with_options(command(app, "account balances", "The balance of an account over the last days",

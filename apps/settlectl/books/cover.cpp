@@ -1,0 +1,86 @@
+// settlectl cover, evidence cover.
+#include "apps/settlectl/client/api_json.hpp"
+#include "apps/settlectl/client/lists.hpp"
+#include "apps/settlectl/client/parameters.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/ctl.hpp"
+#include "text/catalogue/house/books.hpp"
+#include "text/catalogue/titles.hpp"
+#include "text/encoding/hex.hpp"
+
+#include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
+
+namespace settled::ctl {
+namespace {
+void print_unbacked(const json& fundings, const std::string& currency) {
+  constexpr std::size_t shown_max = 10;
+  if (fundings.at("count") == 0) return;
+  print(say_books("ctl_unbacked", text(fundings, "count"), figure(fundings, "amount") + ' ' + currency),
+        Colour::yellow);
+  std::vector<json> newest = fundings.at("newest");
+  newest.resize(std::min(newest.size(), shown_max));
+  print_table(newest, {{heading("col_since"), "at", moment},
+                       {heading("col_account"), "account"},
+                       {right(heading("col_amount")), "amount", figure},
+                       {heading("col_reference"), "reference"}});
+}
+
+void print_cover(const json& cover) {
+  const auto state = text(cover, "state"), currency = text(cover, "currency");
+  const Colour wrong = state == "shortfall" ? Colour::red : Colour::yellow;
+  print(verbatim(text(cover, "sentence")), state == "covered" ? Colour::green : wrong);
+  Table table({"", right(currency.c_str()), ""});
+  table.add({in_own(say_books("ctl_owed")), figure(cover, "owed"), ""});
+  for (const auto& [member, kind] : {std::pair("wallets", "wallet"),
+                                     {"vostros", "vostro"},
+                                     {"payments_in_transit", "transit"},
+                                     {"suspense", "suspense"}})
+    table.add({"  " + in_own({books_phrase(std::string("ledger_") + kind), {}}),
+               figure(cover.at("owed_in"), member), ""});
+  table.add({in_own(say_books("ctl_held")), figure(cover, "held"), ""});
+  for (const json& one : cover.at("accounts"))
+    table.add({"  " + text(one, text(one, "name").empty() ? "bank" : "name"),
+               one.at("balance").is_null() ? in_own(say_books("ctl_missing")) : figure(one, "balance"),
+               text(one, "account")});
+  for (const json& one : cover.at("in_transit"))
+    table.add({"  " + in_own(say_books("ledger_own_transit")), figure(one, "amount"), text(one, "transfer")});
+  table.add({in_own(say_books("ctl_fees_not_swept")), figure(cover, "fees_not_swept"), ""});
+  table.print();
+  print_unbacked(cover.at("unbacked_fundings"), currency);
+  std::puts("");
+}
+
+int show_cover(const Context& context, Parameters& given) {
+  ApiClient client(context);
+  const std::vector<json> all = fetch(client, "/api/v1/cover" + query_from(given)).at("data");
+  if (context.json)
+    print_json(all);
+  else if (all.empty())
+    print(say_books("ctl_nothing_owed"));
+  else
+    std::ranges::for_each(all, print_cover);
+  const auto any = [&](const char* state) {
+    return std::ranges::any_of(all, [&](const json& one) { return one.at("state") == state; });
+  };
+  if (any("shortfall")) return exit_failed;
+  return any("missing") ? exit_pending : exit_ok;
+}
+
+int export_cover(const Context& context, Parameters& given) {
+  return download(context, "/api/v1/cover/proof" + query_from(given));
+}
+}  // namespace
+
+void add_cover(CLI::App& app, Line& line) {
+  constexpr auto about_date = "In UTC (default: the last business day)";
+  with_options(command(app, "cover", "Compare what we owe customers with what banks hold for them",
+                       "  settlectl cover\n  settlectl cover --date 2026-12-31 --currency XOF\n\n"
+                       "settlectl evidence cover writes the signed proof.\nExit codes: 0 covered, 1 a "
+                       "shortfall, 2 a statement is missing.\n"),
+               line, show_cover, {{"date", about_date}, {"currency", "Only this one"}});
+  with_options(command(app, "evidence cover", "Write the signed proof of a day's cover to standard output",
+                       "  settlectl evidence cover --date 2026-12-31 > cover.evidence\n"),
+               line, export_cover, {{"date", about_date}, {"version", "An earlier one of that day"}});
+}
+}  // namespace settled::ctl
