@@ -1,5 +1,5 @@
 // All views, by their names in addresses: where each stands in the menu, who sees it, and its key.
-import { ArrowLeftRight, Cable, Code, House, Inbox, Scale, Settings, Wallet } from "lucide";
+import { ArrowLeftRight, BookOpen, Cable, Code, House, Inbox, Scale, Settings, Wallet } from "lucide";
 import type { FunctionComponent } from "preact";
 import { place } from "../route";
 import { inTeam, may, ofTheHouse } from "../store";
@@ -17,6 +17,10 @@ import { Doubt } from "../views/doubt";
 import { Failed } from "../views/failed";
 import { Files } from "../views/files";
 import { Find } from "../views/find";
+import { Accounting } from "../views/house/accounting";
+import { Cover } from "../views/house/cover";
+import { Entries } from "../views/house/entries";
+import { Treasury } from "../views/house/treasury";
 import { Hub } from "../views/hub";
 import { Payments } from "../views/payments";
 import { Payouts } from "../views/payouts/payouts";
@@ -39,6 +43,7 @@ export const groups = {
   accounts: Wallet,
   todo: Inbox,
   reconciliation: Scale,
+  books: BookOpen,
   connections: Cable,
   developers: Code,
   settings: Settings,
@@ -78,6 +83,10 @@ const views = {
   failed: { group: "todo", show: Failed, scope: "settlements:read", key: "7", house: true },
   statements: { group: "reconciliation", show: Statements, scope: operations, key: "s" },
   breaks: { group: "reconciliation", show: Breaks, scope: operations, key: "8" },
+  treasury: { group: "books", show: Treasury, scope: operations },
+  cover: { group: "books", show: Cover, scope: operations },
+  accounting: { group: "books", show: Accounting, scope: operations },
+  entries: { group: "books", show: Entries, scope: operations },
   banks: { group: "connections", show: Banks, scope: operations, key: "1" },
   connectors: { group: "connections", show: Connectors, scope: operations, key: "c" },
   hub: { group: "connections", show: Hub, scope: operations, key: "h" },

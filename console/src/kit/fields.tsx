@@ -29,6 +29,22 @@ export const orAll = (options: Option[]): Option[] => [["", t("any")], ...option
 export const applying = (specs: Spec[], values: Values): Spec[] => specs.filter((spec) => spec.when?.(values) ?? true);
 export const currencyField: Spec = { name: "currency", label: "f_currency", kind: "code", needed: true };
 export const amountField: Spec = { name: "amount", label: "amount", kind: "amount", needed: true };
+export const reasonField: Spec = { name: "reason", label: "reason", needed: true };
+export const accountKinds = [
+  "wallet",
+  "vostro",
+  "nostro",
+  "treasury",
+  "fee",
+  "suspense",
+  "transit",
+  "clearing",
+  "own_transit",
+  "cost",
+  "income",
+  "tax",
+  "equity",
+];
 /** The ledger names its own accounts in English. */
 export const accountName = (account: Account): string =>
   (![account.kind, "outside world"].includes(account.name) && account.name) ||

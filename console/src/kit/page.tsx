@@ -1,8 +1,11 @@
 // The parts of a page. kit.css draws them.
-import { type IconNode, Inbox } from "lucide";
+import { Download, type IconNode, Inbox } from "lucide";
 import { type ComponentChildren, h } from "preact";
 import { useState } from "preact/hooks";
-import { Mark, type Tone } from "./parts";
+import { download, type Refusal } from "../api";
+import type { Listed } from "../store";
+import { t } from "../text";
+import { Mark, type Tone, Trouble } from "./parts";
 import { filter, place } from "../route";
 import { Control, type Spec } from "./fields";
 
@@ -118,6 +121,27 @@ export function Filters({ specs, children }: { specs: Spec[]; children?: Compone
   );
 }
 export const filtersHere = () => Object.fromEntries(place.value.filters);
+
+export const More = ({ of }: { of: Listed<unknown> }) =>
+  of.more ? (
+    <button type="button" onClick={of.next}>
+      {t("next_page")}
+    </button>
+  ) : null;
+
+/** A button that saves a file, or says why there is none. */
+export function Downloads({ path, children }: { path: string; children: string }) {
+  const [refusal, setRefusal] = useState<Refusal>();
+  return (
+    <>
+      <button type="button" onClick={() => download(path).then(() => setRefusal(undefined), setRefusal)}>
+        <Icon of={Download} />
+        {children}
+      </button>
+      <Trouble refusal={refusal} />
+    </>
+  );
+}
 
 interface OpensProps {
   label: string;

@@ -1,5 +1,6 @@
 // The texts: English, French. How {values} work: text.ts.
 import { auditTexts } from "./audit";
+import { bookTexts } from "./books";
 import { connectorTexts } from "./connectors";
 import { controlTexts } from "./controls";
 import { clusterTexts } from "./cluster";
@@ -1162,4 +1163,5 @@ export const all = {
   ...auditTexts,
   ...officeTexts,
   ...settingTexts,
+  ...bookTexts,
 } satisfies Record<string, Pair>;

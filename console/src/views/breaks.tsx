@@ -20,7 +20,7 @@ const bookingInWords = (booking: string): string =>
   booking
     .replace(/^[\d ]*\d\.\d+/, (sum) => grouped(sum.replaceAll(" ", "")))
     .replace(
-      /\b(debit|credit) ([a-z]+)\b/g,
+      /\b(debit|credit) ([a-z_]+)\b/g,
       (_, side: "debit" | "credit", kind: string) => `${t(side)} ${known(`kind_${kind}`, kind).toLowerCase()}`,
     );
 
@@ -247,6 +247,7 @@ const places: Record<string, Place[]> = {
   late_success: ["suspense", "nothing"],
   late_refusal: ["suspense", "nothing"],
   stuck_in_transit: ["suspense", "account"],
+  not_arrived: ["suspense"],
   no_verdict: [],
   payer_owes: [],
 };
@@ -269,7 +270,7 @@ function effectsOfClosing({ kind, amount = "", currency = "", booking, subject }
         t(where === "nothing" ? "close_stays_open" : "close_other_booking", { sum })
       ),
     ];
-  if (kind === "stuck_in_transit")
+  if (kind === "stuck_in_transit" || kind === "not_arrived")
     return [<span class="act">{t(where === "account" ? "close_transit_account" : "close_transit_suspense", { sum })}</span>];
   if ((kind === "late_refusal" || kind === "late_success") && where === "suspense")
     return [<span class="act">{t(`close_${kind}`, { sum })}</span>, t("close_break_suspense", { sum }), t("close_break_effect")];

@@ -1,6 +1,6 @@
 // A change of a record that waits for a second person: a fee schedule, a rule against fraud, money that came in.
 import type { Account, RecordStory, TimelineEvent } from "../api";
-import { at, listed } from "../format";
+import { at, listed, shortId } from "../format";
 import { accountName } from "../kit/fields";
 import { Facts, PaymentLink, Trouble, When } from "../kit/parts";
 import { Link, to } from "../route";
@@ -20,6 +20,7 @@ export function recordTitle(id: string, value?: Record<string, unknown> | null):
   const [kind, name] = kindAndName(id);
   if (kind === "break_closing" && value?.amount)
     return `${t("record_break_closing")} · ${listed([{ amount: String(value.amount), currency: String(value.currency) }])}`;
+  if (["journal_entry", "own_account", "own_arrival"].includes(kind)) return `${known(`record_${kind}`, kind)} ${shortId(name)}`;
   return t("record_title", { kind: known(`record_${kind}`, kind), name: nameInWords(kind, name) });
 }
 
@@ -58,7 +59,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
   const described = useKind(kind);
   const { data, refusal, again } = useAsked<RecordStory>(path, 30, ["record."]);
   const newest = data?.history[0];
-  const accountId = kind === "account_terms" ? name : kind === "funding" && newest?.value?.account;
+  const accountId = kind === "account_terms" || kind === "own_account" ? name : kind === "funding" && newest?.value?.account;
   const account = useAsked<Account>(accountId ? `/api/v1/accounts/${accountId}` : null, 0).data;
   // A key can be read only while it waits.
   if (kind === "key" && refusal?.status === 404) return newest ? null : <p>{t("action_gone")}</p>;

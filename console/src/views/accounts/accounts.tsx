@@ -1,7 +1,7 @@
 // All accounts and wallets.
 import { Plus, Wallet } from "lucide";
 import { type Account, query } from "../../api";
-import { accountName, accountSearch, currencyField, optionsOf, orAll } from "../../kit/fields";
+import { accountKinds, accountName, accountSearch, currencyField, optionsOf, orAll } from "../../kit/fields";
 import { Empty, Filters, filtersHere, Opens, PageHead } from "../../kit/page";
 import { Money, Trouble } from "../../kit/parts";
 import { place, to } from "../../route";
@@ -18,7 +18,7 @@ function AllAccounts() {
     15,
     ["account."],
   );
-  const kinds = ofTheHouse() ? ["wallet", "vostro", "nostro", "treasury", "fee", "suspense", "transit", "clearing"] : ["wallet", "vostro"];
+  const kinds = ofTheHouse() ? accountKinds : ["wallet", "vostro"];
   return (
     <>
       <PageHead title={t("view_accounts")}>

@@ -2,13 +2,14 @@
 import { Droplets } from "lucide";
 import { type Page, query, type Shown } from "../../api";
 import { Times } from "../../kit/charts";
-import { at, compact, money, rounded } from "../../format";
+import { at, compact, isZero, money, rounded } from "../../format";
 import { accountName } from "../../kit/fields";
-import { Card, Empty, filtersHere, Named, PageHead, StateLabel } from "../../kit/page";
+import { Card, Empty, filtersHere, Named, Opens, PageHead, StateLabel } from "../../kit/page";
 import { Trouble } from "../../kit/parts";
 import { Link, to } from "../../route";
-import { useAsked } from "../../store";
+import { may, useAsked } from "../../store";
 import { t } from "../../text";
+import { NewTransfer } from "../house/new_transfer";
 
 export type Outlook = Shown<"Liquidity">;
 const tones = { enough: "good", short: "wait", urgent: "act" } as const;
@@ -38,6 +39,11 @@ function OneOutlook({ outlook }: { outlook: Outlook }) {
       aside={<OutlookLabel outlook={outlook} />}
     >
       <p class="advice">{advice(outlook)}</p>
+      {!isZero(outlook.refill) && may("operations:write") && (
+        <Opens label={t("refill_with", { sum: sum(outlook.refill) })} of={accountName(account)} look="link">
+          {(close) => <NewTransfer start={{ type: "refill", to: account.id, amount: outlook.refill }} close={close} />}
+        </Opens>
+      )}
       <Times
         label={accountName(account)}
         course="from zero"

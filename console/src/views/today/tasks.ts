@@ -38,7 +38,15 @@ function useSource<T>(wanted: boolean, path: string, on: string[], task: (item: 
 
 /** Their items are tasks of their own. */
 const listedOneByOne = ["signatures", "in_doubt", "stuck_money", "grave_break", "open_break", "dead_letters"];
-const viewOfConcern: Record<string, string> = { no_statement: "statements", suspense: "breaks", connector: "banks", renewal: "connectors" };
+const viewOfConcern: Record<string, string> = {
+  no_statement: "statements",
+  suspense: "entries",
+  shortfall: "cover",
+  no_cover: "cover",
+  funded_by_hand: "cover",
+  connector: "banks",
+  renewal: "connectors",
+};
 
 function taskOfConcern({ kind, severity, title, cause, sums, remedy, since }: Shown<"Concern">): Task | false {
   return (
@@ -50,6 +58,14 @@ function taskOfConcern({ kind, severity, title, cause, sums, remedy, since }: Sh
       href: to(viewOfConcern[kind] ?? "books"),
     }
   );
+}
+
+function taskOfHeld(one: Held): Task {
+  const shared = { note: lang.value === "en" ? one.why : one.obligation_id, at: one.created_at };
+  if (one.kind === "own_transfer")
+    return { ...shared, kind: "signatures", needs: "operations:write", title: withSum(t("own_type_transfer"), one), href: to("treasury") };
+  const payee = one.beneficiary || one.payee_msisdn || one.to_bank || t("payment");
+  return { ...shared, kind: "review", needs: "compliance:write", title: withSum(payee, one), href: to("payments", one.settlement) };
 }
 
 const rankOf = ({ kind }: Task): number => Number(kind === "notice") - Number(kind === "concern");
@@ -100,20 +116,7 @@ export function useTasks(): void {
           href: to("files", one.id),
         },
     ),
-    useSource<Held>(
-      operates,
-      "held?limit=200",
-      ["action."],
-      (one) =>
-        !one.action && {
-          kind: "review",
-          needs: "compliance:write",
-          title: withSum(one.beneficiary || one.payee_msisdn || one.to_bank || t("payment"), one),
-          note: lang.value === "en" ? one.why : one.obligation_id,
-          at: one.created_at,
-          href: to("payments", one.settlement),
-        },
-    ),
+    useSource<Held>(operates, "held?limit=200", ["action."], (one) => !one.action && taskOfHeld(one)),
     useSource<Unknown>(
       operates,
       "unknowns?limit=200",

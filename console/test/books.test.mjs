@@ -1,0 +1,136 @@
+// An accountant and a treasurer at the console.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { Door, freePort } from "./door.mjs";
+import { launchBrowser, until } from "./night.mjs";
+import { barriers, heading, openPage } from "./people.mjs";
+
+const door = new Door(await freePort());
+const today = new Date().toISOString().slice(0, 10);
+const monthEnd = new Date(new Date().setUTCDate(0)).toISOString().slice(0, 10);
+const month = monthEnd.slice(0, 7);
+let browser, page, bank, wallet;
+
+const get = (path) => door.ask(door.first, "GET", path);
+const post = (path, body) => door.ask(door.first, "POST", path, body);
+const visit = (view) => page.goto(`${door.url}/console/${view}`);
+const sees = (text) => page.getByText(text).first().waitFor();
+const press = (name) => page.getByRole("button", { name }).last().click();
+const field = (label) => page.locator("dialog[open]").getByLabel(label, { exact: true });
+
+async function approveRecord() {
+  const { kind, name } = await until("a request waits", async () => (await get("proposals")).records[0]);
+  const { digest } = (await get(`records/${kind}/${name}`)).proposal;
+  await door.ask(door.second, "POST", `records/${kind}/${name}/approve`, { digest });
+}
+
+async function reviewAndSend(words) {
+  const submit = page.locator("dialog[open] button[type=submit]");
+  await submit.click();
+  await page.locator(".reviewed").getByText(words).first().waitFor();
+  assert.deepEqual(await barriers(page), []);
+  await page.waitForTimeout(500); // an earlier click is taken for a double one
+  await submit.click();
+}
+
+before(async () => {
+  await door.start({ SETTLED_LIMITS_OWN_TRANSFER_MAX: "XOF=1000" });
+  bank = await door.openAccount(
+    { kind: "nostro", bank: "DAKRSNDA", currency: "XOF", name: "Teranga", external_id: "SBX-DAKRSNDA-XOF" },
+    "900000",
+  );
+  wallet = (await post("accounts", { kind: "wallet", msisdn: "+221775550101", currency: "XOF", name: "Kiosque" })).id;
+  await post("accounts", { kind: "nostro", bank: "MTN-CI", currency: "XOF", name: "MoMo" });
+  for (const amount of ["900000", "45000"])
+    await door.sandbox("/sandbox/statement-lines", { id: amount, account: "SBX-DAKRSNDA-XOF", amount });
+  await post("bank-statements/fetch", { account: bank, date: today });
+  const found = await until("the credit is a break", async () => (await get("breaks")).data.find(({ amount }) => amount === "45000"));
+  await post(`breaks/${found.id}/close`, { reason: "owner unknown", book_to: "suspense" });
+  await approveRecord();
+  await door.record("client/accountant", { participant: "house", role: "accounting", person: true });
+  browser = await launchBrowser();
+});
+after(() => Promise.all([browser?.close(), door.end()]));
+
+test("an accountant clears suspense, closes a month and exports it", async () => {
+  page = await openPage(browser, door.url, (await post("keys", { client: "accountant" })).key);
+  await visit("entries");
+  await press(/^Clear 45/);
+  await field("Account").selectOption(wallet);
+  await field("Reason").fill("Deposit slip 4471");
+  await field("Booking date").fill(monthEnd);
+  await reviewAndSend("Kiosque");
+  await approveRecord();
+  await visit("entries");
+  await sees("Nothing is in suspense.");
+  assert.equal((await get(`accounts/${wallet}`)).balance, "45000");
+
+  await visit("accounting");
+  await page.getByLabel("Month").selectOption(month);
+  await press(`Close ${month}`);
+  await field("Reason").fill("Month end");
+  await press(/second person/);
+  await approveRecord();
+  await visit(`accounting?month=${month}`);
+  await sees("Closed by accountant and");
+  assert.deepEqual(await barriers(page), []);
+  await press("Export");
+  const [file] = await Promise.all([page.waitForEvent("download"), press("Download")]);
+  const [, ...lines] = readFileSync(await file.path(), "utf8")
+    .trim()
+    .split("\n");
+  assert.equal(lines.length, 2);
+  for (const line of lines) for (const part of [monthEnd, "45000", "Deposit slip 4471"]) assert.ok(line.includes(part), line);
+});
+
+test("an accountant books a cost, and a chart with a gap says which account it lacks", async () => {
+  await visit("entries");
+  await press("New entry");
+  await field("Currency").fill("xof");
+  for (const [row, account, side] of [
+    [0, "cost", "Debit"],
+    [1, "tax", "Credit"],
+  ]) {
+    await page.locator(".form-row select").nth(row).selectOption(account);
+    await field(side).nth(row).fill("2 500");
+  }
+  await field("Reason").fill("Stamp duty");
+  await reviewAndSend("Taxes");
+  await approveRecord();
+  await visit("accounting");
+  await press("Chart of accounts");
+  await field("Number").first().fill("4731");
+  await press("Save");
+  await sees(/until the chart has a number for:.*tax/);
+});
+
+test("in French, a treasurer marks an account, sees the cover and refills a float", async () => {
+  page = await openPage(browser, door.url, door.first, "fr-FR");
+  await visit("treasury");
+  await press("Modifier Teranga");
+  await page.getByLabel("il détient les fonds des clients").check();
+  await page.locator("dialog[open] button[type=submit]").click();
+  await approveRecord();
+  await visit("cover");
+  await page.getByText("Couvert", { exact: true }).waitFor();
+  assert.deepEqual(await barriers(page), []);
+
+  await visit("treasury");
+  await press("Nouveau virement de fonds");
+  await field("Depuis le compte").selectOption(bank);
+  await field("Vers le compte").selectOption({ label: "MoMo · XOF" });
+  await field("Montant").fill("300 000");
+  await page.getByLabel("Il a été fait à la banque").check();
+  await field("Référence").fill("VIR-20481");
+  await reviewAndSend("ont quitté Teranga pour MoMo");
+  const { id, digest } = await until("it waits", async () => (await get("actions")).data[0]);
+  await door.ask(door.second, "POST", `actions/${id}/approve`, { digest });
+  await visit("treasury");
+  await heading(page, "Trésorerie");
+  await press("Confirmer l'arrivée");
+  await field("Motif").fill("Vu sur le portail");
+  await press("Confirmer l'arrivée");
+  await sees("arrivée confirmée");
+  assert.equal((await get("accounts?bank=MTN-CI")).data[0].balance, "300000");
+});
