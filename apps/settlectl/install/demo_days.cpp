@@ -1,7 +1,6 @@
 #include "apps/settlectl/install/demo_days.hpp"
 
-#include "apps/settlectl/client/api_json.hpp"
-#include "apps/settlectl/install/practice.hpp"
+#include "apps/settlectl/install/demo_books.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/office.hpp"
 
@@ -29,47 +28,41 @@ constexpr std::array<double, 24> payments_by_hour{1,  0.5, 0.5, 0.5, 1,  2,  4, 
                                                   15, 13,  14,  16,  18, 20, 17, 12, 8,  5,  3,  1};
 constexpr std::array<double, 7> weight_from_monday{1, 0.9, 0.95, 1, 1.3, 1.1, 0.5};
 
-Context as_second_person(Context context) {
-  context.as_approver = true;
-  return context;
-}
-
 class DemoDays {
  public:
   DemoDays(const Context& context, PastServer& server, Micros seed)
-      : context_(context),
-        server_(server),
-        client_(context),
-        approver_(as_second_person(context)),
+      : server_(server),
+        clerk_(context),
+        books_(context, clerk_),
         chance_(static_cast<std::uint64_t>(seed)) {}
 
   void found_the_house() {
     for (const DemoMerchant& one : demo_merchants) {
-      record("participant", one.id, {{"kind", "merchant"}, {"name", one.name}});
-      record("client", std::string(one.id) + "-till",
-             {{"participant", one.id}, {"name", one.name}, {"role", "operator"}});
-      tills_.push_back(text(post("/accounts", {{"kind", "wallet"},
-                                               {"msisdn", one.phone},
-                                               {"currency", one.currency},
-                                               {"name", one.name},
-                                               {"owner", one.id}}),
+      clerk_.record("participant", one.id, {{"kind", "merchant"}, {"name", one.name}});
+      clerk_.record("client", std::string(one.id) + "-till",
+                    {{"participant", one.id}, {"name", one.name}, {"role", "operator"}});
+      tills_.push_back(text(clerk_.post("/accounts", {{"kind", "wallet"},
+                                                      {"msisdn", one.phone},
+                                                      {"currency", one.currency},
+                                                      {"name", one.name},
+                                                      {"owner", one.id}}),
                             "id"));
     }
     for (std::size_t i = 0; i < demo_stalls.size(); ++i)
-      open({"wallet", stall_number(i), "XOF", "2500000", demo_stalls.at(i)});
-    employer_ = open({"wallet", "+2250755500909", "XOF", "", "Cacao du Bandama"});
-    float_ = open({"nostro", "MTN-CI", "XOF", "", "MTN MoMo Côte d'Ivoire"});
-    open({"nostro", "MTN-GH", "GHS", "60000", "MTN MoMo Ghana"});
-    open({"nostro", "TELECEL-GH", "GHS", "90000", "Telecel Cash"});
+      clerk_.open({"wallet", stall_number(i), "XOF", "2500000", demo_stalls.at(i)});
+    employer_ = clerk_.open({"wallet", "+2250755500909", "XOF", "", "Cacao du Bandama"});
+
+    clerk_.open({"nostro", "MTN-GH", "GHS", "60000", "MTN MoMo Ghana"});
+    clerk_.open({"nostro", "TELECEL-GH", "GHS", "90000", "Telecel Cash"});
     for (const char* name : {"XOF-collect", "GHS-collect", "GHS-transfer"})
-      record("fee_schedule", name, R"({"paid_by": "receiver", "bands": [{"percent": "1.5"}]})"_json);
-    record(
+      clerk_.record("fee_schedule", name, R"({"paid_by": "receiver", "bands": [{"percent": "1.5"}]})"_json);
+    clerk_.record(
         "fee_schedule", "XOF-payout",
         R"({"paid_by": "sender", "bands": [{"up_to": "50000", "flat": "250"}, {"percent": "0.5", "max": "2500"}]})"_json);
-    record(
+    clerk_.record(
         "risk_rule", "large-payment",
         R"({"check": "amount", "action": "hold", "currency": "XOF", "above": "1500000", "text": "> 1 500 000 XOF"})"_json);
-    top_up();
+    books_.top_up(employer_);
   }
 
   void live(Micros day, Micros end) {
@@ -80,7 +73,9 @@ class DemoDays {
       if (at >= end) break;
       server_.move_to(at);
       const bool office_hours = weekday < 5 && hour >= 8 && hour < 16;
-      if (office_hours && hour == 8) top_up();
+      if (office_hours && hour == 8) books_.top_up(employer_);
+      if (hour == 0) books_.import_statements(day - one_day);
+      if (weekday == 4 && hour == 9) books_.end_week();
       if (weekday == 4 && hour == 10) pay_wages(day);
       const double usual = payments_by_hour.at(hour) * weight_from_monday.at(weekday);
       pay_in_hour(at, end, std::lround(usual * spread(0.2)), office_hours);
@@ -89,16 +84,18 @@ class DemoDays {
     std::fflush(stdout);
   }
 
-  void leave_work() {
-    post("/payments/initiate", {{"type", "disburse"},
-                                {"amount", "1850000"},
-                                {"currency", "XOF"},
-                                {"account", employer_},
-                                {"payee_msisdn", "+2250555507001"},
-                                {"reference", "ACHAT-LOT-88"}});
-    propose("fee_schedule", "XOF-collect",
-            R"({"paid_by": "receiver", "bands": [{"percent": "1.4", "min": "50"}]})"_json);
-    post("/jobs/check_invariants/run", json::object());  // seals the days, from which liquidity is foreseen
+  void leave_work(Micros first_day) {
+    books_.close(first_day, wall_time());
+    clerk_.post("/payments/initiate", {{"type", "disburse"},
+                                       {"amount", "1850000"},
+                                       {"currency", "XOF"},
+                                       {"account", employer_},
+                                       {"payee_msisdn", "+2250555507001"},
+                                       {"reference", "ACHAT-LOT-88"}});
+    clerk_.propose("fee_schedule", "XOF-collect",
+                   R"({"paid_by": "receiver", "bands": [{"percent": "1.4", "min": "50"}]})"_json);
+    clerk_.post("/jobs/check_invariants/run",
+                json::object());  // seals the days, from which liquidity is foreseen
   }
 
  private:
@@ -116,36 +113,6 @@ class DemoDays {
     return prefix + std::to_string(pick(25) == 0 ? 99'100 + 100 * pick(2) : 50'000 + pick(400));
   }
 
-  json post(const std::string& path, const json& body) {
-    const auto key = fresh_key();
-    return parsed(
-        with_patience(context_, client_, [&] { return client_.post("/api/v1" + path, dumped(body), key); }),
-        client_.url());
-  }
-  std::string open(const PracticeAccount& account) {
-    return open_and_fund(context_, client_, account, fresh_key());
-  }
-  json propose(const std::string& kind, const std::string& name, const json& value) {
-    return parsed(client_.send("PUT", "/api/v1/records/" + kind + '/' + name, dumped({{"value", value}})),
-                  client_.url())
-        .at("proposal");
-  }
-  void approve(const std::string& path, const json& shown) {
-    require(approver_.post(path + "/approve", dumped({{"digest", shown.at("digest")}})), approver_.url());
-  }
-  void record(const std::string& kind, const std::string& name, const json& value) {
-    if (const auto proposal = propose(kind, name, value); !proposal.is_null())
-      approve("/api/v1/records/" + kind + '/' + name, proposal);
-  }
-
-  void top_up() {
-    for (const auto& [account, wanted] : {std::pair(float_, 7'500'000), {employer_, 15'000'000}})
-      if (const auto missing =
-              wanted - std::stoll(text(fetch(client_, "/api/v1/accounts/" + account), "balance"));
-          missing > 0)
-        post("/accounts/" + account + "/fund", {{"amount", std::to_string(missing)}, {"currency", "XOF"}});
-  }
-
   void pay_wages(Micros day) {
     const auto date = rfc3339(day).substr(0, 10);
     std::string file = "Nom;Téléphone;Montant\n";
@@ -157,7 +124,7 @@ class DemoDays {
                               FileBytes(file)),
                client_.url());
     const auto path = "/api/v1/bulk/" + text(job, "id");
-    approve(path, job);
+    clerk_.approve("/bulk/" + text(job, "id"), job);
     wait_until([&] { return !fetch(client_, path).at("ended_at").is_null(); });
   }
 
@@ -238,12 +205,13 @@ class DemoDays {
     refundable_ = std::exchange(last_sale_, "");
   }
 
-  const Context& context_;
   PastServer& server_;
-  ApiClient client_, approver_;
+  DemoClerk clerk_;
+  ApiClient& client_ = clerk_.client();
+  DemoBooks books_;
   std::mt19937_64 chance_;
   std::vector<std::string> tills_;  // the wallets of the merchants
-  std::string employer_, float_, last_sale_, refundable_;
+  std::string employer_, last_sale_, refundable_;
   int serial_ = 1'000;
 };
 }  // namespace
@@ -254,6 +222,6 @@ void live_through_days(const Context& context, PastServer& server, Micros first_
   const Micros end = wall_time();
   for (Micros day = first_day; day < end; day += one_day) days.live(day, end);
   server.move_to(end + one_day);
-  days.leave_work();
+  days.leave_work(first_day);
 }
 }  // namespace settled::ctl
