@@ -75,6 +75,34 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   order 410 new-key NEW-1
 }
 
+own_transfer() { # the expected status, amount, reference
+  local accounts
+  accounts=$(in_books "select format('\"from\":\"%s\",\"to\":\"%s\"', min(type_id('acc', id)), max(type_id('acc', id))) from accounts where kind = 'treasury'")
+  call "$1" own-transfers -H "Idempotency-Key: $RANDOM" --json '{'"$accounts"',"amount":"'"$2"'","currency":"XOF","outside":true,"reference":"'"$3"'"}'
+}
+
+test_the_trial_balance_and_an_own_transfer_under_way_outlast_their_month() {
+  local period=from=2026-01-01\&to=2099-01-01
+  start_development
+  for bank in UNUNSNDA DEUXSNDA; do ends_with 0 settlectl account fund 9000 XOF --bank $bank --kind treasury --open; done
+  own_transfer 202 100 VIR-ARRIVED
+  own_transfer 202 200 VIR-UNDER-WAY
+  ends_with 0 settlectl treasury confirm "$(id_of 'amount = 100')" --reason seen
+  pay_a_little
+  eventually end_the_month second
+  call 200 "journal?by=day&$period"
+  mv said before
+  use_folder
+  restart
+  eventually archives_so_that "count(*) = 0 from settlement_transactions where obligation_id = 'VIR-ARRIVED'"
+  call 200 "journal?by=day&$period"
+  cmp said before
+  call 410 "journal?$period"
+  own_transfer 409 100 VIR-ARRIVED
+  ends_with 0 settlectl treasury confirm "$(id_of 'amount = 200')" --reason seen
+  books_are_right
+}
+
 test_a_kill_or_a_disk_that_takes_nothing_leaves_the_month_in_the_database() {
   live_a_month
   use_folder

@@ -54,6 +54,14 @@ class Client:
     def get(self, path, **headers):
         return self.call("GET", path, **headers).ok()
 
+    def download(self, path):
+        line = self.house.line()
+        line.request("GET", "/api/v1/" + path, headers={"X-API-Key": self.key})
+        reply = line.getresponse()
+        body = reply.read()
+        assert reply.status == 200, body
+        return body
+
     def post(self, path, **body):
         return self.call("POST", path, body)
 
