@@ -335,6 +335,11 @@ void MemoryBooks::write(const LedgerBatch& b, std::int64_t writer_epoch) {
   }
   for (const auto& [key, sum] : b.daily_sums) daily_sums.insert_or_assign(key, sum);
   for (const FundingRow& row : b.fundings) fundings.emplace(Key{row.caller, row.idempotency_key}, row);
+  for (const SettlementPtr& s : b.own_transfers) own_transfers[s->id] = {s, s->order.own};
+  for (const OwnTransferEndRow& row : b.own_transfer_ends) {
+    own_transfers.at(row.transfer).arrived_at = row.arrival ? row.at : 0;
+    own_transfers.at(row.transfer).written_off = !row.arrival;
+  }
   write_decisions(b);
   for (const EventRow& row : b.events) events.emplace(row.seq, StoredEvent{row, writer_epoch});
   if (!b.events.empty()) {
@@ -501,6 +506,15 @@ class MemoryLedgerStore final : public LedgerStore {
     }
     return found;
   }
+  std::vector<OwnTransfer> own_transfers(SettlementId wanted) override {
+    std::vector<OwnTransfer> found;
+    for (auto [id, transfer] : books_.own_transfers) {
+      transfer.settlement = find(id).value();
+      if (wanted ? id == wanted : transfer.is_under_way()) found.push_back(std::move(transfer));
+    }
+    return found;
+  }
+
   bool may_have_nettings() const override { return !books_.netted_obligations.empty(); }
 
   bool break_was_told(const std::string& kind, SettlementId settlement, const std::string& detail) override {

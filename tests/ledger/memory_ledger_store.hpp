@@ -56,6 +56,7 @@ struct MemoryBooks {
   std::map<std::pair<AccountId, std::int64_t>, EntryRow> entries;  // by account and version
   std::vector<StoredAttempt> attempts;
   std::map<Key, FundingRow> fundings;
+  std::map<SettlementId, OwnTransfer> own_transfers;  // each with its settlement as it was opened
   std::map<ActionId, OperatorAction> actions;
   std::map<SettlementId, CompensationRow> compensations;
   struct StoredBreak {

@@ -7,6 +7,7 @@
 #include "tests/sim/sim_payroll.hpp"
 #include "tests/sim/sim_process.hpp"
 #include "tests/sim/sim_statements.hpp"
+#include "tests/sim/sim_treasury.hpp"
 
 #include <caf/send.hpp>
 
@@ -102,6 +103,7 @@ class Scenario {
   std::unique_ptr<SimClients> clients_;
   std::unique_ptr<SimPayroll> payroll_;        // null: this run has no file of payments
   std::unique_ptr<SimStatements> statements_;  // null: this run has none
+  std::optional<SimTreasury> treasury_;
   std::list<SimFileBank> file_banks_;
   AccountId shop_;
 };
@@ -546,6 +548,7 @@ void Scenario::final_checks() {
   if (auto why = wrong_at_the_end(*books_, *bank_); !why.empty()) return verdict_.fail(why);
   if (auto why = payroll_ ? payroll_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
   if (auto why = statements_ ? statements_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
+  if (auto why = treasury_ ? treasury_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
   for (const SimFileBank& bank : file_banks_)
     if (auto why = bank.wrong_at_the_end(); !why.empty()) return verdict_.fail(why);
   if (const auto left = world_.living("settlement").size(); left > 0)
@@ -563,6 +566,7 @@ void Scenario::run() {
   open_accounts();
   if (seed_ % 5 == 0) statements_ = std::make_unique<SimStatements>(world_, *process_, books_);
   if (seed_ % 7 == 1) plan_payouts();
+  if (seed_ % 14 == 8) treasury_.emplace(world_, *process_, *clients_, *books_);
   if (seed_ % 3 == 0) plan_payroll();
   plan_orders();
   storm();

@@ -32,6 +32,7 @@ std::string wrong_with_entries(const MemoryBooks& books, std::map<AccountId, Sum
 
 /// The money moved within our ledger, in one commit.
 bool on_us(const MemoryBooks& books, const Settlement& s) {
+  if (is_own_transfer(s.order)) return needs_no_rail(s.order);
   return !debit_normal(books.accounts.at(s.debit_account).kind) &&
          !debit_normal(books.accounts.at(s.credit_account).kind);
 }
@@ -193,7 +194,7 @@ std::string wrong_at_the_end(const MemoryBooks& books, const SimBank& bank) {
              std::string(to_string(s.status)) + ". " + s.waiting_detail;
     const auto at = bank.records().find(s.reference);
     const int executions = at == bank.records().end() ? 0 : at->second.executions;
-    const int wanted = s.status == Status::COMPLETED && !stays_inside(s.order) ? 1 : 0;
+    const int wanted = s.status == Status::COMPLETED && !needs_no_rail(s.order) ? 1 : 0;
     if (executions != wanted)
       return s.reference + " is " + std::string(to_string(s.status)) + " and was executed " +
              std::to_string(executions) + " times";

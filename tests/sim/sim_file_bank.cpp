@@ -27,8 +27,9 @@ SimFileBank::SimFileBank(VirtualActors& world, Verdict& verdict, SimProcess& pro
   const PayoutOffer offer{.bank = bic_,
                           .slice_max = {{*currency_from("XOF"), 150}},
                           .in_flight_max = chance.one_of<std::size_t>(2, 100)};
-  process_.add_rail({.connector = bic_, .banks = {"*"}, .terms = {offer, {Flow::payout_slice}, true}},
-                    [this] { return connect(); });
+  process_.add_rail(
+      {.connector = bic_, .banks = {"*"}, .terms = {offer, {Flow::payout_slice, Flow::own_transfer}, true}},
+      [this] { return connect(); });
   round();
 }
 
@@ -106,7 +107,8 @@ void SimFileBank::end_doubts() {
 
 void SimFileBank::end_reviews() {
   for (const auto& [id, row] : books_.settlements)
-    if (row.settlement->status == Status::VALIDATING && row.settlement->order.payout.id)
+    if (row.settlement->status == Status::VALIDATING &&
+        (row.settlement->order.payout.id || is_own_transfer(row.settlement->order)))
       two_people(ActionKind::decide, id, world_.chance().one_of("release", "reject"));
 }
 

@@ -64,7 +64,10 @@ std::int64_t audit(Scene& scene, House& house) {
   for (Obligation& obligation : scene.obligations) {
     auto booked = booked_for(obligation, scene, house);
     booked.in_open_breaks = open.by_obligation[&obligation];
-    written_off += judge_end(obligation, booked) - booked.in_open_breaks;
+    const auto loss = judge_end(obligation, booked);
+    written_off += loss - booked.in_open_breaks;
+    scene.owed += loss;
+    for (const Transfer* transfer : obligation.transfers) scene.owed -= transfer->out();
   }
 
   for (const Scene::Branch& branch : scene.branches)

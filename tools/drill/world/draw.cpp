@@ -125,4 +125,14 @@ Fate draw_fate(std::uint64_t seed, const Obligation& obligation) {
   return fate;
 }
 
+sandbox::Fate draw_own_fate(std::uint64_t seed, std::int64_t amount) {
+  auto chance = chance_of(seed, static_cast<int>(amount), 0);
+  sandbox::Fate fate{
+      .code = "AM04", .ends_after = between(chance, 0, 2), .reported_after = between(chance, 0, 4)};
+  if (one_in(chance, 6))
+    fate.end = sandbox::Fate::End::refused;
+  else if (one_in(chance, 5))
+    fate.returns.push_back({.amount = amount, .booked_after = between(chance, 1, 3)});
+  return fate;
+}
 }  // namespace settled::drill::world

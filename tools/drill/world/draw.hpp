@@ -17,4 +17,6 @@ std::vector<Obligation> draw_obligations(std::uint64_t seed);
 /// Of the next try that reaches a bank.
 sandbox::Fate draw_fate(std::uint64_t seed, const Obligation& obligation);
 
+/// Of an own transfer. It is paid, refused, or sent back whole.
+sandbox::Fate draw_own_fate(std::uint64_t seed, std::int64_t amount);
 }  // namespace settled::drill::world

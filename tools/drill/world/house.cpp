@@ -76,6 +76,12 @@ Reply House::upload(const std::string& path, const std::string& csv) {
 
 json House::get(const std::string& path) { return granted(call("GET", path, "", clerk_key_), path); }
 
+std::string House::download(const std::string& path) {
+  const auto reply = call("GET", path, "", clerk_key_);
+  if (!accepted(reply)) throw Broken(path + " is " + answer_in_words(reply));
+  return reply.body;
+}
+
 json House::insist(const std::string& path, const json& body) { return granted(post(path, body), path); }
 
 std::vector<json> House::list(const std::string& path) {

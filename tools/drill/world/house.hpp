@@ -25,6 +25,7 @@ class House {
   Reply upload(const std::string& path, const std::string& csv);
   /// These also throw if the request is refused.
   json get(const std::string& path);
+  std::string download(const std::string& path);
   json insist(const std::string& path, const json& body);
   /// All pages. REQUIRES: `path` has a query.
   std::vector<json> list(const std::string& path);

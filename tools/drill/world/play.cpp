@@ -3,6 +3,7 @@
 #include "tools/drill/plan.hpp"
 #include "tools/drill/world/audit.hpp"
 #include "tools/drill/world/staff.hpp"
+#include "tools/drill/world/treasurer.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -15,7 +16,11 @@ using namespace std::chrono_literals;
 class Play {
  public:
   Play(Scene& scene, House& house)
-      : scene_(scene), house_(house), staff_(scene, house), chance_(chance_of(scene.seed, 0, for_banks)) {}
+      : scene_(scene),
+        house_(house),
+        staff_(scene, house),
+        treasurer_(scene, house),
+        chance_(chance_of(scene.seed, 0, for_banks)) {}
 
   /// Returns false if neither a bank nor the staff has anything left to do.
   bool turn() {
@@ -27,6 +32,7 @@ class Play {
     }
     await_reading();
     note_stops();
+    treasurer_.work();
     const bool busy = staff_.work();
     ++scene_.turn;
     std::this_thread::sleep_until(began + 500ms);
@@ -37,6 +43,8 @@ class Play {
   void close_books() {
     for (Scene::Branch& branch : scene_.branches) branch.bank->close_books(std::chrono::days(3));
   }
+
+  void audit_own_transfers() { treasurer_.audit(); }
 
   void compare() {
     for (const Scene::Branch& branch : scene_.branches)
@@ -72,6 +80,7 @@ class Play {
   Scene& scene_;
   House& house_;
   Staff staff_;
+  Treasurer treasurer_;
   std::mt19937_64 chance_;
   std::set<const Transfer*> noted_;
 };
@@ -93,6 +102,7 @@ std::int64_t play(Scene& scene, House& house, std::atomic<int>& turns) {
   come_to_rest();
   play.close_books();
   come_to_rest();
+  play.audit_own_transfers();
   return audit(scene, house);
 }
 

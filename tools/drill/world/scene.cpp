@@ -45,7 +45,8 @@ sandbox::WaywardTerms Scene::terms_of(const Branch& branch) {
       .fate_of = [this](const Transfer& transfer) { return admit(transfer); },
       .note =
           [this, bic = branch.bic](const Transfer& transfer, const std::string& sentence) {
-            note(owner_of(transfer), fmt::format("{}: {} {}", transfer.order.reference, bic, sentence));
+            if (transfer.order.amount.minor < own_transfer_min)
+              note(owner_of(transfer), fmt::format("{}: {} {}", transfer.order.reference, bic, sentence));
           }};
   // Orders between banks leave from a nostro.
   if (is_first) terms.accounts.emplace_back("NOSTRO" + branch.bic, opening);
@@ -84,10 +85,13 @@ void Scene::open_accounts(House& house) {
                                            {"bank", branch.bic},
                                            {"external_id", book.number()}});
       if (habits.funds_by_rule) house.set_record("reconciliation_rule/" + id, {{"fund_max", "1000000"}});
+      house.set_record("own_account/" + id, {{"safeguarding", true}});
       branch.accounts.push_back(id);
     }
   for (Obligation& one : obligations)
     one.payer = open_account(house, {{"kind", "vostro"}, {"bank", one.payer_bank}});
+  customer = open_account(house, {{"kind", "vostro"}, {"bank", branches.back().bic}});
+  owed = opening_balance * (std::ssize(obligations) + 1);
 }
 
 Obligation& Scene::owner_of(const Transfer& transfer) {
@@ -99,6 +103,8 @@ Obligation& Scene::owner_of(const Transfer& transfer) {
 }
 
 sandbox::Fate Scene::admit(const Transfer& transfer) {
+  if (transfer.order.amount.minor >= own_transfer_min)
+    return draw_own_fate(seed, transfer.order.amount.minor);
   Obligation& obligation = owner_of(transfer);
   judge_arrival(obligation, transfer);
   auto fate = calm ? sandbox::Fate{} : draw_fate(seed, obligation);

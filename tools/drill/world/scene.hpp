@@ -11,6 +11,9 @@ namespace settled::drill::world {
 /// What each account begins with, in francs.
 inline constexpr std::int64_t opening_balance = 100'000'000;
 
+/// No obligation is so large, so the banks' logs show which transfers are the house's own.
+inline constexpr std::int64_t own_transfer_min = 10'000'000;
+
 /// A settlement, as the API shows it.
 struct Attempt {
   std::string id, reference, status, account;  // the last is ours at the bank
@@ -57,6 +60,10 @@ class Scene {
   const Habits habits;
   std::vector<Obligation> obligations;
   std::array<Branch, 2> branches;
+  std::string customer;  // a vostro that only journal entries and fundings change
+  /// By the banks' logs and the drill's own list: what the house owes, and what has left one bank and not
+  /// reached the other.
+  std::int64_t owed = 0, between_banks = 0;
   int turn = 0;
   bool calm = false;                  // the banks pay what still comes, and the staff clears its desk
   std::vector<std::string> findings;  // about no single obligation

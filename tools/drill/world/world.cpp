@@ -3,6 +3,7 @@
 
 #include "postgres/child_process.hpp"
 #include "tools/drill/plan.hpp"
+#include "tools/drill/world/cover_audit.hpp"
 #include "tools/drill/world/play.hpp"
 
 #include <fmt/format.h>
@@ -131,7 +132,27 @@ class Group {
     fmt::print("{}", failure);
   }
 
-  /// What all seeds share: the suspense account, and `settlectl verify`. Empty if both are right.
+  auto settlectl(std::vector<std::string> words) const {
+    words.insert(words.begin(), options_.program_folder / "settlectl");
+    return run_to_end(
+        {.command = std::move(words), .environment = {"PATH=/usr/bin:/bin"}, .log = {}, .become = {}});
+  }
+
+  std::string check_cover() try {
+    House house(*site_, "cover");
+    auto proof = audit_cover(scenes_, house);
+    const auto passes = [&, file = folder_ / "cover.evidence"] {
+      std::ofstream(file) << proof;
+      return settlectl({"evidence", "check", file}).code == 0;
+    };
+    if (!passes()) return "the proof of cover fails its check";
+    proof.insert(proof.find_first_of("123456789", proof.find("owed")), "1");
+    return passes() ? "a changed proof of cover passes its check" : "";
+  } catch (const Broken& e) {
+    return e.what();
+  }
+
+  /// What all seeds share: the suspense account, the cover, and `settlectl verify`. Empty if all are right.
   std::string check_ledger(bool seeds_passed, std::int64_t written_off) {
     std::int64_t in_suspense = 0;
     for (const json& account : House(*site_, "audit").list("/accounts?kind=suspense"))
@@ -139,12 +160,9 @@ class Group {
     if (seeds_passed && in_suspense != written_off)
       return fmt::format("suspense has a loss of {}; the seeds have written off {}", in_suspense,
                          written_off);
+    if (auto wrong = seeds_passed ? check_cover() : ""; !wrong.empty()) return wrong;
     const auto verified =
-        run_to_end({.command = {options_.program_folder / "settlectl", "verify", "--sandbox", "none",
-                                "--database-url", site_->endpoint().database_url},
-                    .environment = {"PATH=/usr/bin:/bin"},
-                    .log = {},
-                    .become = {}});
+        settlectl({"verify", "--sandbox", "none", "--database-url", site_->endpoint().database_url});
     return verified.code == 0 ? "" : "verify says: " + verified.said;
   }
 

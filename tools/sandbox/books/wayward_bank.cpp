@@ -62,6 +62,10 @@ void WaywardBank::turn(std::mt19937_64& chance) {
   ++turn_;
 }
 
+void WaywardBank::book_after(int turns, std::size_t account, BookedLine line) {
+  after(turns, [this, account, line = std::move(line)] { terms_.accounts.at(account).book(line); });
+}
+
 bool WaywardBank::idle() const {
   return agenda_.empty() && std::ranges::none_of(terms_.accounts, &AccountBook::has_news);
 }

@@ -57,6 +57,8 @@ class WaywardBank {
   void take_files();
   /// Does what is due, in an order that `chance` draws.
   void turn(std::mt19937_64& chance);
+  /// Books a line that no file has caused, so many turns from now.
+  void book_after(int turns, std::size_t account, BookedLine line);
   /// Of each account with news.
   void send_statements();
   /// Of each account, dated so many days ahead.
