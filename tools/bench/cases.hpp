@@ -39,6 +39,7 @@ std::vector<Result> console_pages(Lab& lab);
 std::vector<Result> find_by_name(Lab& lab);
 std::vector<Result> many_wallets(Lab& lab);
 std::vector<Result> soak(Lab& lab);
+std::vector<Result> own_books(Lab& lab);
 std::vector<Result> takeover(Lab& lab);
 
 // Loads that a case shares with its twin of --against.
@@ -59,5 +60,13 @@ std::string open_payroll_accounts(Stand& stand);
 /// Three rows in a hundred are wrong. Each file has other amounts, so that none is taken for an earlier one.
 std::string file_of(int number);
 PaidFile pay_file(Stand& stand, Cluster& cluster, const std::string& account, const std::string& text);
+
+// What names and books share.
+
+inline constexpr int named_wallets = 100'000;
+void open_named_wallets(Lab& lab, Stand& stand);
+std::string named_payroll(int month, int count);
+/// Throws unless the answer has that text.
+double ms_of_answer(tools::Web& web, const std::string& path, std::string_view expected);
 
 }  // namespace settled::bench

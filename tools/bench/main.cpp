@@ -52,6 +52,7 @@ const std::vector<Case>& all_cases() {
       {"consoles", "http-single with ten open consoles", false, consoles},
       {"pages", "each view of the console in Chromium, with 1,000,000 settlements", false, console_pages},
       {"names", "Find by name, with 1,000,000 settlements and 100,000 wallets", false, find_by_name},
+      {"books", "cover, trial balance and journal, with as many", false, own_books},
       {"many-wallets", "the start with 5,000,000 wallets", false, many_wallets},
       {"soak", "minutes at half the most, kill -9 after each", false, soak},
   };
@@ -70,7 +71,8 @@ constexpr const char* notes =
     "as 0. Progress goes to standard error, the table (or the JSON) to standard output.\n"
     "Exit codes: 0 every bar is met, 1 one is not, 64 wrong command line, 70 the bench itself cannot run.\n\n"
     "Examples:\n"
-    "  settled-bench                          all cases but sustained, soak, history, pages, names and "
+    "  settled-bench                          all cases but sustained, soak, history, pages, names, books "
+    "and "
     "takeover\n"
     "  settled-bench --quick                  the short list, four minutes\n"
     "  settled-bench http-single http-batch --rounds 5\n"
@@ -85,7 +87,8 @@ fs::path fresh_folder() {
   return pattern;
 }
 
-constexpr std::string_view long_cases[] = {"sustained", "soak", "history", "takeover", "pages", "names"};
+constexpr std::string_view long_cases[] = {"sustained", "soak",  "history", "takeover",
+                                           "pages",     "names", "books"};
 
 std::vector<const Case*> chosen(const Options& options) {
   std::vector<const Case*> out;
@@ -150,7 +153,7 @@ int main(int argc, char** argv) {
   CLI::App app("settled-bench: measures settled next to what it stands on", "settled-bench");
   app.footer(notes);
   app.add_option("case", options.cases,
-                 "cases to run (default: all but sustained, soak, history, pages, names and takeover)")
+                 "cases to run (default: all but sustained, soak, history, pages, names, books and takeover)")
       ->check(CLI::IsMember(names));
   app.add_flag("--quick", options.quick, "the short list in four minutes");
   app.add_option("--rounds", options.rounds, "rounds of each case (default 3)")->check(CLI::Range(1, 100));

@@ -8,8 +8,6 @@
 #include <csignal>
 
 namespace settled::bench {
-namespace {
-constexpr int named_wallets = 100'000;
 
 /// 100 first names and 1,000 family names. Each name has an accent, which costs more to compare.
 void open_named_wallets(Lab& lab, Stand& stand) {
@@ -30,7 +28,13 @@ std::string named_payroll(int month, int count) {
     text += fmt::format("+22177{:07},{},Aïcha{} Koné{}\n", n, 1'000 + month, n % 100, n / 100);
   return text;
 }
-}  // namespace
+
+double ms_of_answer(tools::Web& web, const std::string& path, std::string_view expected) {
+  const auto began = now_us();
+  const auto answer = web.get("/api/v1/" + path);
+  if (answer.body.find(expected) == std::string::npos) throw std::runtime_error(path + ": " + answer.body);
+  return static_cast<double>(now_us() - began) / 1e3;
+}
 
 std::vector<Result> find_by_name(Lab& lab) {
   Stand stand(lab, "names");
@@ -42,10 +46,7 @@ std::vector<Result> find_by_name(Lab& lab) {
 
   const auto web = stand.server().web();
   const auto ms_for = [&](const std::string& path, std::string_view expected) {
-    const auto began = now_us();
-    const auto answer = web->get("/api/v1/" + path);
-    if (answer.body.find(expected) == std::string::npos) throw std::runtime_error(path + ": " + answer.body);
-    return static_cast<double>(now_us() - began) / 1e3;
+    return ms_of_answer(*web, path, expected);
   };
   const auto rounds = lab.rounds([&] {
     return Round{{"whole", ms_for("find?text=" + percent_encoded("kone777 aicha7"), "→ Aïcha7 Koné777")},
