@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154
 # Runs the guides in their order on one installation, each in a terminal of its own.
 # A block ```sh is typed, and each line of a block ```text output must be printed. "…" stands for any text.
-guides=(start/tutorial start/merchants guides/{banks,wallets,payouts,payroll,reconciliation,events,two-people,hub})
+guides=(start/tutorial start/merchants guides/{banks,wallets,payouts,payroll,reconciliation,treasury,accounting,events,two-people,hub})
 
 type_in() { # page, kind of block
   blocks_of "$1.md" "$2" | sed "s#3000/#$(free_port)/#" >guide.sh
