@@ -1,5 +1,6 @@
 #include "api/story.hpp"
 
+#include "domain/payouts/bank_reasons.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/story.hpp"
 #include "text/encoding/plain_text.hpp"
@@ -69,6 +70,7 @@ class Narrator {
       return "no_answer";
     if (name == "executing" && whole_.member("proof")) return "sent_again";
     if (name == "executing" && seen_.member("amount")) return collects ? "collecting" : "reserved";
+    if (name == "returned" && text_of(whole_, "code") == advanced_by_house) return "advanced";
     if (name == "break_closed" && seen({"by"}) == runtime_client) return "break_ended";
     if (name == "completed" && whole_.member("late")) return "paid_late";
     if (name == "completed" && whole_.member("booked_by")) return "decided_paid";

@@ -18,6 +18,9 @@ enum class ReasonClass : std::uint8_t {
 
 ReasonClass class_of_reason(std::string_view code);
 
+/// In place of a bank's reason: two people have given the money back at the house's cost.
+inline constexpr const char* advanced_by_house = "HOUSE";
+
 /// "the account is closed (AC04)". A code that we do not know stays as it is.
 Text reason_in_words(std::string_view code);
 }  // namespace settled

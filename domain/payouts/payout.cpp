@@ -100,6 +100,8 @@ bool failed_for_compliance(const Settlement& s) {
 }
 
 Text return_in_words(const Settlement& s) {
+  if (s.return_reason == advanced_by_house)
+    return say_payout("given_back_by_house", format_for_people(s.returned, s.order.amount.currency));
   return say_payout("came_back", format_for_people(s.returned, s.order.amount.currency),
                     reason_in_words(s.return_reason));
 }

@@ -1,5 +1,6 @@
 #include "domain/settlements/allowed.hpp"
 
+#include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -87,7 +88,7 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
                        say_control("close_with_difference")};
       return std::nullopt;
     case ActionKind::recall:
-      if (after.has_surplus) return std::nullopt;
+      if (after.has_surplus || s.return_reason == advanced_by_house) return std::nullopt;
       if (s.status == Status::COMPLETED || s.status == Status::CONFIRMING) return given_back_before(s, true);
       return Refusal{Errc::illegal_transition, input::subject, say_payout("nothing_to_recall", id, status),
                      say_payout("a_sent_payment")};

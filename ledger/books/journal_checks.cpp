@@ -20,7 +20,7 @@ bool credits_a_customer(const Line& line) { return of_a_customer(line.kind) && l
 
 /// Refuses what has a route of its own.
 std::optional<Refusal> check_purpose(const JournalEntry& entry, const EntryFacts& known) {
-  if (entry.reverses || entry.payment) return std::nullopt;
+  if (entry.payment) return std::nullopt;
   const auto& lines = entry.lines;
   if (std::ranges::count_if(lines, has_statements, &Line::kind) > 1)
     return Refusal{Errc::invalid_value, input::lines, say_books("entry_is_transfer"),
@@ -31,11 +31,22 @@ std::optional<Refusal> check_purpose(const JournalEntry& entry, const EntryFacts
   if (std::ranges::any_of(lines, credits_a_customer) && std::ranges::any_of(lines, brings_money_in))
     return Refusal{Errc::invalid_value, input::lines, say_books("entry_is_funding"),
                    say_books("fund_or_break")};
+  if (entry.reverses) return std::nullopt;
+  const auto is_write_off = [](const Line& line) {
+    return line.kind == AccountKind::own_transit || line.kind == AccountKind::cost ||
+           line.kind == AccountKind::suspense;
+  };
+  if (std::ranges::count(lines, AccountKind::own_transit, &Line::kind) > 0 &&
+      !std::ranges::all_of(lines, is_write_off))
+    return Refusal{Errc::invalid_value, input::lines, say_books("entry_on_own_transit"),
+                   say_books("confirm_its_arrival")};
   if (known.like_refund_of && !entry.unrelated)
     return Refusal{Errc::missing_field, input::payment,
                    say_books("entry_like_refund", known.like_refund_of.text()),
                    say_books("payment_or_unrelated")};
-  return known.reference_taken;
+  auto taken = known.reference_taken;
+  if (taken) taken->allowed = say_books("reference_with_suffix", entry.reference);
+  return taken;
 }
 }  // namespace
 
@@ -73,6 +84,8 @@ Result<JournalEntry> JournalOperations::completed(JournalEntry entry) const {
     if (line->kind == AccountKind::transit)
       return Refusal{Errc::invalid_value, field, say_books("entry_on_transit"),
                      say_account("another_account")};
+    if (line->kind == AccountKind::fee)
+      return Refusal{Errc::invalid_value, field, say_books("entry_on_fees"), verbatim("income, cost")};
     if (std::any_of(entry.lines.begin(), line,
                     [&](const Line& one) { return one.account == line->account && one.kind == line->kind; }))
       return Refusal{Errc::invalid_value, field, say_books("account_twice"), say_books("one_line_each")};
@@ -91,13 +104,15 @@ std::optional<Refusal> JournalOperations::check_days(const JournalEntry& entry) 
   if (day > today || day < today - back_max)
     return Refusal{Errc::invalid_value, input::date, say("not_allowed", to_string(day)),
                    say("from_to", to_string(today - back_max), to_string(today))};
+  if (entry.value_date > today + back_max)
+    return Refusal{Errc::invalid_value, "/value_date", say("not_allowed", to_string(*entry.value_date)),
+                   say("at_most", to_string(today + back_max))};
   return std::nullopt;
 }
 
 std::optional<Refusal> JournalOperations::check_line(const Line& line) const {
   const AccountRow* a = core_.accounts().find(line.account);
-  if (!a && line.kind == AccountKind::fee && line.amount > 0)
-    return Refusal{Errc::insufficient_funds, "", say_books("no_fees_yet")};
+
   if (!a) return std::nullopt;
   if (a->status != AccountStatus::open)
     return Refusal{Errc::account_closed, "", say_account("this_account_closed", a->id.text())};
@@ -168,7 +183,11 @@ std::optional<Refusal> JournalOperations::check_payment(const JournalEntry& entr
                            format_for_people(debit.amount, entry.currency))};
   };
   if (s.compensated_by) return refused_beyond(0);
-  if (from_bank) return refused_beyond(past.position(Reliance::with_lines).to_payer);
+  if (from_bank) {
+    auto refusal = refused_beyond(past.position(Reliance::with_lines).to_payer);
+    if (refusal && refusal->field == input::payment) refusal->allowed = say_books("shown_or_advanced");
+    return refusal;
+  }
   // The house advances it. So nothing may be on its way to the payer, or have reached it under another name.
   if (past.position(Reliance::all).open() != 0 || undecided(past.history.facts) > 0)
     return Refusal{Errc::illegal_transition, input::payment, say_books("payment_has_difference", s.id.text()),

@@ -1,6 +1,7 @@
 #include "ledger/books/journal_operations.hpp"
 
 #include "domain/input.hpp"
+#include "domain/payouts/bank_reasons.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/json/json_text.hpp"
@@ -104,6 +105,7 @@ void JournalOperations::give_back(const std::string& name, const JournalEntry& e
   const auto debit = std::ranges::max(entry.lines, {}, &JournalEntry::Line::amount);
   PaymentFact given{.channel = FactChannel::people, .amount = debit.amount};
   if (!has_statements(debit.kind)) {
+    given.code = advanced_by_house;
     given.journal = post_lines(name, entry, batch);
     // If the bank returns the money later, that account recovers it.
     facts_.add(past,

@@ -54,7 +54,8 @@ std::optional<Refusal> too_much_for(const AccountRow& account, const Money& amou
   const auto balance = checked_add(account.balance, amount.minor);
   if (balance && *balance <= largest_balance) return std::nullopt;
   return Refusal{Errc::amount_overflow, input::amount,
-                 say_account("balance_too_large", account.holder_name()),
+                 say_account("balance_too_large",
+                             account.holder_name().empty() ? account.id.text() : account.holder_name()),
                  say_account("balances_up_to", format_amount(largest_balance, amount.currency))};
 }
 

@@ -174,8 +174,11 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
                         store_.returned_since_comparison(line.account, line.posting);
   if (!known.closed && open->subject.kind == BreakSubject::Kind::statement && book_.settings().by_effect())
     known.undecided = store_.undecided_about(line.account, id);
-  if (book_.settings().by_effect())
-    known.doubled_for = [this, id](AccountId owner) { return store_.doubled_credit(id, owner); };
+  if (!known.closed && !known.undecided && line.account) known.undecided = store_.booked_by_hand(id);
+  known.doubled_for = [this, id](AccountId owner) {
+    auto undone = store_.undone_credit(id, owner);
+    return undone || !book_.settings().by_effect() ? undone : store_.doubled_credit(id, owner);
+  };
   const SettlementId payment = open->subject.settlement(), leg = book_.transit().leg_of(payment);
   if (!payment || (!needs_facts(*open) && (known.closed || !Breaks::about_money(open->kind)))) return known;
 

@@ -177,6 +177,9 @@ class LedgerStore {
   virtual std::optional<Refusal> undecided_about(AccountId, BreakId) { return std::nullopt; }
   /// Why the credit of this break cannot go to that account: the bank may have got it only once.
   virtual std::optional<Refusal> doubled_credit(BreakId, AccountId) { return std::nullopt; }
+  /// The same two questions, as far as they hold at each level of the controls.
+  virtual std::optional<Refusal> booked_by_hand(BreakId) { return std::nullopt; }
+  virtual std::optional<Refusal> undone_credit(BreakId, AccountId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
 
   // The house's own books.

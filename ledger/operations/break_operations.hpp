@@ -39,11 +39,11 @@ struct BreakFacts {
   /// Refuses a funding whose reference the account has already.
   std::function<std::optional<Refusal>(AccountId, const std::string& reference)> funded_before =
       [](AccountId, const std::string&) { return std::nullopt; };
-  /// At level 2: refuses to give an account a credit that may count twice.
+  /// Refuses to give an account a credit that may count twice.
   std::function<std::optional<Refusal>(AccountId)> doubled_for = [](AccountId) { return std::nullopt; };
   /// Its line names no payment, and may be a return that was booked a moment ago.
   bool may_be_booked = false;
-  /// At level 2: why it cannot be booked yet.
+  /// Why it cannot be booked yet.
   std::optional<Refusal> undecided = {};
 };
 

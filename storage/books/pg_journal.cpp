@@ -93,12 +93,18 @@ JournalPage read_journal(pqxx::transaction_base& tx, ReadJournal question) {
 }
 
 SettlementId read_payment_like(pqxx::transaction_base& tx, AccountId payer, std::int64_t amount) {
-  const auto rows = tx.exec_params(R"(
-    select journal_id from ledger_entries e
-    where account_id = $1 and version > (select version - 10000 from accounts where id = $1) and e.amount / 2 <= $2 and e.amount >= $2
-      and exists (select from settlement_transactions s where id = journal_id and $2 in (s.amount, e.amount) offset 0)
-    order by version desc limit 1)",
-                                   to_string(payer.uuid), amount);
+  const auto rows =
+      tx.exec_params(fmt::format(R"(
+    (select id from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING') and {0})
+      union all
+      (select s.id from (select journal_id from ledger_entries
+                         where account_id = $1 and version > (select version - 10000 from accounts where id = $1) and amount >= $2 order by version desc) e,
+            lateral (select id from settlement_transactions where id = journal_id and {0} offset 0) s)
+      union all
+      (select id from settlement_transactions where status in ('FAILED','ROLLED_BACK') and id > first_id_at(now() - interval '31 days') and {0})
+      limit 1)",
+                                 "debit_account = $1 and $2 in (amount, fee, amount + fee, payout_amount)"),
+                     to_string(payer.uuid), amount);
   return {rows.empty() ? Uuid{} : uuid_in(rows[0][0])};
 }
 }  // namespace settled

@@ -2,6 +2,7 @@
 
 #include "storage/statements/pg_items.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/tries.hpp"
 
 #include <fmt/format.h>
@@ -64,6 +65,40 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
       return refusal(say_reconciliation("suggestion_may_explain", match),
                      say_reconciliation("decide_the_suggestion", match));
   }
+  return std::nullopt;
+}
+
+std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId id) {
+  constexpr const char* booked = R"(
+      select from breaks b, reconciled_accounts r, lateral (
+        select journal_id, at from manual_lines where account_id = b.account_id and amount = b.posting
+        union all
+        select coalesce(arrival, t.id), ended_at from own_transfers t join settlement_transactions s using (id) where to_account = b.account_id and s.amount = b.posting
+        union all
+        select t.id, finalized_at from own_transfers t join settlement_transactions s using (id) where from_account = b.account_id and s.amount = -b.posting) own
+      where b.id = $1 and b.item like 'line %' and r.account_id = b.account_id and own.at > b.opened_at - interval '1 minute'
+        and (entry_of(b.account_id, own.journal_id, own.at) > r.last_version or not exists (
+          select from reconciliation_open_items where account_id = b.account_id and is_line and id = substring(b.item from '^line (\d+)')::bigint)))";
+  if (tx.exec_params(booked, to_string(id.uuid)).empty()) return std::nullopt;
+  return Refusal{Errc::illegal_transition, input::subject, say_books("booked_by_hand_since"),
+                 say_try("compare_again")};
+}
+
+std::optional<Refusal> read_undone_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
+  constexpr const char* opposite = R"(
+      select o.id from breaks b join breaks o on o.account_id = b.account_id and o.posting = -b.posting and o.settlement_id is null
+      where b.id = $1 and (o.state = 'open' or o.in_suspense <> 0) and (exists (
+          select from bank_statement_lines own, bank_statement_lines its
+          where own.id = substring(b.item from '^line (\d+)')::bigint and its.id = substring(o.item from '^line (\d+)')::bigint
+            and b.state <> 'open' and its.id > own.id and (its.reversal or its.end_to_end_id = nullif(own.end_to_end_id, '')))
+        or exists (
+          select from ledger_entries e join journal_entries booked on booked.id = e.journal_id
+          join journal_entries given on given.caller = 'settled' and given.idem_key = 'owner of ' || split_part(booked.idem_key, ' of ', 2)
+          where e.account_id = o.account_id and e.version = substring(o.item from '^entry (\d+)')::bigint and given.account_id = $2)))";
+  for (const auto& row : tx.exec_params(opposite, to_string(id.uuid), to_string(owner.uuid)))
+    return Refusal{Errc::illegal_transition, input::book_to,
+                   say_books("credit_is_undone", BreakId{uuid_in(row[0])}.text()),
+                   say_books("book_both_to_cost")};
   return std::nullopt;
 }
 

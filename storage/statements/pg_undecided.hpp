@@ -31,6 +31,14 @@ std::string booked_to(std::string_view alias);
 /// Names the file or the suggestion that people must decide before they book this break of the account.
 std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours, BreakId id);
 
+/// Refuses to book a line while the comparison has not caught up with an entry or an own transfer of its
+/// amount.
+std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId id);
+
+/// Refuses to give `owner` a credit that the bank has reversed, or that it has got by a file that was taken
+/// back.
+std::optional<Refusal> read_undone_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner);
+
 /// Refuses to give the credit of this break to `owner` if it may be one that two files tell: no balance
 /// covers it yet, or the bank's balance lacks half of it or more, and no credit that is held back explains
 /// that.

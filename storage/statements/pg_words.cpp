@@ -1,10 +1,12 @@
 #include "storage/statements/pg_words.hpp"
 
+#include "domain/books/journal_entry.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/rules/funding.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/approvals.hpp"
+#include "text/catalogue/house/books.hpp"
 
 #include <sstream>
 
@@ -115,17 +117,39 @@ void warn_of_undone_funding(StatementWork& work, const Record& closing, std::vec
   if (const auto more = rows.empty() ? 0 : rows[0][4].as<std::size_t>() - rows.size(); more > 0)
     out.push_back(say_approval("and_more", more));
 }
+
+void describe_closing(StatementWork& work, const Record& closing, std::vector<Text>& out) {
+  warn_of_equal_credit(work, closing, out);
+  warn_of_undone_funding(work, closing, out);
+  describe_break(work, BreakId::from(closing.name).value(), out);
+}
+
+/// Each line gets the warnings of a closing that would book the same.
+void describe_entry(StatementWork& work, const Record& proposal, std::vector<Text>& out) {
+  constexpr const char* equal = R"(
+      select name from (select distinct on (name) * from records
+                        where kind = 'journal_entry' and name <> $1 and at > now() - interval '31 days' order by name, version desc) r
+      where state <> 'rejected' and nullif(value, '')::jsonb -> 'lines' @> ($2::jsonb -> 'lines') limit 1)";
+  for (const auto& row : work.run(equal, proposal.name, proposal.value))
+    out.push_back(say_books("words_equal_entry", row[0].c_str()));
+  const JournalEntry entry = journal_entry_from(proposal);
+  for (const auto& line : entry.lines) {
+    ClosingEntries booked{{std::abs(line.amount), entry.currency}};
+    (line.amount > 0 ? booked.debit : booked.credit) = line.account;
+    const Record closing{.name = entry.item.text(),
+                         .value = break_closing_value("", {}, line.account.text(), "", booked)};
+    warn_of_fundings(work, closing, out);
+    if (entry.item && line.kind != AccountKind::suspense) describe_closing(work, closing, out);
+  }
+}
 }  // namespace
 
 InWords read_words(StatementWork& work, const Record& proposal) {
   InWords words = booking_in_words(proposal, accounts_in(work));
   warn_of_fundings(work, proposal, words.sentences);
   if (proposal.kind == hand_match_type.name) describe_items(work, hand_match_from(proposal), words.sentences);
-  if (proposal.kind == break_closing_type.name) {
-    warn_of_equal_credit(work, proposal, words.sentences);
-    warn_of_undone_funding(work, proposal, words.sentences);
-    describe_break(work, BreakId::from(proposal.name).value(), words.sentences);
-  }
+  if (proposal.kind == break_closing_type.name) describe_closing(work, proposal, words.sentences);
+  if (proposal.kind == journal_entry_type.name) describe_entry(work, proposal, words.sentences);
   return words;
 }
 

@@ -48,6 +48,14 @@ class PgLookUps : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_undecided(tx, ours, id); });
   }
 
+  std::optional<Refusal> booked_by_hand(BreakId id) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_booked_by_hand(tx, id); });
+  }
+
+  std::optional<Refusal> undone_credit(BreakId id, AccountId owner) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_undone_credit(tx, id, owner); });
+  }
+
   bool returned_since_comparison(AccountId ours, std::int64_t amount) override {
     return look_up([&](pqxx::transaction_base& tx) { return has_return_since_comparison(tx, ours, amount); });
   }

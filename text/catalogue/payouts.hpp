@@ -63,6 +63,7 @@ inline constexpr auto payout_catalogue = std::to_array<Phrase>({
     // Answers of banks, returns and recalls.
     {"reason_with_code", "{words} ({code})", "{words} ({code})"},
     {"bank_has_refused", "The bank has refused it: {reason}.", "La banque l'a refusé : {reason}."},
+    {"given_back_by_house", "The house has refunded {amount}.", "L'établissement a remboursé {amount}."},
     {"came_back", "The bank has returned {amount}: {reason}.", "La banque a retourné {amount} : {reason}."},
     {"came_back_already", "{amount} of {id} has come back already",
      "{amount} de {id} ont déjà été retournés"},

@@ -62,6 +62,8 @@ inline constexpr auto story_catalogue = std::to_array<Phrase>({
      "{sum} réservés. L'ordre est prêt à partir à la banque."},
     {"story_return_undone", "The return of {sum} is undone. The payer is debited again.",
      "Le retour de {sum} est annulé. Le payeur est de nouveau débité."},
+    {"story_advanced", "The house has refunded {sum}. The payer has it.",
+     "L'établissement a remboursé {sum}. Le payeur l'a reçu."},
     {"story_returned", "The bank has sent {sum} back. The payer has it.",
      "La banque a renvoyé {sum}. Le payeur l'a reçu."},
     {"story_rolled_back", "Not paid. Nothing is reserved for it any more.",

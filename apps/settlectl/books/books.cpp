@@ -104,7 +104,8 @@ int list_manual_entries(const Context& context) {
               {heading("col_state"), "state"},
               {"DATE", "date"},
               {right(heading("col_amount")), money},
-              {heading("col_why"), "reason"}});
+              {heading("col_why"), "reason"},
+              {say_books("col_reverses"), "reverses"}});
   return exit_ok;
 }
 
@@ -174,7 +175,7 @@ void add_entry_commands(CLI::App& books, Line& line) {
   auto* add =
       run_with(command(books, "add", "Ask for a journal entry",
                        "  settlectl books add XOF --debit cost=2500 --credit acc_01j9…=2500 --reason rent\n\n"
-                       "An account is its id, or cost, income, tax, equity, fee or clearing.\nA second "
+                       "An account is its id, or cost, income, tax, equity or clearing.\nA second "
                        "person approves the entry.\n"),
                line, o, add_entry);
   add->add_option("CURRENCY", o->fields["currency"])->required();

@@ -24,7 +24,7 @@ JournalEntry::Line entry_line_body(Body& in, Currency currency) {
     if (!line.account && !names_house_account(line.kind))
       in.refuse_word(
           "account", *account,
-          say_books("account_or_kind", "cost, income, tax, equity, fee, suspense, clearing, own_transit"));
+          say_books("account_or_kind", "cost, income, tax, equity, suspense, clearing, own_transit"));
   }
   for (const auto& [side, sign] : {std::pair("debit", 1), {"credit", -1}})
     if (const auto amount = in.text(side, false, {.as = "AmountText"}))

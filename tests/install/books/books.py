@@ -33,9 +33,9 @@ class BooksCase(Case):
             self.bank_shows(account, (amount, reference))
         return account
 
-    def bank_shows(self, account, *lines, accepted=True):
+    def bank_shows(self, account, *lines, accepted=True, **more):
         """The account's next statement."""
-        file = self.house.upload(account, account.stated, lines, prefix=uuid.uuid4().hex[:8])
+        file = self.house.upload(account, account.stated, lines, prefix=uuid.uuid4().hex[:8], **more)
         account.stated += sum(amount for amount, _ in lines)
         if accepted:
             self.house.accept(file)

@@ -7,9 +7,9 @@ from house import TODAY, eventually
 
 class Entries(BooksCase):
     def in_suspense(self, amount):
-        account = self.bank_account()
-        self.bank_shows(account, (amount, "From somebody"))
-        (found,) = self.breaks_of(account)
+        self.account = self.bank_account()
+        self.file = self.bank_shows(self.account, (amount, "From somebody"))
+        (found,) = self.breaks_of(self.account)
         self.close(found, book_to="suspense")
         return found["id"]
 
@@ -37,11 +37,58 @@ class Entries(BooksCase):
         self.refused(self.entry(self.house.wallet(4), "income", 5), 422, "insufficient_funds")
         self.refused(self.entry("clearing", self.house.wallet(), 5), 422, "fund")
         self.refused(self.entry(self.bank_account(), self.bank_account(5), 5), 422, "own-transfers")
+        self.refused(self.entry(self.bank_account(), "own_transit", 5), 422, "write-off")
+        self.refused(self.entry("fee", "equity", 5), 422, "Only payments")
+
+    def test_a_reversal_is_no_way_to_fund_a_customer(self):
+        entry = self.entry(self.house.wallet(30), self.bank_account(30), 30)
+        self.approve(entry).ok()
+        self.refused(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="came back"), 422, "from outside")
+
+    def test_a_credit_like_an_unpaid_payment_is_refused(self):
+        wallet = self.house.wallet(5_000)
+        held = self.awa.transfer(wallet, self.house.wallet(), 4_000).ok()["id"]
+        self.refused(self.entry("cost", wallet, 4_000), 422, held)
+        self.awa.post(f"settlements/{held}/cancel", reason="not wanted").ok()
+        self.refused(self.entry("cost", wallet, 4_000), 422, held)
+
+    def test_the_second_person_reads_the_banks_line_and_what_the_customer_has_got(self):
+        item, wallet = self.in_suspense(5_300), self.house.wallet(5_300)
+        first, second = (self.entry("suspense", wallet, 5_300, item=item).ok() for _ in range(2))
+        words = " ".join(self.kofi.get("records/journal_entry/" + second["id"])["proposal"]["words"])
+        for part in ("From somebody", "was funded with 5 300", first["id"]):
+            self.assertIn(part, words)
+
+    def test_a_credit_that_the_bank_has_reversed_goes_to_no_customer(self):
+        item = self.in_suspense(7_000)
+        self.bank_shows(self.account, (-7_000, "Error"), reversal=True)
+        self.refused(self.entry("suspense", self.house.wallet(), 7_000, item=item), 409, "taken this credit back")
+        self.approve(self.entry("suspense", "cost", 7_000, item=item)).ok()
+
+    def test_a_cleared_credit_is_not_given_again_after_its_file_was_replaced(self):
+        item, wallet = self.in_suspense(6_000), self.house.wallet()
+        self.approve(self.entry("suspense", wallet, 6_000, item=item)).ok()
+        self.awa.post(f"bank-statements/{self.file['id']}/retract", reason="misread").ok()
+        self.kofi.approve("statement_retraction/" + self.file["id"]).ok()
+        self.account.stated = 0
+        self.bank_shows(self.account, (6_000, "From somebody"))
+        (found,) = (one for one in self.breaks_of(self.account) if one["kind"] == "unknown_to_us")
+        self.refused(self.awa.post(f"breaks/{found['id']}/close", reason="hers", book_to=wallet["id"]), 409, "has it already")
+
+    def test_a_line_is_not_booked_by_its_break_just_after_an_entry(self):
+        account = self.bank_account(9_000)
+        self.bank_shows(account, (-300, "PIECE-30017"))
+        (found,) = self.breaks_of(account)
+        digest = self.awa.post(f"breaks/{found['id']}/close", reason="charge", book_to="cost").ok()["proposal"]["digest"]
+        self.approve(self.entry("cost", account, 300, reference="PIECE-30017")).ok()
+        self.assertEqual(self.kofi.post(f"records/break_closing/{found['id']}/approve", digest=digest).status, 409)
+        self.assertEqual(self.house.balance(account), 8_700)
 
     def test_floors_and_ceilings_hold_at_the_approval(self):
         wallet = self.house.wallet(500)
         debit, credit = self.entry(wallet, "income", 500), self.entry("cost", wallet, 5_000)
         self.awa.transfer(wallet, self.house.wallet(), 1).ok()
+        self.addCleanup(self.house.agree, f"wallet_limits/XOF-{wallet['tier']}", balance_max="1000000")
         self.house.agree(f"wallet_limits/XOF-{wallet['tier']}", balance_max="2000")
         self.assertEqual((self.approve(debit).status, self.approve(credit).status, self.house.balance(wallet)), (422, 422, 499))
 
@@ -65,6 +112,10 @@ class Entries(BooksCase):
         self.approve(first).ok()
         self.assertEqual(self.approve(second).status, 409)
         self.assertEqual(self.awa.post(f"settlements/{payment}/compensate", reason="again").status, 409)
+        self.assertIn("The house has refunded 900", self.awa.ctl("settlement", "timeline", payment))
+        recall = self.awa.post(f"settlements/{payment}/recall", verdict="CUST", reason="advanced").ok()
+        self.kofi.post(f"actions/{recall['id']}/approve", digest=recall["digest"]).ok()
+        eventually(lambda: self.house.balance(self.house.treasury) == 10_000)
         self.assertEqual(self.house.balance(wallet), 900)
 
     def test_a_closing_fixes_the_figures_that_were_shown_and_stops_no_payment(self):

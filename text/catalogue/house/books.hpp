@@ -33,8 +33,13 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
      "today's books, after the transfers that are ordered.",
      "Cela entamerait les fonds des clients. L'excédent est de {stated} selon les relevés du {day}, et de "
      "{booked} selon les livres de ce jour, après les virements déjà ordonnés."},
+    {"book_both_to_cost", "both differences to cost, where they cancel out",
+     "les deux écarts vers cost, où ils s'annulent"},
     {"book_in_open_period", "a later date, with this day as value_date",
      "une date ultérieure, avec ce jour comme date de valeur"},
+    {"booked_by_hand_since",
+     "An entry or an own transfer of this amount has just been booked, and may explain it.",
+     "Une écriture ou un virement interne de ce montant vient d'être comptabilisé, et peut l'expliquer."},
     {"chart_lacks", "The chart has no number for {accounts}.",
      "Le plan comptable n'a pas de numéro pour {accounts}."},
     {"chart_number", "up to 20 digits, letters, points and hyphens",
@@ -53,6 +58,7 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
     {"col_debit_shown", "debit shown", "débit relevé"},
     {"col_debits", "debit", "débit"},
     {"col_refill", "refill", "recharge"},
+    {"col_reverses", "reverses", "extourne"},
     {"confirm_its_arrival", "confirm the arrival of its own transfer",
      "confirmez l'arrivée de son virement interne"},
     {"connector_or_outside",
@@ -72,6 +78,8 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
      "statements.",
      "Aucun fonds ne peut quitter les comptes de cantonnement en {currency} : aucun des {days} derniers "
      "jours n'a tous leurs relevés."},
+    {"credit_is_undone", "The bank has taken this credit back, or this account has it already: see {other}.",
+     "La banque a repris ce crédit, ou ce compte l'a déjà reçu : voir {other}."},
     {"credit_suspense", "a credit of {amount} to suspense", "un crédit de {amount} au compte d'attente"},
     {"ctl_balance_closed", "Trial balance from {from} to {to}, closed. A credit balance is negative.",
      "Balance du {from} au {to}, clôturée. Un solde créditeur est négatif."},
@@ -109,6 +117,15 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
      "money twice.",
      "Cela ressemble à un remboursement de {id}. Si l'écriture ne nomme pas ce paiement, son payeur pourrait "
      "recevoir l'argent deux fois."},
+    {"entry_on_fees",
+     "Only payments change the fee account, because their refunds and compensations take from it.",
+     "Seuls les paiements mouvementent le compte des commissions, car leurs remboursements et "
+     "contre-passations y puisent."},
+    {"entry_on_own_transit",
+     "Own transfers book their transit account themselves. An entry can only correct a write-off there, "
+     "against cost or suspense.",
+     "Les virements internes mouvementent eux-mêmes leur compte de transit. Une écriture ne peut y corriger "
+     "qu'une perte, contre les charges ou le compte d'attente."},
     {"entry_on_transit", "Only payments use the transit account.",
      "Seuls les paiements utilisent le compte de transit."},
     {"entry_stays", "{id} has cleared an item or given money of a payment back, so it cannot be reversed.",
@@ -172,8 +189,7 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
     {"no_balance", "{connector} gave no balance in {currency}: {how}.",
      "{connector} n'a pas donné de solde en {currency} : {how}."},
     {"no_entry", "There is no entry {id}.", "Il n'y a pas d'écriture {id}."},
-    {"no_fees_yet", "No fee was earned in this currency.",
-     "Aucune commission n'a été perçue dans cette devise."},
+
     {"no_own_transfer", "There is no own transfer {id}, or it is archived.",
      "Il n'y a pas de virement interne {id}, ou il est archivé."},
     {"no_pay_in", "{account} has no bank and number to which a bank can pay.",
@@ -230,8 +246,11 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
      "payment, or is not paid.",
      "Une écriture ne rend que ce qu'un client a payé vers une banque ou un opérateur. {id} n'est pas un tel "
      "paiement, ou n'est pas payé."},
-    {"payment_or_unrelated", "that payment; or unrelated, if it is other money",
-     "ce paiement ; ou unrelated, s'il s'agit d'une autre somme"},
+    {"payment_or_unrelated",
+     "that payment, if it was paid out; otherwise its refund or cancellation; or unrelated, if it is other "
+     "money",
+     "ce paiement, s'il est sorti ; sinon son remboursement ou son annulation ; ou unrelated, s'il s'agit "
+     "d'une autre somme"},
     {"period_is_closed", "{period} is closed.", "La période {period} est clôturée."},
     {"period_is_open", "{period} is open. With --reason, you ask to close it.",
      "La période {period} est ouverte. Avec --reason, vous en demandez la clôture."},
@@ -240,6 +259,8 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
     {"period_not_over", "{period} has not ended in UTC.", "La période {period} n'est pas terminée en UTC."},
     {"period_or_days", "either period, or from and to", "soit period, soit from et to"},
     {"period_that_ended", "a day or a month that has ended", "un jour ou un mois terminé"},
+    {"reference_with_suffix", "another reference; for a corrected voucher, one such as {reference}/2",
+     "une autre référence ; pour une pièce corrigée, par exemple {reference}/2"},
     {"refill_proposed", "The forecast proposes this refill. It must leave by {day}, {time}.",
      "La prévision propose cette recharge. Elle doit partir avant le {day}, {time}."},
     {"refill_under_way", "{id} is under way to this account.", "{id} est en route vers ce compte."},
@@ -252,6 +273,8 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
      "son remboursement, sa contre-passation ou son annulation"},
     {"reversed_already", "{id} was reversed by {reversal}.", "{id} a été extournée par {reversal}."},
     {"same_own_account", "An account cannot pay itself.", "Un compte ne peut pas se payer lui-même."},
+    {"shown_or_advanced", "what a statement shows as returned; or a debit of cost, if the house advances it",
+     "ce qu'un relevé montre comme retourné ; ou un débit de cost, si l'établissement en fait l'avance"},
     {"still_breaks", "Open breaks: {count}.", "Écarts ouverts : {count}."},
     {"still_cover", "Currencies whose cover is short or not proved: {count}.",
      "Devises dont la couverture est insuffisante ou non prouvée : {count}."},
@@ -292,6 +315,8 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
     {"words_credit", "Credit {amount}: {account}.", "Crédit de {amount} : {account}."},
     {"words_date", "It counts in the figures of {day}.", "Elle compte dans les chiffres du {day}."},
     {"words_debit", "Debit {amount}: {account}.", "Débit de {amount} : {account}."},
+    {"words_equal_entry", "Warning: {other} has the same lines. Approve only if this is due once more.",
+     "Attention : {other} a les mêmes lignes. N'approuvez que si la somme est due une fois de plus."},
     {"words_item", "It takes {item} out of suspense.", "Elle sort {item} du compte d'attente."},
     {"words_made_outside", "People have made it at the bank. Nothing is sent.",
      "Il a été fait à la banque. Rien n'est envoyé."},

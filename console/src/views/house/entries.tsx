@@ -5,7 +5,7 @@ import { fullDay, money } from "../../format";
 import { bodyOf, reasonField } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
-import { Card, Empty, More, Opens, PageHead, StateLabel } from "../../kit/page";
+import { Card, Empty, More, Named, Opens, PageHead, StateLabel } from "../../kit/page";
 import { Money, Trouble } from "../../kit/parts";
 import { go, Link, to } from "../../route";
 import { may, useList } from "../../store";
@@ -40,7 +40,7 @@ function Suspense({ entries }: { entries: Entry[] }) {
           rows={list.rows.map((one) => [
             one.item ?? one.currency,
             one.item ? <Link href={to("breaks", one.item)}>{known(`break_${one.kind}`, one.item)}</Link> : t("suspense_rest"),
-            one.bank,
+            <Named name={one.bank} code={one.reference} />,
             one.age_days,
             one.side === "debit" && <Money {...one} />,
             one.side === "credit" && <Money {...one} />,
@@ -74,8 +74,20 @@ function Reverse({ entry }: { entry: Entry }) {
   );
 }
 
-const kindsOn = (side: "debit" | "credit", { lines }: Entry): string =>
-  [...new Set(lines.filter((line) => line[side]).map(({ kind }) => known(`kind_${kind}`, kind)))].join(", ");
+const accountsOn = (side: "debit" | "credit", { lines }: Entry) =>
+  lines
+    .filter((line) => line[side])
+    .map(({ account, kind }) => (
+      <p key={account}>
+        <Link href={to("accounts", account ?? "")}>{known(`kind_${kind}`, kind)}</Link>
+      </p>
+    ));
+
+function standingOf({ id, state, reverses }: Entry, all: Entry[]) {
+  if (state !== "posted") return state;
+  if (all.some((other) => other.reverses === id && other.state === "posted")) return "reversed";
+  return reverses ? "reversal" : state;
+}
 
 export function Entries() {
   const list = useList<Entry>(entriesPath, 30, ["record."]);
@@ -105,9 +117,9 @@ export function Entries() {
               one.id,
               one.date ? fullDay(one.date) : "–",
               <Link href={signatureOf(one)}>{one.reason}</Link>,
-              kindsOn("debit", one),
-              kindsOn("credit", one),
-              <StateLabel tone={tones[one.state]}>{t(`entry_is_${one.state}`)}</StateLabel>,
+              accountsOn("debit", one),
+              accountsOn("credit", one),
+              <StateLabel tone={tones[one.state]}>{t(`entry_is_${standingOf(one, list.rows)}`)}</StateLabel>,
               <Money {...one} />,
               may("reconciliation:write") && canReverse(one) && <Reverse entry={one} />,
             ])}

@@ -17,7 +17,7 @@ export const entryDate: Spec = { name: "date", label: "entry_date", kind: "date"
 const isCustomer = ({ account }: Values): boolean => account === "customer";
 const accountOf = (line: Values) => (isCustomer(line) ? (line.customer as Account | undefined)?.id : line.account);
 const accountFields = (others: Option[]): Spec[] => [
-  { name: "account", label: "book_to", needed: true, options: [["customer", t("a_customer")], ...others] },
+  { name: "account", label: "entry_account", needed: true, options: [["customer", t("a_customer")], ...others] },
   { name: "customer", label: "account", kind: "account", needed: true, when: isCustomer },
 ];
 const sides: Spec[] = [
@@ -72,7 +72,7 @@ function EntryForm({ specs, entryOf, ...rest }: Props) {
 }
 
 export function NewEntry({ close }: { close: () => void }) {
-  const accounts = [...optionsOf("kind", ["cost", "income", "tax", "equity", "fee", "clearing"]), ...useOwnAccounts().options];
+  const accounts = [...optionsOf("kind", ["cost", "income", "tax", "equity", "clearing"]), ...useOwnAccounts().options];
   return (
     <EntryForm
       title={t("new_entry")}

@@ -6,7 +6,7 @@ import { reasonField } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Card, Empty, More, Opens, PageHead, StateLabel } from "../../kit/page";
-import { Money, PaymentLink, type Tone, Trouble, When } from "../../kit/parts";
+import { Money, type Tone, Trouble, When } from "../../kit/parts";
 import { go, Link, to } from "../../route";
 import { may, useAsked, useList } from "../../store";
 import { t } from "../../text";
@@ -82,7 +82,7 @@ export function Treasury() {
               return [
                 one.id,
                 <When when={one.created_at} />,
-                <PaymentLink id={one.id}>{t(`own_type_${one.type}`)}</PaymentLink>,
+                <Link href={to("payments", one.id)}>{t(`own_type_${one.type}`)}</Link>,
                 way,
                 <>
                   <StateLabel tone={tones[one.state]}>{t(`own_is_${one.state}`)}</StateLabel> <small>{progressOf(one)}</small>
