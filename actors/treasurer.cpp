@@ -16,10 +16,12 @@ class TreasuryRound {
       : settings_(settings), asker_(system) {}
 
   HistoryDone run() {
-    for (const OwnTransfer& transfer : ask<UnderWay>(settings_.ledger, FollowOwnTransfers{}).transfers)
-      follow(transfer);
+    const auto under_way = ask<UnderWay>(settings_.ledger, FollowOwnTransfers{});
+    for (const OwnTransfer& transfer : under_way.transfers) follow(transfer);
+    for (const FalseArrival& one : under_way.spent)
+      trouble_ = and_also(trouble_, say_books("arrival_is_spent", one.transfer.text(), one.account.text()));
     if (records_->names(own_account_type.name).empty() && !last_closing(*records_))
-      return {true, say_books("job_proofs", 0)};
+      return {trouble_.empty(), and_also(trouble_, say_books("job_proofs", 0))};
 
     const auto facts = ask<LiquidityFound>(settings_.reader, ReadLiquidity{now_});
     outlooks_ = foresee_all(facts, ask<SessionsFound>(settings_.intake, sessions_for(facts)), now_);
@@ -51,13 +53,21 @@ class TreasuryRound {
     if (transfer.awaits_arrival() && now_ - s.finalized_at < one_hour)
       for (const AccountId account : {transfer.from(), transfer.to()})
         caf::anon_send(settings_.reconciler, Reconcile{.account = account});
-    const bool is_outdated =
-        transfer.terms.needed_by != 0 && s.waiting == Waiting::compliance && now_ - s.created_at > one_day;
+    const bool is_outdated = transfer.terms.needed_by != 0 && s.waiting == Waiting::compliance &&
+                             (now_ - s.created_at > one_day || last_arrival(transfer.to()) > s.created_at);
     if (is_outdated)
-      ask<ActionAnswered>(settings_.intake, CancelSettlement{std::string(runtime_client), s.id,
-                                                             "nobody has signed it for a day"});
+      ask<ActionAnswered>(settings_.intake,
+                          CancelSettlement{std::string(runtime_client), s.id, "its forecast is out of date"});
     else
       awaiting_.insert(transfer.to());
+  }
+
+  Micros last_arrival(AccountId account) {
+    Micros last = 0;
+    for (const OwnTransfer& one :
+         ask<OwnTransferPage>(settings_.bookkeeper, ListOwnTransfers{.account = account}).items)
+      if (one.to() == account) last = std::max(last, one.arrived_at);
+    return last;
   }
 
   void ask_for_balance(const Account& account) {
@@ -76,9 +86,10 @@ class TreasuryRound {
   /// People or a bank have said no to one within the last hours.
   bool was_turned_down(AccountId account) {
     const auto page = ask<OwnTransferPage>(settings_.bookkeeper, ListOwnTransfers{.account = account});
+    const Micros since = std::max(now_ - 4 * one_hour, last_arrival(account));
     return std::ranges::any_of(page.items, [&](const OwnTransfer& one) {
       return one.to() == account && one.terms.needed_by != 0 && one.committed() == 0 &&
-             now_ - one.settlement->created_at < 4 * one_hour;
+             one.settlement->created_at > since;
     });
   }
 

@@ -81,6 +81,16 @@ void Cover::count_in_transit(const OwnTransfer& transfer, Total unexplained) {
         {transfer.settlement->id, gone - as_balance(unexplained), transfer.debit_shown.value()});
 }
 
+void Cover::count_once(const OwnTransfer& transfer) {
+  const StatedBalance *from = stated(transfer.from()), *to = stated(transfer.to());
+  if (!from || !to || from->statement.empty() || transfer.debit_shown.value_or(Date::max()) <= day) return;
+  const bool is_credited = to->statement.empty()
+                               ? transfer.arrived_at != 0 && transfer.arrived_at <= to->stated_at
+                               : transfer.credit_shown.value_or(Date::max()) <= day;
+  if (is_credited && transfer.committed() > 0)
+    in_transit.push_back({transfer.settlement->id, -transfer.committed()});
+}
+
 std::vector<ClearingEntry> fundings_without_money(std::vector<ClearingEntry> entries) {
   using Entry = const ClearingEntry&;
   const auto size = [](Entry one) { return std::abs(one.amount); };

@@ -21,11 +21,11 @@ enum class CoverState : std::uint8_t { covered, shortfall, missing };
 std::string_view to_string(CoverState state);
 
 struct Cover {
-  /// An own transfer that counts.
+  /// An own transfer that neither balance has or, below zero, both.
   struct InTransit {
     SettlementId transfer = {};
     std::int64_t amount = 0;
-    Date debited = {};
+    std::optional<Date> debited = {};
   };
   Currency currency = {};
   Date day = {};
@@ -47,9 +47,11 @@ struct Cover {
   void count_debts(const DaySums& sums, Total unclaimed);
   /// True if one statement has shown its debit, and the other one could show its credit and does not.
   bool may_count(const OwnTransfer& transfer) const;
-  /// `unexplained`: open credits on its two accounts. They may be its arrival or its return, which a balance
-  /// has already.
+  /// `unexplained`: credits on its two accounts that nobody is owed. They may be its arrival or its return,
+  /// which a balance has already.
   void count_in_transit(const OwnTransfer& transfer, Total unexplained);
+  /// Takes it off if one bank has credited it before the other has debited it.
+  void count_once(const OwnTransfer& transfer);
 };
 
 /// Whether the banks of a currency work on a day.
@@ -58,9 +60,20 @@ using IsBusinessDay = std::function<bool(const Records&, Currency, Date)>;
 /// Older statements say too little to let money leave the safeguarding accounts.
 inline constexpr std::chrono::days cover_age_max{5};
 
+/// The break of a line that fits nothing in our books.
+struct StrayLine {
+  BreakId id = {};
+  AccountId account = {};
+  std::int64_t amount = 0;  // a debit is negative
+  std::string reference = {};
+  Micros found_at = 0;
+  bool is_booked = false;  // by people; otherwise it is open
+};
+
 /// What the database knows that bears on a new own transfer.
 struct TreasuryFacts {
   std::vector<OwnTransfer> transfers = {};  // of the last weeks, under way, or with its reference
+  std::vector<StrayLine> strays = {};       // of the last weeks, on its two accounts
   std::optional<Cover> proved = {};         // the newest one that lacks no statement
   Total swept = 0;                          // fees, ever
   Total unclaimed = 0;                      // credits in suspense

@@ -54,6 +54,13 @@ OwnState OwnTransfer::state() const {
   return debit_shown && credit_shown ? OwnState::completed : OwnState::in_transit;
 }
 
+std::optional<Refusal> has_gone_for_good(const OwnTransfer& transfer, bool may_be_back) {
+  const bool is_debited = transfer.debit_shown || !needs_no_rail(transfer.settlement->order);
+  if (!transfer.credit_shown && (may_be_back || !is_debited)) return std::nullopt;
+  return Refusal{Errc::illegal_transition, input::subject,
+                 say_books("own_has_gone", transfer.settlement->id.text()), say_books("recall_or_way_back")};
+}
+
 std::optional<Refusal> repeats_one_of(const Settlement& fresh, std::span<const OwnTransfer> earlier) {
   const SettlementOrder& order = fresh.order;
   const auto reference = bare_reference(order.obligation_id);

@@ -56,6 +56,18 @@ struct OwnTransfer {
   OwnState state() const;
 };
 
+/// A person has confirmed an arrival that no statement shows, and the money has come back since.
+struct FalseArrival {
+  SettlementId transfer = {};
+  AccountId account = {};
+  std::int64_t amount = 0;
+  std::string key = {};  // of the journal that takes it back
+};
+
+/// A compensation sets its money free again, so the banks must not say that it has gone. `may_be_back`: the
+/// one that pays has refused it, or shows an unbooked credit.
+std::optional<Refusal> has_gone_for_good(const OwnTransfer& transfer, bool may_be_back);
+
 /// Why a new transfer would be one of these again.
 std::optional<Refusal> repeats_one_of(const Settlement& fresh, std::span<const OwnTransfer> earlier);
 

@@ -57,7 +57,8 @@ class Explainer {
       else if (item.own_transfer)
         add(difference::unknown_to_us, item,
             booking(item) + "It names the own transfer " + item.own_transfer.text() +
-                ", of which nothing more is expected.");
+                ", of which nothing more is expected. If it was written off, book this credit and that loss "
+                "to cost.");
       else if (item.payment.id)
         explain_payment(item);
       else if (!item.of_hub_notice)

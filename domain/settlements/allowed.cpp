@@ -4,6 +4,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -34,6 +35,9 @@ std::optional<Refusal> cannot_retry(const Settlement& s) {
   if (is_slice(s.order))
     return Refusal{Errc::illegal_transition, input::subject, say_payout("slice_is_replayed", s.id.text()),
                    say_payout("replay_instead", s.id.text())};
+  if (is_own_transfer(s.order))
+    return Refusal{Errc::illegal_transition, input::subject, say_books("own_has_no_retry"),
+                   verbatim("POST /api/v1/own-transfers")};
   if (s.stopped == Stop::recalled)
     return Refusal{Errc::illegal_transition, input::subject, say_try("was_recalled", s.id.text()),
                    say_try("a_new_order")};

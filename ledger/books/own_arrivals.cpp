@@ -52,8 +52,26 @@ void OwnTransfers::book_arrival(const OwnTransfer& transfer, const Arrival& show
   records_.withdraw(own_arrival_type.name, s.id.text(), arrived, settings_.clock(), core_, batch);
 }
 
+std::optional<Refusal> OwnTransfers::credit_is_booked(const OwnTransfer& transfer) const {
+  for (const StrayLine& line : facts_about(transfer.settlement).strays)
+    if (line.is_booked && line.found_at > transfer.settlement->created_at &&
+        line.amount <= transfer.committed() && is_all_but_charges(line.amount, transfer.committed()))
+      return Refusal{Errc::illegal_transition, input::subject,
+                     say_books("own_line_is_booked", line.id.text()), say_books("statement_or_write_off")};
+  return std::nullopt;
+}
+
+bool OwnTransfers::undo_arrival(const FalseArrival& arrival, LedgerBatch& batch) {
+  const AccountRow& to = core_.accounts().at(arrival.account);
+  if (to.status != AccountStatus::open || available(to) < arrival.amount) return false;
+  facts_.adjust({to.id, -arrival.amount}, core_.house_account(AccountKind::own_transit, to.currency).value(),
+                arrival.key, batch);
+  return true;
+}
+
 RecordsFound OwnTransfers::confirm_arrival(const ConfirmArrival& request, const OwnTransfer& transfer,
                                            LedgerBatch& batch) {
+  if (auto refusal = credit_is_booked(transfer)) return {{}, {std::move(*refusal)}};
   if (settings_.two_people &&
       (breaks_.find(Breaks::not_arrived, request.transfer) || breaks_.has_unbooked_credit(transfer.to())))
     return records_.change({.caller = request.caller,
@@ -74,6 +92,7 @@ RecordsFound OwnTransfers::approve_arrival(const DecideRecord& request, const Ow
                                            LedgerBatch& batch) {
   if (records_.records().proposed(request.kind, request.name)->value != arrival_value(transfer))
     return {{}, {{Errc::digest_mismatch, input::digest, say_decision("changed_since")}}};
+  if (auto refusal = credit_is_booked(transfer)) return {{}, {std::move(*refusal)}};
   auto decided = records_.decide(request, settings_.clock(), core_, batch);
   if (decided.refusals.empty()) book_arrival(transfer, seen_by_people(transfer.settlement), batch);
   return decided;

@@ -2,10 +2,46 @@
 
 #include "domain/books/own_account.hpp"
 #include "domain/input.hpp"
+#include "domain/rules/funding.hpp"
 #include "domain/settlements/holds.hpp"
 #include "text/catalogue/house/books.hpp"
 
 namespace settled {
+
+namespace {
+/// A statement may show the transfer already: people have made it, or a restored backup has lost it.
+std::optional<Refusal> shown_already(const Settlement& s, std::span<const StrayLine> strays) {
+  const SettlementOrder& order = s.order;
+  for (const StrayLine& line : strays) {
+    const bool is_debit = line.account == s.credit_account && line.amount == -order.amount.minor,
+               is_named = !line.reference.empty() && same_reference(line.reference, order.obligation_id),
+               is_meant = order.allow_repeat && (order.own.needed_by == 0 || line.is_booked);
+    if (line.is_booked && (is_named || (is_debit && !is_meant)))
+      return Refusal{Errc::obligation_exists, input::amount, say_books("own_line_is_booked", line.id.text()),
+                     say_books("own_say_again")};
+    // Under its old key, the file sender keeps it from leaving.
+    if (is_debit && !is_meant && !needs_no_rail(order) &&
+        !line.reference.starts_with(s.reference.substr(0, 16)))
+      return Refusal{Errc::obligation_exists, input::amount, say_books("own_debit_is_shown", line.id.text()),
+                     say_books("outside_or_again")};
+  }
+  return std::nullopt;
+}
+
+/// Recorded transfers of its amount whose debit no statement has shown.
+std::ptrdiff_t rivals_for_debit(const Settlement& s, std::span<const OwnTransfer> all) {
+  return std::ranges::count_if(all, [&](const OwnTransfer& other) {
+    return other.from() == s.credit_account && amount_gone(other.settlement) == s.order.amount.minor &&
+           !other.debit_shown;
+  });
+}
+}  // namespace
+
+TreasuryFacts OwnTransfers::facts_about(const Settlement& s) const {
+  SettlementOrder order = s.order;
+  order.payer.account = s.credit_account;  // a stored order has only its payee's
+  return look_up(order);
+}
 
 bool OwnTransfers::safeguards(AccountId account) const {
   return own_account_at(records_.records(), account, settings_.clock()).safeguarding;
@@ -21,10 +57,23 @@ bool OwnTransfers::explains_a_debit(const Settlement& s) const {
 }
 
 std::optional<Refusal> OwnTransfers::cannot_open(const Settlement& s) const {
-  const TreasuryFacts known = look_up(s.order);
+  const TreasuryFacts known = facts_about(s);
   if (auto refusal = repeats_one_of(s, known.transfers)) return refusal;
+  if (auto refusal = shown_already(s, known.strays)) return refusal;
   if (auto refusal = s.order.own.type == OwnType::sweep ? beyond_fees(s, known) : std::nullopt)
     return refusal;
+  return beyond_cover(s, known);
+}
+
+std::optional<Refusal> OwnTransfers::cannot_leave(const Settlement& s) const {
+  const auto number_at = [&](Micros at) {
+    return own_account_at(records_.records(), s.order.payee.account, at).pay_in.id.id;
+  };
+  if (const auto number = number_at(settings_.clock());
+      !needs_no_rail(s.order) && number != number_at(s.created_at) && number != s.order.payee.id.id)
+    return Refusal{Errc::cancelled, "", say_books("pay_in_has_changed")};
+  const TreasuryFacts known = facts_about(s);
+  if (auto refusal = shown_already(s, known.strays)) return refusal;
   return beyond_cover(s, known);
 }
 
@@ -80,7 +129,10 @@ Total OwnTransfers::surplus_in_books(const Settlement& s, const TreasuryFacts& k
 // must allow it.
 std::optional<Refusal> OwnTransfers::beyond_cover(const Settlement& s, const TreasuryFacts& known) const {
   const auto& [amount, currency] = s.order.amount;
-  if (!leaves_cover(s) || explains_a_debit(s)) return std::nullopt;
+  // The books must be able to follow a debit that has happened.
+  const auto debits = std::ranges::count(breaks_.unbooked_debits(s.credit_account), amount);
+  if (!leaves_cover(s) || (needs_no_rail(s.order) && debits > rivals_for_debit(s, known.transfers)))
+    return std::nullopt;
   if (!known.proved)
     return Refusal{Errc::cover_short, input::from,
                    say_books("cover_unproved", currency.code(), cover_age_max.count()),

@@ -33,7 +33,7 @@ class OwnTransfers {
   Text held_because(const Caller& caller, const Settlement& s) const;
   void note_opened(const Caller& caller, const SettlementPtr& s, LedgerBatch& batch);
   /// Of one that has waited.
-  std::optional<Refusal> cannot_leave(const Settlement& s) const { return beyond_cover(s, look_up(s.order)); }
+  std::optional<Refusal> cannot_leave(const Settlement& s) const;
 
   /// What its arrival is booked with, so that a statement's line finds it.
   static const std::string& reference_of(const Settlement& s, bool ours);
@@ -47,7 +47,12 @@ class OwnTransfers {
   /// Keeps the breaks `not_arrived` in step with these.
   void follow(std::span<const OwnTransfer> under_way, LedgerBatch& batch);
 
+  /// Returns false if its account has spent the money.
+  bool undo_arrival(const FalseArrival& arrival, LedgerBatch& batch);
+
  private:
+  TreasuryFacts facts_about(const Settlement& s) const;
+  std::optional<Refusal> credit_is_booked(const OwnTransfer& transfer) const;
   bool safeguards(AccountId account) const;
   bool leaves_cover(const Settlement& s) const;
   std::optional<Refusal> beyond_fees(const Settlement& sweep, const TreasuryFacts& known) const;

@@ -100,6 +100,8 @@ PastPayment BatchView::past_for(ActionKind kind, const SettlementPtr& s) {
   PastPayment past = past_of(s);
   if (kind == ActionKind::compensate && s->status == Status::COMPLETED && can_come_back(s))
     past.unnamed_credits = store_.unnamed_credits(s);
+  if (kind == ActionKind::compensate && is_own_transfer(s->order))
+    for (OwnTransfer& own : store_.own_transfers(s->id)) past.own = std::move(own);
   return past;
 }
 

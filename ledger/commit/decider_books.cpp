@@ -93,6 +93,8 @@ std::optional<UnderWay> Decider::follow_own_transfers(const FollowOwnTransfers&)
   if (!own_books_are_stored()) return std::nullopt;
   UnderWay found{store_.own_transfers({})};
   book_.own.follow(found.transfers, batch_.rows);
+  for (const FalseArrival& arrival : store_.false_arrivals())
+    if (!book_.own.undo_arrival(arrival, batch_.rows)) found.spent.push_back(arrival);
   return found;
 }
 

@@ -186,6 +186,7 @@ class LedgerStore {
   virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros /*now*/) { return {}; }
   /// Without an id: all that are under way.
   virtual std::vector<OwnTransfer> own_transfers(SettlementId) { return {}; }
+  virtual std::vector<FalseArrival> false_arrivals() { return {}; }
   /// The part of the suspense account's balance that no item explains.
   virtual std::int64_t suspense_rest(Currency) { return 0; }
   /// A recent payment of this account with this amount.

@@ -333,6 +333,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_suspense(cons
   if (!owner || owner->currency != currency || owner->status != AccountStatus::open ||
       owner->kind == AccountKind::transit || owner->kind == AccountKind::nostro ||
       owner->kind == AccountKind::treasury ||
+      (owner->kind == AccountKind::own_transit && amount > 0 && !is_fact) ||
       owner->id == core_.house_account(AccountKind::suspense, currency))
     return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
                    say_try("owner_of_item", currency.code())};

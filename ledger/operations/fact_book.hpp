@@ -1,6 +1,7 @@
 // Writes the facts of a payment (domain/settlements/facts.hpp), and the bookings that are facts. Each way of
 // giving money back to a payer ends here.
 #pragma once
+#include "domain/books/own_transfer.hpp"
 #include "domain/settlements/tries.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 
@@ -11,6 +12,7 @@ struct PastPayment : Try {
   std::vector<Try> rivals = {};
   /// Read only for a report of a return, and for the break that it has opened.
   std::vector<UnnamedCredit> unnamed_credits = {};
+  std::optional<OwnTransfer> own = {};  // read only for its compensation
 
   Position position(Reliance reliance) const { return position_of(settlement, history.facts, reliance); }
 };

@@ -127,6 +127,11 @@ std::optional<Refusal> TwoPeople::does_not_fit(const OperatorAction& a, const Pa
       .goes_on = (collects(s.order) || out_of_transit(s.order)) && open_.opened_after(s.id)->id,
       .has_surplus = now.surplus > 0 && now.came_back < now.surplus + s.returned};
   if (auto refusal = cannot_decide(a.kind, a.verdict, s, after)) return refusal;
+  if (past.own)
+    if (auto refusal = has_gone_for_good(
+            *past.own,
+            after.may_be_unpaid || breaks_.has_unbooked_credit(s.credit_account, s.order.amount.minor)))
+      return refusal;
   return against_the_facts(a, past);
 }
 

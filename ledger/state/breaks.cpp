@@ -60,10 +60,11 @@ bool Breaks::has_conflict(const std::string& participant, const std::string& ref
   });
 }
 
-bool Breaks::has_unbooked_credit(AccountId account) const {
+bool Breaks::has_unbooked_credit(AccountId account, std::optional<std::int64_t> amount) const {
   return std::ranges::any_of(open_, [&](const auto& one) {
     const auto& difference = one.second.subject.difference;
-    return difference.account == account && difference.posting > 0;
+    return difference.account == account && difference.posting > 0 &&
+           (!amount || amount == difference.posting);
   });
 }
 

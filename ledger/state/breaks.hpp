@@ -77,7 +77,7 @@ class Breaks {
   /// A participant's reference has one open notice_conflict, however many notices use it.
   bool has_conflict(const std::string& participant, const std::string& reference) const;
   /// True if the bank shows more on this account of ours than the books, and a break says so.
-  bool has_unbooked_credit(AccountId account) const;
+  bool has_unbooked_credit(AccountId account, std::optional<std::int64_t> amount = {}) const;
   /// What the bank shows less on it, break by break.
   std::vector<std::int64_t> unbooked_debits(AccountId account) const;
   std::vector<Uuid> subjects_of(const char* kind) const;

@@ -38,10 +38,12 @@ struct ConfirmArrival {
   SettlementId transfer;
   std::string reason;
 };
-/// Opens a break for each own transfer that is overdue. Answered with UnderWay.
+/// Opens a break for each own transfer that is overdue, and takes false arrivals back. Answered with
+/// UnderWay.
 struct FollowOwnTransfers {};
 struct UnderWay {
   std::vector<OwnTransfer> transfers;
+  std::vector<FalseArrival> spent = {};  // they cannot be taken back yet
 };
 
 // To the bookkeeper.

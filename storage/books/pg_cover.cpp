@@ -8,6 +8,7 @@
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_items.hpp"
+#include "storage/statements/pg_undecided.hpp"
 #include "text/catalogue/house/books.hpp"
 
 #include <fmt/format.h>
@@ -39,14 +40,58 @@ StatedBalance read_stated(pqxx::transaction_base& tx, Account account, Date day,
   return {std::move(account)};
 }
 
-Total read_open_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer, Date day) {
+/// Of the break `b`: its credit is somebody's, and not that of a funding by hand, which is owed already.
+constexpr const char* is_open_deposit = R"(b.state = 'open' and b.kind = 'unknown_to_us' and b.posting > 0
+    and not exists (select from accounts where id = b.book_to and kind = 'clearing'))";
+constexpr const char* line_of_break = R"(substring(b.item from '^line (\d+)')::bigint)";
+
+/// What a statement has credited up to the day, and the books have got later or not yet.
+Total read_unbooked_deposits(pqxx::transaction_base& tx, AccountId account, Date day, Micros end) {
   const auto lines =
-      best_lines_of("select id from reconciliation_open_items where account_id in ($1, $2) and is_line");
-  return total_from(tx.exec_params1("select sum(v.minor)" + lines +
+      fmt::format(R"(
+      select {0} as id from breaks b where account_id = $1 and {1}
+      union select {0} from breaks b
+            where account_id = $1 and kind = 'unknown_to_us' and closed_at >= {2} and (in_suspense > 0 or cleared_at is not null)
+      union select substring(idem_key from '^line (\d{{1,18}})')::bigint from journal_entries
+            where id between {3} and {4} and kind = 'funding' and caller = 'settled')",
+                  line_of_break, is_open_deposit, moment(end), id_at(end), id_at(end + 5 * one_week));
+  return total_from(
+      tx.exec_params1("select sum(v.minor)" + best_lines_of(lines) +
+                          "where v.account_id = $1 and v.evidence and v.minor > 0 and v.day <= $2::date",
+                      to_string(account.uuid), to_string(day))[0]
+          .c_str());
+}
+
+Total read_open_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer, Date day) {
+  const auto lines = fmt::format(R"(
+      select id from reconciliation_open_items where account_id in ($1, $2) and is_line
+      except select {0} from breaks b where account_id in ($1, $2) and {1}
+      union select {0} from breaks b where account_id in ($1, $2) and state = 'closed' and closed_by <> 'settled'
+                                       and in_suspense = 0 and posting between $5::bigint - $5 / 10 and $5)",
+                                 line_of_break, is_open_deposit);
+  return total_from(tx.exec_params1("select sum(v.minor)" + best_lines_of(lines) +
                                         "where v.minor > 0 and v.day between $3::date - 3 and $4::date",
                                     to_string(transfer.from().uuid), to_string(transfer.to().uuid),
-                                    to_string(transfer.debit_shown.value()), to_string(day))[0]
+                                    to_string(transfer.debit_shown.value()), to_string(day),
+                                    transfer.committed())[0]
                         .c_str());
+}
+
+std::vector<StrayLine> read_strays(pqxx::transaction_base& tx, const SettlementOrder& transfer, Micros now) {
+  const auto query = fmt::format(R"(
+      select id, account_id, posting, reference, opened_at, state <> 'open' from breaks b
+      where account_id in ($1, $2) and kind = 'unknown_to_us' and (state = 'open' or closed_at > {} and {} <> 'nothing'))",
+                                 moment(now - 5 * one_week), booked_to("b"));
+  std::vector<StrayLine> all;
+  for (const auto& row :
+       tx.exec_params(query, to_string(transfer.payer.account.uuid), to_string(transfer.payee.account.uuid)))
+    all.push_back({{uuid_in(row[0])},
+                   {uuid_in(row[1])},
+                   number_in(row[2]),
+                   row[3].c_str(),
+                   micros_from(row[4].c_str()),
+                   row[5].as<bool>()});
+  return all;
 }
 }  // namespace
 
@@ -91,9 +136,14 @@ Cover CoverReader::cover(Currency currency, Date day) {
               .accounts = stated_balances(currency, day),
               .transit_days = transit_days(records_, currency, end - 1)};
   cover.count_debts(sums_until(day), read_unclaimed(tx_, currency, end));
+  for (const StatedBalance& one : cover.accounts)
+    cover.suspense += read_unbooked_deposits(tx_, one.account.id, day, end);
   for (const OwnTransfer& transfer : read_own_transfers(
            tx_, is_recent_transfer(end) + " and t.id < " + id_at(end + 2 * one_week) + " order by t.id"))
-    if (cover.may_count(transfer)) cover.count_in_transit(transfer, read_open_credits(tx_, transfer, day));
+    if (cover.may_count(transfer))
+      cover.count_in_transit(transfer, read_open_credits(tx_, transfer, day));
+    else
+      cover.count_once(transfer);
   return cover;
 }
 
@@ -141,6 +191,7 @@ TreasuryFacts CoverReader::treasury_facts(const SettlementOrder& transfer) {
       .transfers = read_own_transfers(
           tx_, fmt::format("s.currency = '{}' and ({} or key = nullif({}, ''))", currency.code(),
                            is_recent_transfer(now_), tx_.quote(bare_reference(transfer.obligation_id)))),
+      .strays = read_strays(tx_, transfer, now_),
       .swept = read_swept_fees(tx_, currency)};
   if (own_account_at(records_, transfer.payee.account, now_).safeguarding)
     return known;  // the cover cannot fall

@@ -31,7 +31,8 @@ void add_rows(const Cover& cover, bool has_ended, std::vector<ProofRow>& rows) {
                                          balance ? sum(*balance) : "missing", statement, sha256,
                                          balance ? rfc3339(at) : ""})});
   for (const auto& [transfer, amount, debited] : cover.in_transit)
-    rows.push_back({"in_transit", with_tabs({code, transfer.text(), sum(amount), to_string(debited)})});
+    rows.push_back(
+        {"in_transit", with_tabs({code, transfer.text(), sum(amount), debited ? to_string(*debited) : ""})});
 }
 
 std::string signed_proof(Date day, const std::vector<ProofRow>& rows, const SealKey& key, Micros now) {

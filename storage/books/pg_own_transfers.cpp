@@ -70,6 +70,22 @@ std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, Settleme
                            committed_amount));
 }
 
+std::vector<FalseArrival> read_false_arrivals(pqxx::transaction_base& tx) {
+  // Matching finds the entry by the beginning of the key.
+  const auto query = fmt::format(R"(
+      select t.id, to_account, j.amount - gone, case gone when 0 then item || ' ' else '' end || what
+      from (select t.*, {} as gone from {} where arrival is not null and credit_match is null and archived_sum is null) t
+      join journal_entries j on j.id = t.arrival and j.amount > gone,
+      lateral (select 'entry ' || entry_of(to_account, arrival, ended_at), type_id('set', t.id) || ' has not arrived') named(item, what)
+      where not exists (select from journal_entries where caller = 'settled' and idem_key in (what, item || ' ' || what))
+        and not exists (select from breaks b where account_id = to_account and b.item = named.item and (state = 'open' or closed_by <> 'settled')))",
+                                 committed_amount, with_settlement);
+  std::vector<FalseArrival> all;
+  for (const auto& row : tx.exec(query))
+    all.push_back({{uuid_in(row[0])}, {uuid_in(row[1])}, number_in(row[2]), row[3].c_str()});
+  return all;
+}
+
 OwnTransferPage list_own_transfers(pqxx::transaction_base& tx, const ListOwnTransfers& question) {
   if (question.id) return {{read_own_transfers(tx, question.id)}};
   std::string which = "archived_sum is null";

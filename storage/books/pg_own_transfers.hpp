@@ -12,6 +12,8 @@ namespace settled {
 std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, const std::string& which);
 /// Without an id: all that are under way.
 std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, SettlementId id);
+/// Not those that have a break: people decide them.
+std::vector<FalseArrival> read_false_arrivals(pqxx::transaction_base& tx);
 OwnTransferPage list_own_transfers(pqxx::transaction_base& tx, const ListOwnTransfers& question);
 /// A condition: it was made so shortly before this time, or later, that a cover of then may have to know it.
 std::string is_recent_transfer(Micros at);

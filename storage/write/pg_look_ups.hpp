@@ -71,6 +71,7 @@ class PgLookUps : public LedgerStore {
   std::vector<OwnTransfer> own_transfers(SettlementId id) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_own_transfers(tx, id); });
   }
+  std::vector<FalseArrival> false_arrivals() override { return look_up(read_false_arrivals); }
   std::int64_t suspense_rest(Currency currency) override {
     for (const auto& item : look_up(read_suspense_items).items)
       if (!item.id && item.amount.currency == currency) return item.amount.minor;

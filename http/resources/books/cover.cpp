@@ -63,7 +63,7 @@ void cover_shape(Shape out, const CoverView& view, Lang lang) {
   out.number("transit_days", cover.transit_days, {"For so many days an own transfer counts."});
   out.list("in_transit", cover.in_transit, [&](const Cover::InTransit& one) {
     out.text("transfer", one.transfer.text());
-    out.amount("amount", one.amount, currency);
+    out.amount("amount", one.amount, currency, {"Below zero: both balances have it."});
     day_row(out, "debited_on", one.debited);
   });
   total_row(out, "fees_not_swept", view.fees_not_swept, currency, "Now.");

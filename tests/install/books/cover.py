@@ -87,5 +87,25 @@ class Cover(BooksCase):
             self.awa.ctl("evidence", "check", "cover.evidence", "--key", key, code=code)
         self.house.start()
 
+    def test_7_a_credit_that_comes_before_its_debit_is_no_surplus(self):
+        transfer = self.move(self.first, self.second, 12_000)
+        for account, amount in ((self.second, 12_000), (self.first, -12_000)):
+            self.bank_shows(account, (amount, transfer["reference"]))
+            self.assertEqual(self.surplus(), 4_300)
+
+    def test_8_a_credit_without_an_owner_is_no_surplus_wherever_it_is_booked(self):
+        transfer = self.move(self.first, self.second, 13_000)
+        self.bank_shows(self.first, (-13_000, transfer["reference"]))
+        self.bank_shows(self.first, (13_000, "Sent back"), (900, "A deposit"))
+        for found in self.breaks_of(self.first):
+            self.assertEqual(self.surplus(), 4_300)
+            self.close(found, book_to="suspense" if found["amount"] == "900" else "clearing")
+        self.assertEqual(self.surplus(), 4_300)
+
+    def test_9_a_debit_beyond_the_surplus_can_be_recorded_once(self):
+        self.bank_shows(self.second, (-30_000, "Seized"))
+        self.assertEqual(self.state(self.move(self.second, self.operating, 30_000)), "in_transit")
+        self.refused(self.order(self.second, self.operating, 30_000), 422, "cover_short")
+
 
 unittest.main()

@@ -106,6 +106,55 @@ class OwnTransfers(BooksCase):
         self.bank_shows(self.target, (20_000, paid["our_reference"]))
         self.assertEqual((before - self.house.balance(self.house.treasury), self.house.balance(self.target)), (20_000, 20_000))
 
+    def compensate(self, transfer):
+        asked = self.awa.post(f"settlements/{transfer['id']}/compensate", reason="it came back")
+        return self.kofi.post(f"actions/{asked['id']}/approve", digest=asked["digest"]) if asked.status < 300 else asked
+
+    def test_what_the_banks_show_as_gone_is_not_compensated(self):
+        sent, debited, credited = self.send(3_000), self.move(self.source, self.target, 4_000), self.move(self.source, self.target, 5_000)
+        self.bank_shows(self.source, (-4_000, debited["reference"]))
+        self.bank_shows(self.target, (5_000, credited["reference"]))
+        for transfer in (sent, debited, credited):
+            self.refused(self.compensate(transfer), 409, "has not come back")
+        self.bank_shows(self.source, (4_000, debited["reference"]))
+        self.compensate(debited).ok()
+        eventually(lambda: not self.breaks_of(self.source))
+
+    def test_a_confirmed_arrival_is_taken_back_once_when_the_money_comes_back(self):
+        transfer = self.move(self.source, self.target, 40_000)
+        self.awa.ctl("treasury", "confirm", transfer["id"], "--reason", "seen")
+        self.compensate(transfer).ok()
+        for _ in range(2):
+            self.awa.post("jobs/treasury/run").ok()
+            self.assertEqual(self.balances(), (100_000, 0))
+        self.bank_shows(self.target)
+        self.assertEqual(self.awa.get(f"accounts/{self.target['id']}/proof")["entries"], [])
+
+    def test_a_line_that_people_have_booked_is_not_booked_again_by_a_transfer(self):
+        self.bank_shows(self.source, (-30_000, "To ourselves"))
+        self.close(self.breaks_of(self.source)[0], book_to="suspense")
+        self.refused(self.order(self.source, self.target, 30_000), 409, "have booked a line")
+        transfer = self.move(self.source, self.target, 20_000)
+        self.bank_shows(self.target, (19_900, "From ourselves"))
+        (found,) = self.breaks_of(self.target)
+        self.close(found, book_to="suspense")
+        self.refused(self.entry("suspense", "own_transit", 19_900, item=found["id"]), 422, "invalid_value")
+        self.refused(self.awa.post(f"own-transfers/{transfer['id']}/arrival", reason="seen"), 409, found["id"])
+
+    def test_with_its_debit_on_a_statement_it_is_not_sent(self):
+        treasury = self.house.treasury
+        waiting = self.order(treasury, self.target, 8_800, outside=False).ok()
+        self.house.accept(self.house.upload(treasury, 1_000_000, [(-8_800, "Lost by a restore")]))
+        self.sign(waiting)
+        self.assertEqual(self.state(waiting), "failed")
+        self.refused(self.order(treasury, self.target, 8_800, outside=False), 409, "may have been made already")
+
+    def test_it_does_not_leave_for_a_number_that_was_replaced_while_it_waited(self):
+        waiting = self.order(self.house.treasury, self.target, 2_200, outside=False).ok()
+        self.house.agree("own_account/" + self.target["id"], pay_in=PAY_IN)
+        self.sign(waiting)
+        self.assertEqual(self.state(waiting), "failed")
+
     def test_one_person_sends_nothing_to_a_number_that_nobody_has_approved(self):
         self.assertEqual(self.order(self.house.treasury, self.target, 1, outside=False).ok()["state"], "awaits_approval")
 
