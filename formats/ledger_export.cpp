@@ -65,21 +65,21 @@ CellRows trial_balance_rows(const TrialBalance& balance, Lang lang) {
 
 std::vector<SheetCell> journal_titles(Lang lang) { return titles_in(say_books("journal_titles"), lang); }
 
-void add_journal_rows(CellRows& rows, const PostedJournal& journal, const TrialBalance& balance, Lang lang) {
-  for (const auto& [account, customer, amount] : journal.lines) {
-    const AccountId id = customer ? customer : account.id;
-    std::vector<SheetCell> row{{to_string(journal.day)},
-                               {journal.id},
-                               {journal.type},
-                               {balance.chart.number_of(account)},
-                               {account_title(account, balance, lang)},
-                               {id ? id.text() : ""}};
-    add_sides(row, amount, -amount, account.currency);
-    row.insert(
-        row.end(),
-        {{std::string(account.currency.code())}, {journal.reference}, {journal.text}, {journal.value_date}});
-    rows.push_back(std::move(row));
-  }
+std::vector<SheetCell> journal_row(const PostedJournal& journal, const PostedJournal::Line& line,
+                                   const TrialBalance& balance, Lang lang) {
+  const auto& [account, customer, amount] = line;
+  const AccountId id = customer ? customer : account.id;
+  std::vector<SheetCell> row{{to_string(journal.day)},
+                             {journal.id},
+                             {journal.type},
+                             {balance.chart.number_of(account)},
+                             {account_title(account, balance, lang)},
+                             {id ? id.text() : ""}};
+  add_sides(row, amount, -amount, account.currency);
+  row.insert(
+      row.end(),
+      {{std::string(account.currency.code())}, {journal.reference}, {journal.text}, {journal.value_date}});
+  return row;
 }
 
 std::string hledger_opening(const TrialBalance& balance, Lang lang) {

@@ -10,7 +10,8 @@ std::string account_title(const LedgerAccount& account, const TrialBalance& bala
 CellRows trial_balance_rows(const TrialBalance& balance, Lang lang);
 std::vector<SheetCell> journal_titles(Lang lang);
 /// `balance` is of the same days, and has the names and numbers of the accounts.
-void add_journal_rows(CellRows& rows, const PostedJournal& journal, const TrialBalance& balance, Lang lang);
+std::vector<SheetCell> journal_row(const PostedJournal& journal, const PostedJournal::Line& line,
+                                   const TrialBalance& balance, Lang lang);
 
 /// Declares currencies and accounts, and enters the opening balances.
 std::string hledger_opening(const TrialBalance& balance, Lang lang);

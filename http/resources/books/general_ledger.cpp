@@ -125,9 +125,20 @@ struct JournalExport {
       return file_response(name + ".journal", hledger_type, std::move(text));
     }
     CellRows rows;
+    auto csv = csv_response(name, {}, lang, first);
+    // Cells take ten times the room of their text, and one journal may have very many lines.
+    const auto write_rows = [&] {
+      csv.body += csv_response(name, std::exchange(rows, {}), lang, false).body;
+    };
     if (first) rows.push_back(journal_titles(lang));
-    for (const PostedJournal& one : std::exchange(journals, {})) add_journal_rows(rows, one, balance, lang);
-    return format == "csv" ? csv_response(name, rows, lang, first) : workbook_response(name, rows);
+    for (const PostedJournal& one : std::exchange(journals, {}))
+      for (const auto& line : one.lines) {
+        rows.push_back(journal_row(one, line, balance, lang));
+        if (format == "csv" && rows.size() == 1'000) write_rows();
+      }
+    if (format != "csv") return workbook_response(name, rows);
+    write_rows();
+    return csv;
   }
 };
 using JournalExportPtr = std::shared_ptr<JournalExport>;
