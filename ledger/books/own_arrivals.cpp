@@ -53,11 +53,18 @@ void OwnTransfers::book_arrival(const OwnTransfer& transfer, const Arrival& show
 }
 
 std::optional<Refusal> OwnTransfers::credit_is_booked(const OwnTransfer& transfer) const {
-  for (const StrayLine& line : facts_about(transfer.settlement).strays)
-    if (line.is_booked && line.found_at > transfer.settlement->created_at &&
-        line.amount <= transfer.committed() && is_all_but_charges(line.amount, transfer.committed()))
+  for (const StrayLine& line : facts_about(transfer.settlement).strays) {
+    if (!line.is_booked || !is_all_but_charges(line.amount, transfer.committed())) continue;
+    // A later credit may be the sum of several transfers. People may record one after its statement.
+    const bool is_later = line.found_at > transfer.settlement->created_at,
+               is_alike = line.amount <= transfer.committed();
+    if (is_later ? is_alike || line.account == transfer.to()
+                 : is_alike && line.id && needs_no_rail(transfer.settlement->order))
       return Refusal{Errc::illegal_transition, input::subject,
-                     say_books("own_line_is_booked", line.id.text()), say_books("statement_or_write_off")};
+                     say_books("own_line_is_booked",
+                               line.id ? line.id.text() : line.account.text() + ' ' + line.reference),
+                     say_books("statement_or_write_off")};
+  }
   return std::nullopt;
 }
 

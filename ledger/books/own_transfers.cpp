@@ -16,9 +16,9 @@ std::optional<Refusal> shown_already(const Settlement& s, std::span<const StrayL
     const bool is_debit = line.account == s.credit_account && line.amount == -order.amount.minor,
                is_named = !line.reference.empty() && same_reference(line.reference, order.obligation_id),
                is_meant = order.allow_repeat && (order.own.needed_by == 0 || line.is_booked);
-    if (line.is_booked && (is_named || (is_debit && !is_meant)))
+    if (line.id && line.is_booked && (is_named || (is_debit && !is_meant)))
       return Refusal{Errc::obligation_exists, input::amount, say_books("own_line_is_booked", line.id.text()),
-                     say_books("own_say_again")};
+                     is_named ? say_books("book_both_to_cost") : say_books("own_say_again")};
     // Under its old key, the file sender keeps it from leaving.
     if (is_debit && !is_meant && !needs_no_rail(order) &&
         !line.reference.starts_with(s.reference.substr(0, 16)))
@@ -94,6 +94,8 @@ std::optional<Refusal> OwnTransfers::beyond_fees(const Settlement& sweep, const 
 Total OwnTransfers::stated_surplus(const Settlement& s, const TreasuryFacts& known) const {
   const Cover& proved = known.proved.value();
   Total surplus = proved.surplus();
+  // No bank says that it has this money.
+  for (const Cover::InTransit& one : proved.in_transit) surplus -= std::max<std::int64_t>(0, one.amount);
   for (const StatedBalance& one : proved.accounts)
     if (!safeguards(one.account.id)) surplus -= std::max<Total>(0, one.balance.value());
   for (const OwnTransfer& other : known.transfers) {

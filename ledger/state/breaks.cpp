@@ -1,5 +1,6 @@
 #include "ledger/state/breaks.hpp"
 
+#include "domain/books/own_transfer.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/json/json_text.hpp"
 
@@ -64,7 +65,7 @@ bool Breaks::has_unbooked_credit(AccountId account, std::optional<std::int64_t> 
   return std::ranges::any_of(open_, [&](const auto& one) {
     const auto& difference = one.second.subject.difference;
     return difference.account == account && difference.posting > 0 &&
-           (!amount || amount == difference.posting);
+           (!amount || (difference.posting <= amount && is_all_but_charges(difference.posting, *amount)));
   });
 }
 

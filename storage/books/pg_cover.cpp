@@ -62,29 +62,57 @@ Total read_unbooked_deposits(pqxx::transaction_base& tx, AccountId account, Date
           .c_str());
 }
 
+/// What has moved on the accounts $1 and $2 for no payment and no customer: the lines of breaks, and what
+/// people have put there by hand.
+std::string strays_since(Micros since) {
+  return fmt::format(R"((
+      with funded as materialized (
+        select caller, idem_key, letters_of(reference) as letters from journal_entries j
+        where id > {0} and (select kind in ('wallet','vostro') from accounts where id = j.account_id))
+      select * from (
+        select id, account_id, posting, reference, opened_at as at, state <> 'open' as is_booked, in_suspense from breaks b
+        where account_id in ($1, $2) and kind = 'unknown_to_us' and (state = 'open' or closed_at > {1} and {2} <> 'nothing')
+          and not exists (select from funded where caller = 'settled' and idem_key = item || ' of ' || type_id('brk', b.id))
+          and not exists (select from funded where caller = 'settled' and idem_key = 'owner of ' || type_id('brk', b.id))
+        union all
+        select null, account_id, amount, reference, at, true, 0 from journal_entries j
+        where id > {0} and account_id in ($1, $2) and (kind = 'funding' or kind = 'entry' and exists (
+          select from manual_lines where journal_id = j.id and account_id = j.account_id and amount > 0))) moved
+      where posting < 0 or letters_of(reference) not in (select letters from funded where letters <> '')) strays)",
+                     id_at(since), moment(since), booked_to("b"));
+}
+
+/// Any credit that makes the house richer may be the transfer, until a statement shows that one by itself.
 Total read_open_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer, Date day) {
-  const auto lines = fmt::format(R"(
+  if (transfer.credit_shown) return 0;
+  const Settlement& s = transfer.settlement;
+  const Date first = transfer.debit_shown.value() - 3 * a_day;
+  const auto lines = best_lines_of(fmt::format(R"(
       select id from reconciliation_open_items where account_id in ($1, $2) and is_line
-      except select {0} from breaks b where account_id in ($1, $2) and {1}
-      union select {0} from breaks b where account_id in ($1, $2) and state = 'closed' and closed_by <> 'settled'
-                                       and in_suspense = 0 and posting between $5::bigint - $5 / 10 and $5)",
-                                 line_of_break, is_open_deposit);
-  return total_from(tx.exec_params1("select sum(v.minor)" + best_lines_of(lines) +
-                                        "where v.minor > 0 and v.day between $3::date - 3 and $4::date",
-                                    to_string(transfer.from().uuid), to_string(transfer.to().uuid),
-                                    to_string(transfer.debit_shown.value()), to_string(day),
-                                    transfer.committed())[0]
+      except select {} from breaks b where account_id in ($1, $2) and {})",
+                                               line_of_break, is_open_deposit));
+  const auto query =
+      fmt::format(R"(
+      select sum(minor) from (
+        select v.minor {0} where v.minor > 0 and v.day between $3::date and $4::date
+        union all
+        select posting from {1} where is_booked and posting > 0 and in_suspense = 0
+                                  and (at > {2} or id is not null or posting between $5::bigint - $5 / 10 and $5)
+        union all  -- it has reached another account of ours
+        select posting from breaks where id > {3} and account_id not in ($1, $2) and posting > 0 and (state = 'open' or closed_by <> 'settled')
+                                     and nullif(letters_of(reference), '') in (letters_of($6), letters_of($7))) credits)",
+                  lines, strays_since(utc_start_of(first)), moment(s.created_at), id_at(utc_start_of(first)));
+  return total_from(tx.exec_params1(query, to_string(transfer.from().uuid), to_string(transfer.to().uuid),
+                                    to_string(first), to_string(day), transfer.committed(), s.reference,
+                                    s.order.obligation_id)[0]
                         .c_str());
 }
 
 std::vector<StrayLine> read_strays(pqxx::transaction_base& tx, const SettlementOrder& transfer, Micros now) {
-  const auto query = fmt::format(R"(
-      select id, account_id, posting, reference, opened_at, state <> 'open' from breaks b
-      where account_id in ($1, $2) and kind = 'unknown_to_us' and (state = 'open' or closed_at > {} and {} <> 'nothing'))",
-                                 moment(now - 5 * one_week), booked_to("b"));
   std::vector<StrayLine> all;
   for (const auto& row :
-       tx.exec_params(query, to_string(transfer.payer.account.uuid), to_string(transfer.payee.account.uuid)))
+       tx.exec_params("select * from " + strays_since(now - 2 * one_week),
+                      to_string(transfer.payer.account.uuid), to_string(transfer.payee.account.uuid)))
     all.push_back({{uuid_in(row[0])},
                    {uuid_in(row[1])},
                    number_in(row[2]),

@@ -87,10 +87,12 @@ std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId i
 std::optional<Refusal> read_undone_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
   constexpr const char* opposite = R"(
       select o.id from breaks b join breaks o on o.account_id = b.account_id and o.posting = -b.posting and o.settlement_id is null
-      where b.id = $1 and (o.state = 'open' or o.in_suspense <> 0) and (exists (
+      where b.id = $1 and (o.state = 'open' or o.closed_by <> 'settled') and not exists (  -- unless this owner has borne it
+          select from journal_entries j where caller = 'settled' and idem_key in (o.item || ' of ' || type_id('brk', o.id), 'owner of ' || type_id('brk', o.id))
+                                          and entry_of($2, j.id, j.at) is not null) and (exists (
           select from bank_statement_lines own, bank_statement_lines its
           where own.id = substring(b.item from '^line (\d+)')::bigint and its.id = substring(o.item from '^line (\d+)')::bigint
-            and b.state <> 'open' and its.id > own.id and (its.reversal or its.end_to_end_id = nullif(own.end_to_end_id, '')))
+            and b.state <> 'open' and its.id > own.id and (its.reversal and (o.state = 'open' or o.in_suspense <> 0) or its.end_to_end_id = nullif(own.end_to_end_id, '')))
         or exists (
           select from ledger_entries e join journal_entries booked on booked.id = e.journal_id
           join journal_entries given on given.caller = 'settled' and given.idem_key = 'owner of ' || split_part(booked.idem_key, ' of ', 2)

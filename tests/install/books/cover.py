@@ -3,7 +3,7 @@ import unittest
 from pathlib import Path
 
 from books import BooksCase, new_reference
-from house import TODAY
+from house import TODAY, eventually
 
 
 class Cover(BooksCase):
@@ -106,6 +106,54 @@ class Cover(BooksCase):
         self.bank_shows(self.second, (-30_000, "Seized"))
         self.assertEqual(self.state(self.move(self.second, self.operating, 30_000)), "in_transit")
         self.refused(self.order(self.second, self.operating, 30_000), 422, "cover_short")
+
+
+class InTransit(BooksCase):
+    """Each case has 50,000 between two new safeguarding accounts."""
+
+    def setUp(self):
+        self.source, self.target = self.bank_account(80_000), self.bank_account()
+        for account in (self.source, self.target):
+            self.house.agree("own_account/" + account["id"], safeguarding=True)
+        self.transfer = self.move(self.source, self.target, 50_000)
+        self.bank_shows(self.source, (-50_000, self.transfer["reference"]))
+        self.bank_shows(self.target)
+
+    def counted(self):
+        return sum(int(one["amount"]) for one in self.kofi.get(f"cover?date={TODAY}")["data"][0]["in_transit"] if one["transfer"] == self.transfer["id"])
+
+    def confirm(self):
+        return self.awa.post(f"own-transfers/{self.transfer['id']}/arrival", reason="seen")
+
+    def test_a_transfer_out_of_the_cover_cannot_rely_on_it(self):
+        self.house.wallet(25_000)
+        self.confirm().ok()
+        self.refused(self.order(self.source, self.bank_account(), 5_001), 422, "cover_short")
+
+    def test_funded_by_hand_it_counts_once(self):
+        self.house.fund(self.target, 49_900, "BANKREF77")
+        self.bank_shows(self.target, (49_900, "BANKREF77"))
+        self.assertEqual((self.counted(), self.confirm().status), (0, 409))
+
+    def test_in_a_larger_line_it_counts_once(self):
+        self.bank_shows(self.target, (70_000, "BULK77"))
+        self.close(self.breaks_of(self.target)[0], book_to="cost")
+        self.assertEqual((self.counted(), self.confirm().status), (0, 409))
+
+    def test_it_is_not_taken_for_a_customers_deposit(self):
+        self.bank_shows(self.target, (47_000, "DEP-7788"))
+        self.close(self.breaks_of(self.target)[0], book_to=self.house.wallet()["id"])
+        self.assertEqual((self.counted(), self.confirm().status), (50_000, 200))
+
+    def test_less_charges_and_without_its_reference_it_is_matched_by_hand(self):
+        self.confirm().ok()
+        self.bank_shows(self.target, (49_900, "BANKREF77"))
+        self.approve(self.entry("cost", self.target, 100)).ok()
+        self.awa.post("reconciliations").ok()
+        proof = self.awa.get(f"accounts/{self.target['id']}/proof")
+        self.awa.post("matches", account=self.target["id"], **{side: [one["id"] for one in proof[side]] for side in ("lines", "entries")}).ok()
+        self.kofi.approve("hand_match/" + self.house.proposed("hand_match")[0]).ok()
+        eventually(lambda: self.state(self.transfer) == "completed" and not self.breaks_of(self.target))
 
 
 unittest.main()

@@ -7,7 +7,11 @@ test_an_own_transfer_is_booked_once_on_each_side() {
 }
 
 test_the_cover_counts_only_what_banks_state_and_nothing_takes_it_below_what_we_owe() {
-  cases cover
+  cases cover Cover
+}
+
+test_money_in_transit_counts_once_however_its_credit_is_booked() {
+  cases cover InTransit
 }
 
 test_two_people_make_entries_and_close_periods() {
