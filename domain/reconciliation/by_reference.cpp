@@ -175,7 +175,8 @@ class ReferencePass {
         if (lines.empty()) continue;
       }
       if (m_.lines[line].ours && entries.size() > 1) add_what_cancels(line, entries);
-      for (auto [at, end] = bookings_.equal_range(line); at != end; ++at) entries.push_back(at->second);
+      for (auto [at, end] = bookings_.equal_range(line); at != end; ++at)
+        if (m_.entries.alone(at->second)) entries.push_back(at->second);
       std::sort(entries.begin(), entries.end());
       entries.erase(std::unique(entries.begin(), entries.end()), entries.end());
       // What followed from a misread amount is taken back whole.

@@ -54,6 +54,16 @@ BOOST_FIXTURE_TEST_CASE(a_reference_matches_on_any_day_also_when_the_bank_has_cu
   BOOST_TEST(matches() == "reference 0:1; reference 1:0");
 }
 
+BOOST_FIXTURE_TEST_CASE(a_booking_that_cancels_an_entry_is_no_part_of_its_lines_difference, Sides) {
+  entry({.amount = 60}, "ST1");
+  entry({.amount = 100}, "ST1");
+  entry({.amount = -100}, "ST1");
+  line({.amount = 100}, "ST1");
+  in.bookings = {{2, {ItemName::Of::line, 0}}, {2, {ItemName::Of::entry, 1}}};
+  BOOST_TEST(matches() == "booked :1,2");
+  BOOST_TEST(text_of(match_items(in).differences) == "reference 0:0");
+}
+
 BOOST_FIXTURE_TEST_CASE(a_line_with_a_reference_of_ours_is_never_another_payment, Sides) {
   entry({.amount = -100}, "ST1");
   line({.amount = -100}, "ST2");
