@@ -141,7 +141,11 @@ void read_suspense(StatementWork& work, const std::string& account, Leftovers& l
   for (const auto& row : work.run(R"(
          select kind = 'unexplained', -in_suspense, kind = 'returned' from breaks
          where account_id = $1 and in_suspense <> 0 and settlement_id is null and closed_at > now() - interval '31 days'
-           and (kind = 'unexplained' or kind in ('unknown_to_us','returned','bank_charge') and in_suspense < 0))",
+           and (kind = 'unexplained' or kind in ('unknown_to_us','returned','bank_charge') and in_suspense < 0)
+           union all  -- Several that read like charges may have taken one credit back.
+           select false, -posting, false from breaks b
+           where account_id = $1 and kind = 'bank_charge' and in_suspense = 0 and cleared_at is null and closed_by <> 'settled' and posting < 0
+             and settlement_id is null and closed_at > now() - interval '31 days' and (select kind from accounts where id = b.book_to) = 'cost')",
                                   account))
     if (row[0].as<bool>())
       left.has_gap_in_suspense = true;
