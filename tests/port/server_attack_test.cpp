@@ -438,14 +438,24 @@ struct SmallPort {
     return client;
   }
   bool serves() const { return client(hidden).read(5s, mark).find(mark) != std::string::npos; }
-  void wait_for(std::size_t requests) {
-    while (std::lock_guard(mutex), kept.size() < requests) std::this_thread::sleep_for(1ms);
+  /// Clients whose requests are in progress. They come one by one: until its request is read, a client may
+  /// have to give way to the next.
+  std::vector<RawClient> busy_clients(std::size_t count) {
+    const auto arrived = [&] { return std::lock_guard(mutex), kept.size(); };
+    std::vector<RawClient> clients;
+    while (clients.size() < count) {
+      clients.push_back(client("GET /never HTTP/1.1\r\nHost: a\r\n\r\n"));
+      for (const auto until = Clock::now() + 20s; arrived() < clients.size() && Clock::now() < until;)
+        std::this_thread::sleep_for(1ms);
+      BOOST_REQUIRE(arrived() == clients.size());
+    }
+    return clients;
   }
   std::mutex mutex;
   std::vector<Responder> kept;
   std::unique_ptr<Server> server;
 };
-const std::string unanswered = "GET /never HTTP/1.1\r\nHost: a\r\n\r\n";
+
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(a_connection_that_sends_nothing_loses_its_place_within_the_time_of_a_head) {
@@ -462,15 +472,14 @@ BOOST_AUTO_TEST_CASE(a_connection_that_sends_nothing_loses_its_place_within_the_
 
 BOOST_AUTO_TEST_CASE(when_the_port_is_full_connections_without_a_request_give_way) {
   SmallPort port;
-  std::vector<RawClient> silent, known, busy;
+  std::vector<RawClient> silent, known;
   for (int i = 0; i < 30; ++i) silent.push_back(port.client());
   BOOST_TEST(port.serves());
   for (int i = 0; i < 30; ++i) {
     known.push_back(port.client(hidden));
     BOOST_REQUIRE(known.back().read(5s, mark).find(mark) != std::string::npos);
   }
-  for (std::size_t i = 0; i < 8; ++i) busy.push_back(port.client(unanswered));
-  port.wait_for(8);
+  auto busy = port.busy_clients(8);
   BOOST_TEST(port.serves());
   // Who has asked something keeps its place.
   for (auto& respond : port.kept) respond({200, "text/plain", {}, "at last"});
@@ -488,9 +497,7 @@ BOOST_AUTO_TEST_CASE(a_refusal_of_the_head_is_told_in_the_clients_language) {
 BOOST_AUTO_TEST_CASE(connections_beyond_the_limit_are_told_so_and_closed) {
   SmallPort port;
   const auto& server = *port.server;
-  std::vector<RawClient> in;
-  for (int i = 0; i < 10; ++i) in.push_back(port.client(unanswered));
-  port.wait_for(10);
+  const auto busy = port.busy_clients(10);
   RawClient over(server.port());
   over.send(hidden);
   const auto answer = over.read(5s);
