@@ -1,6 +1,9 @@
 #include "ledger/commit/batch_view.hpp"
 
+#include "domain/input.hpp"
 #include "domain/payouts/payout.hpp"
+#include "domain/rules/funding.hpp"
+#include "text/catalogue/orders.hpp"
 
 #include <algorithm>
 
@@ -103,6 +106,19 @@ PastPayment BatchView::past_for(ActionKind kind, const SettlementPtr& s) {
   if (kind == ActionKind::compensate && is_own_transfer(s->order))
     for (OwnTransfer& own : store_.own_transfers(s->id)) past.own = std::move(own);
   return past;
+}
+
+std::optional<Refusal> BatchView::funded_before(AccountId account, const std::string& reference) {
+  if (reference.empty()) return std::nullopt;
+  JournalId journal;
+  for (const FundingRow& row : batch_.rows.fundings)
+    if (row.account == account && same_reference(row.reference, reference)) journal = row.journal;
+  if (!journal)
+    if (const auto known = store_.find_funding(account, reference)) journal = known->journal;
+  if (!journal) return std::nullopt;
+  return Refusal{Errc::reference_exists, input::reference,
+                 say_order("reference_exists", account.text(), reference, journal.text()),
+                 say_order("another_reference")};
 }
 
 }  // namespace settled

@@ -30,6 +30,8 @@ class BatchView {
   PastPayment past_of(const SettlementPtr& s, bool with_rivals = true);
   PastPayment past_for(ActionKind kind, const SettlementPtr& s);
   WasTold was_told(SettlementId id);
+  /// Refuses a funding whose reference the account has already: the same money would count twice.
+  std::optional<Refusal> funded_before(AccountId account, const std::string& reference);
   /// As this batch leaves it: another refund of the same request may have changed it.
   SettlementPtr as_changed(const SettlementPtr& settlement) const;
   /// A settlement takes one step in a batch, because its row is written once. The database must also have its

@@ -161,7 +161,9 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
 std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   // The database does not show yet what this batch has booked.
   if (!batch_.rows.fundings.empty() || !batch_.rows.breaks.empty()) return std::nullopt;
-  BreakFacts known{.funded_before = std::bind_front(&Decider::funded_before, this)};
+  BreakFacts known{.funded_before = [this](AccountId account, const std::string& reference) {
+    return funded_before(account, reference);
+  }};
   auto open = book_.breaks().find(id);
   if (const auto item = open ? std::nullopt : store_.suspense_item(id)) {
     open = known.closed = item->closed;
@@ -280,19 +282,6 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
   auto answer = book_.accounts.fund(request, batch_.rows);
   if (answer.journal) fundings_.emplace(key, KnownFunding{request.request_digest, answer.journal});
   return answer;
-}
-
-std::optional<Refusal> Decider::funded_before(AccountId account, const std::string& reference) {
-  if (reference.empty()) return std::nullopt;
-  JournalId journal;
-  for (const FundingRow& row : batch_.rows.fundings)
-    if (row.account == account && same_reference(row.reference, reference)) journal = row.journal;
-  if (!journal)
-    if (const auto known = store_.find_funding(account, reference)) journal = known->journal;
-  if (!journal) return std::nullopt;
-  return Refusal{Errc::reference_exists, input::reference,
-                 say_order("reference_exists", account.text(), reference, journal.text()),
-                 say_order("another_reference")};
 }
 
 std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) {

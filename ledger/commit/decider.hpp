@@ -52,8 +52,6 @@ class Decider : BatchView {
  private:
   ActionAnswered dismiss(const CancelSettlement& request);
 
-  /// Refuses a funding whose reference the account has already: the same money would count twice.
-  std::optional<Refusal> funded_before(AccountId account, const std::string& reference);
   /// What the closing of this break needs from the database. Nothing: not in this batch.
   std::optional<BreakFacts> facts_of(BreakId id);
   /// Was one of the obligations settled by an earlier netting or by an order, under any key?

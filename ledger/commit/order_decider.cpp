@@ -120,11 +120,12 @@ void OrderDecider::find_known_keys(const std::vector<const OpenSettlements*>& re
 }
 
 bool OrderDecider::may_open_own(const OpenSettlements& request) const {
+  if (std::ranges::none_of(request.items, [](const auto& item) { return is_own_transfer(item.order.order); }))
+    return true;
   bool has_news = false;
   each_pending(
       [&](const RequestBatch& pending) { has_news = has_news || !pending.rows.own_transfers.empty(); });
-  return !has_news || std::ranges::none_of(
-                          request.items, [](const auto& item) { return is_own_transfer(item.order.order); });
+  return !has_news;
 }
 
 std::optional<Submissions> OrderDecider::open_settlements(const OpenSettlements& request) {
@@ -189,12 +190,9 @@ Submission OrderDecider::open(const Caller& caller, const OpenSettlements::Item&
                            ? in_the_archive()
                            : Refusal{Errc::not_found, input::subject, say_account("no_transfer")}};
   // The account was funded by hand with this very money.
-  if (const SettlementOrder& order = item.order.order; is_own_transfer(order) && !order.obligation_id.empty())
-    if (const auto funding = store_.find_funding(order.payee.account, order.obligation_id))
-      return {.refusal = {Errc::reference_exists, input::reference,
-                          say_order("reference_exists", order.payee.account.text(), order.obligation_id,
-                                    funding->journal.text()),
-                          say_order("another_reference")}};
+  if (const SettlementOrder& order = item.order.order; is_own_transfer(order))
+    if (auto refusal = funded_before(order.payee.account, order.obligation_id))
+      return {.refusal = std::move(*refusal)};
   const auto place = batch_.rows.opened.size();
   auto result =
       mutant("no_unique_idempotency") ? record(caller, item, original) : open_try(caller, item, original);

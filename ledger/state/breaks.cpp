@@ -32,10 +32,9 @@ std::vector<Uuid> Breaks::subjects_of(const char* kind) const {
 }
 
 std::vector<Uuid> Breaks::subjects_with(const char* kind, SettlementId settlement) const {
-  auto subjects = subjects_of(kind);
-  std::erase_if(subjects, [&](const Uuid& one) {
-    return open_.at({kind, one}).subject.settlement() != settlement;
-  });
+  std::vector<Uuid> subjects;
+  for (auto at = open_.lower_bound({kind, Uuid{}}); at != open_.end() && at->first.first == kind; ++at)
+    if (at->second.subject.settlement() == settlement) subjects.push_back(at->first.second);
   return subjects;
 }
 
