@@ -1,19 +1,19 @@
 #include "actors/treasurer.hpp"
 
+#include "actors/blocking_asker.hpp"
 #include "domain/books/own_account.hpp"
 #include "domain/settlements/holds.hpp"
 #include "text/catalogue/house/books.hpp"
 
-#include <caf/scoped_actor.hpp>
 #include <caf/send.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
 namespace settled {
 namespace {
-class TreasuryRound {
+class TreasuryRound : BlockingAsker {
  public:
   TreasuryRound(caf::actor_system& system, const TreasurerSettings& settings)
-      : settings_(settings), asker_(system) {}
+      : BlockingAsker(system), settings_(settings) {}
 
   HistoryDone run() {
     const auto under_way = ask<UnderWay>(settings_.ledger, FollowOwnTransfers{});
@@ -36,17 +36,6 @@ class TreasuryRound {
   }
 
  private:
-  template <class Answer, class Whom, class Question>
-  Answer ask(const Whom& whom, Question question) {
-    std::optional<Answer> answer;
-    std::string failure;
-    asker_->request(whom, std::chrono::minutes(1), std::move(question))
-        .receive([&](Answer& given) { answer = std::move(given); },
-                 [&](const caf::error& why) { failure = asker_->system().render(why); });
-    if (!answer) throw std::runtime_error(failure);
-    return std::move(*answer);
-  }
-
   void follow(const OwnTransfer& transfer) {
     const Settlement& s = transfer.settlement;
     // Its lines may have come before the word of the bank that pays.
@@ -114,7 +103,7 @@ class TreasuryRound {
   }
 
   const TreasurerSettings& settings_;
-  caf::scoped_actor asker_;
+
   const std::shared_ptr<const Records> records_ = settings_.records();
   const Micros now_ = settings_.clock();
   std::vector<LiquidityOutlook> outlooks_;

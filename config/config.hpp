@@ -247,7 +247,8 @@ struct ConcernsConfig {
   FundingLimits large_break;
   std::chrono::days break_age{7};
   std::chrono::days statement_age{4};  // a long weekend has none
-  std::chrono::hours backup_age{26};   // 0: another program makes the backups
+  std::chrono::days list_age{30};
+  std::chrono::hours backup_age{26};  // 0: another program makes the backups
 };
 
 /// [archive]. Without a folder or a bucket, everything stays in the database.

@@ -289,6 +289,7 @@ std::vector<Setting<Config>> make_config_settings() {
       sums_by_currency("concerns.large_break", AT(concerns.large_break)),
       number<Config>("concerns.break_days", AT(concerns.break_age), 1, 366, "days"),
       number<Config>("concerns.statement_days", AT(concerns.statement_age), 1, 366, "days"),
+      number<Config>("concerns.list_days", AT(concerns.list_age), 1, 366, "days"),
       number<Config>("concerns.backup_hours", AT(concerns.backup_age), 0, 8'784, "hours"),
       number<Config>("history.seal_every_s", AT(history.seal_every), 1, 86'400, "seconds"),
       text<Config>("history.former_keys", AT(history.former_keys), "public keys with commas between them"),

@@ -2,6 +2,7 @@
 // settlement's actor does, and it never blocks its caller.
 #pragma once
 #include "connectors/balance_source.hpp"
+#include "connectors/holder_source.hpp"
 #include "domain/rails/rail.hpp"
 
 #include <chrono>
@@ -61,6 +62,8 @@ class Connector {
   virtual StatementSource* statements() { return nullptr; }
   /// The same for its balance.
   virtual BalanceSource* balances() { return nullptr; }
+  /// And for the holders of wallets.
+  virtual HolderSource* holders() { return nullptr; }
   /// Null: its bank takes no files. It lives as long as the connector.
   virtual const FileChannel* files() const { return nullptr; }
 };

@@ -1,6 +1,7 @@
 #include "domain/concerns.hpp"
 
 #include "text/catalogue/concerns.hpp"
+#include "text/catalogue/house/compliance.hpp"
 
 #include <algorithm>
 #include <array>
@@ -43,6 +44,8 @@ std::span<const ConcernRow> concern_rows() {
        say_concern("remedy_in_doubt")},
       {K::signatures, "signatures", attention, "people", say_concern("concern_signatures"),
        say_concern("remedy_signatures")},
+      {K::screening, "screening", attention, "screening", say_compliance("concern_screening"),
+       say_compliance("remedy_screening")},
       {K::hub, "hub", attention, "upkeep", say_concern("concern_hub"), say_concern("remedy_hub")},
       {K::clock, "clock", attention, "upkeep", say_concern("concern_clock"), say_concern("remedy_clock")},
       {K::job, "job", attention, "history", say_concern("concern_job"), say_concern("remedy_job")},
@@ -56,6 +59,8 @@ std::span<const ConcernRow> concern_rows() {
        say_concern("remedy_funded_by_hand")},
       {K::no_cover, "no_cover", notice, "cover", say_concern("concern_no_cover"),
        say_concern("remedy_no_cover")},
+      {K::no_list, "no_list", notice, "screening", say_compliance("concern_no_list"),
+       say_compliance("remedy_no_list")},
       {K::no_statement, "no_statement", notice, "statements", say_concern("concern_no_statement"),
        say_concern("remedy_no_statement")},
       {K::no_backup, "no_backup", notice, "upkeep", say_concern("concern_no_backup"),

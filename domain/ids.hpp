@@ -72,6 +72,9 @@ struct BulkTag {
 struct PayoutTag {
   static constexpr std::string_view prefix = "out";
 };
+struct CustomerTag {
+  static constexpr std::string_view prefix = "cus";
+};
 struct BankFileTag {
   static constexpr std::string_view prefix = "fil";
 };
@@ -88,6 +91,7 @@ using BreakId = Id<BreakTag>;
 using BulkId = Id<BulkTag>;
 /// A payout to a bank account. It has the uuid of its first slice.
 using PayoutId = Id<PayoutTag>;
+using CustomerId = Id<CustomerTag>;
 /// A file that we send to a bank, or get from it.
 using BankFileId = Id<BankFileTag>;
 

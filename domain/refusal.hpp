@@ -85,8 +85,9 @@ enum class Errc : std::uint8_t {
   changed_meanwhile = 66,
   unbalanced = 67,  // debits and credits differ
   period_closed = 68,
-  cover_short = 69,  // customers' money would not be covered, or no statement shows that it is
-  chart_gap = 70,    // the chart has no number for an account
+  cover_short = 69,          // customers' money would not be covered, or no statement shows that it is
+  chart_gap = 70,            // the chart has no number for an account
+  account_unavailable = 71,  // it is frozen, which only the house may learn
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

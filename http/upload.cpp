@@ -20,7 +20,7 @@ void read_form(Call& call, std::string_view type, const std::vector<std::string_
         {Errc::malformed_body, "", say_bulk("bulk_bad_form"), say_bulk("bulk_form")});
   for (const FormPart& part : *parts) {
     if (part.name == "file") {
-      upload.content = body.part(part.begin, part.size);
+      upload.content = upload.files.emplace_back(body.part(part.begin, part.size));
       upload.said["file_name"] = part.file_name;
     } else if (std::find(settings.begin(), settings.end(), part.name) != settings.end()) {
       upload.said[part.name] = body.read(part.begin, std::min(part.size, field_bytes_max));

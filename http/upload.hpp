@@ -8,6 +8,7 @@ namespace settled {
 struct Upload {
   FileBytes content = {};
   std::map<std::string, std::string, std::less<>> said = {};  // the settings that are not empty
+  std::vector<FileBytes> files = {};                          // all of a form, of which `content` is the last
 };
 
 /// Nothing: the query is wrong. What else is wrong is noted in the call.

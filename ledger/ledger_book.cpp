@@ -17,7 +17,9 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       records_(std::move(snapshot.records), record_types(), settings_.two_people, settings_.by_effect()),
       participants_(participants_from(records_.records())),
       risk_(std::move(snapshot.recent_payments)),
-      sums_(snapshot.daily_sums) {
+      sums_(snapshot.daily_sums),
+      customer_book_(core_.accounts(), std::move(snapshot.customers)) {
+  compliance.load(snapshot.list_contents, snapshot.epoch);
   for (const SettlementPtr& s : snapshot.open) {
     open_.keep(s);
     incidents_.count_doubt(s);
@@ -38,7 +40,13 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
   }
 }
 
+RecordsFound LedgerBook::change_record(const ChangeRecord& request, LedgerBatch& batch) {
+  return is_of_compliance(request.kind) ? compliance.change_record(request, batch)
+                                        : rule_operations.change_record(request, batch);
+}
+
 RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch, BreakFacts known) {
+  if (is_of_compliance(request.kind)) return compliance.decide_record(request, batch);
   const Record* open = request.approve ? records_.records().proposed(request.kind, request.name) : nullptr;
   if (open && !open->removed()) {
     const Record proposal = *open;  // the decision adds a version

@@ -13,6 +13,7 @@
 #pragma once
 #include "ledger/books/journal_operations.hpp"
 #include "ledger/checks/restore_check.hpp"
+#include "ledger/compliance/compliance_operations.hpp"
 #include "ledger/operations/account_operations.hpp"
 #include "ledger/operations/fact_operations.hpp"
 #include "ledger/operations/netting_operations.hpp"
@@ -38,8 +39,10 @@ class LedgerBook {
   std::vector<Participant> participants_;  // as `records_` has them
   RiskBook risk_;
   DailySums sums_;
-  Screener screener_{settings_, core_, rules_, participants_};
-  FundsCheck funds_{settings_, core_, records_, open_, transit_};
+  ScreeningLists lists_;  // as `records_` has them
+  CustomerBook customer_book_;
+  Screener screener_{lists_, core_, records_.records(), rules_, participants_, customer_book_};
+  FundsCheck funds_{settings_, core_, records_, open_, transit_, customer_book_};
 
  public:
   LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings);
@@ -48,7 +51,7 @@ class LedgerBook {
 
   RestoreCheck restore{settings_, core_};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
-  RiskCheck risk_check{settings_, core_, records_, risk_, screener_};
+  RiskCheck risk_check{settings_, core_, records_, risk_, screener_, funds_};
   RouteChooser ways{settings_, core_, records_, rules_};
   const Slicer slicer{settings_, core_, records_, rules_, funds_};
   const PlanFacts facts{settings_, core_, records_, open_, funds_, ways, slicer};
@@ -69,10 +72,14 @@ class LedgerBook {
                                  funds_,    steps, fact_book, break_operations};
   JournalOperations journal{settings_, core_, records_, open_, funds_, fact_book, break_operations};
   NettingOperations netting{settings_, core_, rules_, open_, screener_, on_behalf, steps};
-  AccountOperations accounts{settings_, core_, records_, open_, breaks_, funds_, sums_};
+  CustomerOperations customers{settings_, core_, records_, customer_book_, screener_, funds_};
+  ComplianceOperations compliance{settings_, core_,     records_, lists_,   customer_book_,
+                                  open_,     screener_, steps,    customers};
+  AccountOperations accounts{settings_, core_, records_, open_, breaks_, funds_, sums_, screener_, customers};
   RuleOperations rule_operations{settings_, core_, records_, rules_,   participants_,
                                  risk_,     ways,  open_,    actions_, steps};
 
+  RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
   /// An approved funding, credit line, tier or closing of a break is carried out at once.
   /// REQUIRES: a funding's account has none with its reference; `known` is of the break that is closed.
   RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch, BreakFacts known = {});

@@ -1,6 +1,7 @@
 // What LedgerBook needs besides the recorded ledger: the time, new ids, and rules that are not its own.
 #pragma once
 #include "domain/clock.hpp"
+#include "domain/compliance/screening_lists.hpp"
 #include "domain/rails/routing.hpp"
 #include "domain/wallets/payment_route.hpp"
 #include "ledger/commit/ledger_store.hpp"
@@ -16,12 +17,10 @@ struct LedgerBookSettings {
   Clock clock;
   /// For what the ledger opens by itself: the next settlement of a chain, an account of the house.
   Ids ids;
-  /// A sentence for each hit of the blocked list in the texts of an order.
-  std::function<std::vector<Text>(const SettlementOrder&)> hits_in = [](const SettlementOrder&) {
-    return std::vector<Text>();
-  };
-  /// The same for one name, number or BIC of a party. Null: the blocked list is empty.
-  std::function<std::vector<Text>(const std::string&)> listed = {};
+  /// As it is now; may be null. The ledger asks at its start, and for ScreenAgain.
+  std::function<BlockedFilePtr()> blocked_file = [] { return BlockedFilePtr(); };
+  /// So long after its last change, a customer can be made anonymous.
+  std::chrono::days retention{0};
   WaitingLimits waiting = {};
   /// Between the tries of a reversal that its bank has refused twice.
   Micros reversal_pause = 600'000'000;
@@ -39,7 +38,8 @@ struct LedgerBookSettings {
   /// a bank's suspension, credit lines, tiers, people, their keys, and the closing of a break about money.
   bool two_people = false;
   /// `security.controls`. At level 2, a payout that is equal to an open or paid one must say `again`,
-  /// all rules against fraud apply to refunds, and participants have shares of the treasury.
+  /// all rules against fraud apply to refunds, near matches of names hold, and participants have shares of
+  /// the treasury.
   int controls = 1;
   /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked
   /// about it.

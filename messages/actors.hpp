@@ -4,6 +4,7 @@
 #include "messages/accounts.hpp"
 #include "messages/bank_watch.hpp"
 #include "messages/books/own_books.hpp"
+#include "messages/compliance.hpp"
 #include "messages/differences.hpp"
 #include "messages/notes.hpp"
 #include "messages/operating.hpp"
@@ -60,7 +61,12 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<ReportDifferences>::with<Count>, caf::replies_to<ScreenAgain>::with<Count>,
     caf::replies_to<RevokeStolenKey>::with<KeyRevoked>, caf::replies_to<ReadOwnApprovals>::with<OwnApprovals>,
     caf::replies_to<ProposeEntry>::with<EntryProposed>, caf::replies_to<ConfirmArrival>::with<RecordsFound>,
-    caf::replies_to<BookArrivals>::with<Count>, caf::replies_to<FollowOwnTransfers>::with<UnderWay>>;
+    caf::replies_to<BookArrivals>::with<Count>, caf::replies_to<FollowOwnTransfers>::with<UnderWay>,
+    caf::replies_to<ChangeList>::with<RecordsFound>, caf::replies_to<ReadWalletNames>::with<WalletNames>,
+    caf::replies_to<ReadHits>::with<HitsFound>, caf::replies_to<ClearNamesake>::with<RecordsFound>,
+    caf::replies_to<ChangeCustomer>::with<CustomersFound>,
+    caf::replies_to<ReadCustomers>::with<CustomersFound>,
+    caf::replies_to<DescribeForCompliance>::with<InWords>>;
 
 /// actors/rails/connector: exchanges messages with one bank.
 using ConnectorActor = caf::typed_actor<caf::replies_to<SendPayment>::with<RailAnswer>,

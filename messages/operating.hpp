@@ -205,7 +205,6 @@ struct BookNetting {
   std::vector<Obligation> obligations;
   bool by_window = false;
   NettingWindow window;  // in place of `obligations`
-  Refusal barred;        // set by the intake if a bank is on the blocked list; does not stop a replay
 };
 struct NettingBooked {
   JournalId journal;

@@ -3,7 +3,6 @@
 #include "config/load.hpp"
 #include "runtime/system.hpp"
 
-#include <fstream>
 #include <iterator>
 #include <sstream>
 
@@ -16,18 +15,6 @@ std::vector<std::string> names_in(const std::string& with_commas) {
   return names;
 }
 
-BlockedList blocked_list(const std::string& path) {
-  BlockedList list;
-  if (path.empty()) return list;
-  std::ifstream in(path, std::ios::binary);
-  const std::string text((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
-  if (!in && !in.eof()) throw StartFailure(exit_config, "compliance.blocked_list: cannot read " + path + '.');
-  std::string all;
-  for (const auto& wrong : list.load(text))
-    all += (all.empty() ? "" : "\n") + path + ": " + wrong.field + ": " + wrong.detail.in(Lang::en);
-  if (!all.empty()) throw StartFailure(exit_config, all);
-  return list;
-}
 }  // namespace
 
 bool windows_are_always_open(const Config& config) {
@@ -37,17 +24,11 @@ bool windows_are_always_open(const Config& config) {
 }
 
 Policy policy_of(const Config& config) {
-  Policy policy{.blocked = blocked_list(config.compliance.blocked_list),
-                .windows_always_open = windows_are_always_open(config),
+  Policy policy{.windows_always_open = windows_are_always_open(config),
                 .outside_window = config.settlement.outside_window,
                 .insufficient_funds = config.settlement.insufficient_funds};
   ensure(policy.limits.set(config.settlement.amount_limits).empty(), "the configuration was checked");
   return policy;
-}
-
-std::function<std::vector<Text>(const std::string&)> listed_in(const std::shared_ptr<const Policy>& policy) {
-  if (policy->blocked.size() == 0) return {};
-  return [policy](const std::string& name) { return hits_in(name, policy->blocked); };
 }
 
 std::function<std::int64_t(Currency)> daily_max(const FundingLimits& sums, Environment environment) {

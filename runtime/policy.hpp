@@ -6,10 +6,9 @@
 
 namespace settled {
 bool windows_are_always_open(const Config& config);
-/// Reads the blocked list. Throws a StartFailure that names every wrong line.
+
 Policy policy_of(const Config& config);
-/// For LedgerBookSettings::listed.
-std::function<std::vector<Text>(const std::string&)> listed_in(const std::shared_ptr<const Policy>& policy);
+
 /// The daily sum of one client in each currency. One that is not set is 0 in production, and has no limit
 /// in development.
 std::function<std::int64_t(Currency)> daily_max(const FundingLimits& sums, Environment environment);

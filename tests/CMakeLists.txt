@@ -79,7 +79,7 @@ settled_tests(storage LINK settled_memory_store settled_storage settled_http)
 
 # The actors under virtual time and seeded order, with a ledger in memory and a simulated bank.
 add_library(settled_sim STATIC sim/virtual_actors.cpp sim/sim_bank.cpp sim/lossy_rail.cpp sim/sim_process.cpp
-            sim/sim_books.cpp sim/sim_clients.cpp sim/sim_payroll.cpp sim/sim_statements.cpp sim/sim_treasury.cpp sim/sim_file_bank.cpp
+            sim/sim_books.cpp sim/sim_clients.cpp sim/sim_payroll.cpp sim/sim_statements.cpp sim/sim_treasury.cpp sim/sim_compliance.cpp sim/sim_file_bank.cpp
             sim/scenario.cpp)
 target_link_libraries(settled_sim PUBLIC settled_memory_store settled_runtime settled_sandbox)
 add_executable(settled-sim sim/main.cpp)
@@ -156,7 +156,7 @@ set_tests_properties(install_archive install_evidence install_connectors install
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox settlectl)
-  set(console_tests console tokens browsers webhooks nats one_api examples office office_api unpaid team books)
+  set(console_tests console tokens browsers webhooks nats one_api examples office office_api unpaid team books compliance)
   foreach(name ${console_tests})
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")

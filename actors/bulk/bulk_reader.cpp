@@ -54,6 +54,7 @@ void read_on(ReaderSelf self);
 void keep_rows(ReaderSelf self, std::vector<BulkRow> rows) {
   auto& state = self->state;
   for (BulkRow& row : rows) state.check->count(row);
+  state.holders->check(rows, state.job.names);
   self->request(state.settings.store, caf::infinite,
                 KeepBulkRows{state.job.id, std::move(rows), state.job.checks})
       .then([self](const Count& kept) { kept.value > 0 ? read_on(self) : self->quit(); }, gave_up(self));
@@ -167,6 +168,8 @@ void check_rows(ReaderSelf self, const BulkFound& begun) {
   facts.pay_to = state.job.choices.pay_to;
   facts.payer_tier = begun.found->payer_tier;
   state.check.emplace(std::move(facts));
+  // Unless the job is announced, a request waits for the end of the check.
+  state.holders.emplace(state.settings.holders, std::chrono::seconds(state.job.announced ? 300 : 10));
   read_on(self);
 }
 

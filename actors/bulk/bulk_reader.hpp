@@ -14,6 +14,7 @@
 // the supervisor
 //              starts another reader, `checks_max` in all.
 #pragma once
+#include "actors/bulk/holder_inquiry.hpp"
 #include "domain/clock.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/orders/payroll.hpp"
@@ -49,6 +50,7 @@ struct BulkReaderSettings {
   /// Blocks while it is read.
   std::function<FileBytes(const BulkJob&)> stored_file;
   StoredForm stored_form = as_it_is;
+  HolderSources holders = [](const std::string&) { return nullptr; };
   int portion = 2'000;  // rows
   std::int64_t rows_max = file_rows_max;
   /// So a file that ends the process cannot do so for ever.
@@ -63,6 +65,7 @@ struct BulkReaderState {
   std::unique_ptr<PayrollFile> file;  // null: it reads the failed rows of job.rerun_of
   std::int64_t last_failed = 0;       // the last of these that was read
   std::optional<BulkCheck> check;
+  std::optional<HolderInquiry> holders;
   std::shared_ptr<RiskBook> tried;  // see TryOrders
   static inline const char* name = "bulk_reader";
 };

@@ -144,30 +144,9 @@ void ended_in_ledger(IntakeState& state, const std::vector<SettlementPtr>& settl
   }
 }
 
-namespace {
-/// Obligations are not screened again later, so a bank on the blocked list is refused here.
-Refusal blocked_in(const BlockedList& blocked, const std::vector<Obligation>& obligations) {
-  if (blocked.size() == 0) return {};
-  std::unordered_set<std::string_view> passed;
-  for (std::size_t i = 0; i < obligations.size(); ++i)
-    for (const auto& [bank, side] : {std::pair(&obligations[i].from, "from"), {&obligations[i].to, "to"}}) {
-      if (passed.contains(*bank)) continue;
-      const auto hits = blocked.screen(*bank);
-      if (hits && !hits->empty())
-        return {Errc::blocked_party, "/obligations/" + std::to_string(i) + '/' + side + "_bank",
-                say_decision("blocked_bank", *bank, hits->front().why), say_decision("unblocked_bank")};
-      passed.insert(*bank);
-    }
-  return {};
-}
-}  // namespace
-
 caf::result<NettingBooked> book_netting(IntakeSelf self, BookNetting& request) {
   auto& state = self->state;
-  if (!request.by_window) {
-    request.barred = blocked_in(state.settings.policy->blocked, request.obligations);
-    return self->delegate(state.settings.ledger, std::move(request));
-  }
+  if (!request.by_window) return self->delegate(state.settings.ledger, std::move(request));
   // A restored ledger may show as waiting what a bank has executed since. That money must not move a second
   // time.
   if (std::any_of(state.settings.rails.begin(), state.settings.rails.end(),

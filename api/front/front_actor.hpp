@@ -62,6 +62,7 @@ struct FrontActors {
   ClusterActor cluster = {};  // null: this process is in none
   ConcernsActor concerns = {};
   BookkeeperActor bookkeeper = {};
+  ListLoaderActor lists = {};
 };
 
 struct FrontLimits {

@@ -178,6 +178,8 @@ class Installer {
     TomlValues values{{"environment", toml_text(environment)},
                       {"strict", "true"},
                       {"security.controls", std::to_string(wish_.controls)},
+                      {"archive.retain_days", "3653"},
+                      {"statements.s3_retain_days", "3653"},
                       {"security.connector_secrets",
                        toml_list({"env:CONNECTOR_", "file:" + (folder_ / "connectors" / "").string()})},
                       {"storage.data_dir", toml_text(data_dir_)}};

@@ -76,6 +76,9 @@ void add_reconciliation(CLI::App& app, Line& line);
 void add_cover(CLI::App& app, Line& line);
 void add_treasury(CLI::App& app, Line& line);
 void add_books(CLI::App& app, Line& line);
+void add_screen(CLI::App& app, Line& line);
+void add_compliance(CLI::App& app, Line& line);
+void add_customers(CLI::App& app, Line& line);
 
 // The commands around an installation, in install/.
 void add_demo(CLI::App& app, Line& line);

@@ -21,6 +21,7 @@ constexpr Noun nouns[] = {
     {"Every day", "find", "by id, name or number"},
     {"Every day", "verify", "check the books"},
     {"Every day", "cover", "is customers' money safe"},
+    {"Every day", "screen", "try names against lists"},
     {"Every day", "doctor", "check the installation"},
     {"Every day", "demo", "fill a trial server"},
     {"Payments", "settlement", "orders between banks"},
@@ -31,6 +32,7 @@ constexpr Noun nouns[] = {
     {"Payments", "hub", "a Mojaloop hub's cycles"},
     {"Two people", "doubt", "outcomes nobody knows"},
     {"Two people", "action", "decisions to approve"},
+    {"Two people", "compliance", "lists, hits, freezes"},
     {"Books", "account", "balances and entries"},
     {"Books", "statement", "what the banks booked"},
     {"Books", "break", "where a bank disagrees"},
@@ -42,6 +44,7 @@ constexpr Noun nouns[] = {
     {"Setup", "connector", "the ways to banks"},
     {"Setup", "calendar", "holidays and windows"},
     {"Setup", "participant", "banks and merchants"},
+    {"Setup", "customer", "their wallets and tiers"},
     {"Setup", "client", "people and systems"},
     {"Setup", "key", "keys of the API"},
     {"Setup", "record", "fees, limits, rules"},
@@ -76,7 +79,7 @@ std::string first_screen() {
   std::string text = "Usage: settlectl [--json] [--url URL] [--api-key @FILE] NOUN VERB ...\n\n";
   for (std::size_t i = 0; i < lines; ++i) text += fmt::format("{:<40}{}\n", columns[0][i], columns[1][i]);
   return text +
-         "\nThe usual verbs are list, show, send, add, set, remove and approve. Examples:\n"
+         "The usual verbs are list, show, send, add, set, remove and approve. Examples:\n"
          "  settlectl payout --help               the verbs of a noun\n"
          "  settlectl --help-all                  all options, exit codes and commands\n";
 }

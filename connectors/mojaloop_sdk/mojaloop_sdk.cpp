@@ -3,11 +3,13 @@
 #include "connectors/failed_call.hpp"
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
 #include "connectors/mojaloop_sdk/transfer_memory.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "security/hmac.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 #include <atomic>
@@ -86,6 +88,18 @@ std::string payer_of(const Settlement& settlement) {
       .text("idValue", named_account(order) ? named_account(order).text() : settlement.caller)
       .text("type", "BUSINESS")
       .done();
+}
+
+std::string holder_in(const JsonValue& answer) {
+  const auto below = [](const JsonValue* value, const char* name) {
+    return value ? value->member(name) : nullptr;
+  };
+  const JsonValue* party = below(answer.member("party"), "body");
+  std::string name;
+  for (const char* part : {"firstName", "middleName", "lastName"})
+    if (const JsonValue* one = below(below(below(party, "personalInfo"), "complexName"), part))
+      name += one->text + ' ';
+  return party && name.empty() ? text_of(*party, "name") : std::string(trimmed(name));
 }
 
 /// For the payee: the purpose, and our reference for questions.
@@ -328,6 +342,17 @@ void MojaloopSdk::inquire(const SettlementPtr& settlement, Done done) {
         may_have_moved ? line->read_status(response, settlement) : line->read_presence(response, settlement);
     line->tell("inquiry", settlement, 0, answer, response);
     done(std::move(answer));
+  });
+}
+
+void MojaloopSdk::ask_holder(const Party& wallet, Told told) {
+  const auto id = wallet.id ? percent_encoded(wallet.id.id) : wallet.phone.text().substr(1);
+  auto request =
+      line_->request("GET", "/parties/" + std::string(to_string(wallet.id.type)) + '/' + id, "", {});
+  request.total_max = holder_answer_max;
+  client_->perform(std::move(request), [told = std::move(told)](const HttpResponse& response) {
+    const auto said = json_value_from(response.body);
+    told(said ? std::optional(holder_in(*said)) : std::nullopt);
   });
 }
 

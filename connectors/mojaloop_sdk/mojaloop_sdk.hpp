@@ -49,7 +49,7 @@ struct MojaloopSdkSettings {
   std::function<void(const CallRecord&)> on_call;  // may be empty; called on the client's thread
 };
 
-class MojaloopSdk final : public Connector {
+class MojaloopSdk final : public Connector, public HolderSource {
  public:
   MojaloopSdk(MojaloopSdkSettings settings, std::shared_ptr<HttpClient> client);
   ~MojaloopSdk() override;
@@ -58,6 +58,8 @@ class MojaloopSdk final : public Connector {
   Capability capability() const override;
   void send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) override;
   void inquire(const SettlementPtr& settlement, Done done) override;
+  HolderSource* holders() override { return this; }
+  void ask_holder(const Party& wallet, Told told) override;
 
   /// The body of POST /transfers: a function of the order alone.
   static std::string encode_order(const Settlement& settlement);

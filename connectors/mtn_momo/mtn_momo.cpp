@@ -1,10 +1,12 @@
 #include "connectors/mtn_momo/mtn_momo.hpp"
 
 #include "connectors/operators/operator_answer.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "security/digest.hpp"
 #include "text/encoding/base64.hpp"
 #include "text/json/json_text.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -209,6 +211,20 @@ HttpRequest MtnMomo::request_to(const Product& product, std::string path) const 
   request.headers = {"Ocp-Apim-Subscription-Key: " + product.keys.subscription_key.reveal(),
                      "X-Target-Environment: " + settings_.target_environment};
   return request;
+}
+
+void MtnMomo::ask_holder(const Party& wallet, Told told) {
+  const Product product{settings_.disbursement, "/disbursement/v1_0/accountholder/msisdn/", disbursement_};
+  if (!product.keys.given() || !wallet.phone) return told(std::nullopt);
+  auto request = request_to(product, product.path + wallet.phone.text().substr(1) + "/basicuserinfo");
+  request.total_max = holder_answer_max;
+  product.client.perform(std::move(request), [told = std::move(told)](const HttpResponse& response) {
+    if (response.status == 404) return told("");
+    if (response.status != 200) return told(std::nullopt);
+    const auto said = json_value_from(response.body).value_or(JsonValue{});
+    const std::string parts(trimmed(text_of(said, "given_name") + ' ' + text_of(said, "family_name")));
+    told(parts.empty() ? text_of(said, "name") : parts);
+  });
 }
 
 void MtnMomo::send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) {

@@ -49,7 +49,7 @@ struct MtnMomoSettings {
   std::vector<std::string> problems(const std::string& who, Environment environment) const;
 };
 
-class MtnMomo final : public Connector, public BalanceSource {
+class MtnMomo final : public Connector, public BalanceSource, public HolderSource {
  public:
   MtnMomo(MtnMomoSettings settings, std::shared_ptr<HttpClient> client);
 
@@ -59,6 +59,8 @@ class MtnMomo final : public Connector, public BalanceSource {
   void inquire(const SettlementPtr& settlement, Done done) override;
   BalanceSource* balances() override { return this; }
   Result<OperatorBalance> balance(Currency currency) override;
+  HolderSource* holders() override { return this; }
+  void ask_holder(const Party& wallet, Told told) override;
 
   /// The X-Reference-Id of a payment: a UUID of version 4 that follows from our reference.
   static Uuid reference_id(std::string_view reference);

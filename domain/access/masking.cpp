@@ -1,6 +1,7 @@
 #include "domain/access/masking.hpp"
 
 #include "domain/access/access.hpp"
+#include "domain/compliance/compliance_records.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/json/json_value.hpp"
 
@@ -31,6 +32,12 @@ std::string masked_name(std::string_view name) {
 
 std::string masked_value(std::string_view kind, const std::string& value) {
   auto tree = json_value_from(value).value_or(JsonValue{});
+  // These name people.
+  if (kind == namesake_type.name || kind == screening_list_type.name)
+    std::erase_if(tree.below, [](const JsonValue& part) {
+      return part.kind == JsonKind::array || part.name.ends_with("name") || part.name == "party" ||
+             part.name == "reference";
+    });
   mask(tree, kind == client_type.name);
   return json_text(tree);
 }

@@ -6,6 +6,7 @@
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/bulk/file_choices.hpp"
+#include "domain/compliance/name_checks.hpp"
 #include "domain/digest.hpp"
 #include "domain/settlements/payment_outcome.hpp"
 #include "domain/settlements/settlement.hpp"
@@ -103,6 +104,7 @@ struct BulkRow {
   std::string bank = {};  // the BIC that the file gives; may be empty
   /// In a re-run: the settlement that this row had last, in an earlier job. It is not stored with the row.
   SettlementId earlier_try = {};
+  std::string holder_here = {};  // during the check: BulkPayee::name
 
   /// Tells payees apart; 0: the payee could not be read.
   std::uint64_t payee_number() const { return party ? party.number() : payee.digits(); }
@@ -120,6 +122,7 @@ struct BulkPayee {
   // Of a wallet in this ledger:
   std::int16_t tier = 0;
   std::int64_t balance = 0;
+  std::string name = {};  // its customer's, or else its own
 };
 
 /// What the good rows of one operator add up to, in minor units.
@@ -167,6 +170,7 @@ struct BulkJob {
   std::string uploaded_with = {};  // the key of the client
   FileChoices choices = {};
   FileLayout layout = {};
+  NameChecks names = {};    // of the good rows
   std::int64_t checks = 0;  // how often its check has begun. Only the last one may store rows
   /// No request waits for the end of its check. So clients see it meanwhile, and it stays if its file is
   /// refused.

@@ -247,6 +247,7 @@ void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
            {Errc::same_bank, "", say_account("same_wallet", row.payee.text()), say_account("two_numbers")});
   } else if (row.payee && payee.wallet == PayeeWallet::here) {
     row.operator_code = in_house;
+    row.holder_here = payee.name;
     check_payee_tier(row, payee);
   } else if (row.payee_number() != 0 && row.operator_code != at_a_bank) {
     const Operator* chosen = row.party ? scheme_of_party(row) : operator_of_number(row);

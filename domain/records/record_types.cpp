@@ -11,6 +11,7 @@
 #include "domain/books/own_account.hpp"
 #include "domain/books/own_transfer.hpp"
 #include "domain/bulk/bulk_limits.hpp"
+#include "domain/compliance/compliance_records.hpp"
 #include "domain/rails/connector_hold.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
@@ -64,7 +65,11 @@ std::span<const RecordType> record_types() {
                               cover_rule_type,
                               journal_entry_type,
                               closing_type,
-                              chart_type};
+                              chart_type,
+                              screening_list_type,
+                              namesake_type,
+                              freeze_type,
+                              customer_terms_type};
   return all;
 }
 

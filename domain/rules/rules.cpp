@@ -28,40 +28,6 @@ std::optional<Refusal> check_amount(const SettlementOrder& order, const AmountLi
                                             std::string(order.amount.currency.code()) + ')')};
 }
 
-/// Compares all screened fields with the blocked list. The list may name a bank by its BIC.
-std::vector<ScreeningHit> screen(const SettlementOrder& order, const BlockedList& blocked) {
-  if (blocked.size() == 0) return {};
-  std::vector<ScreeningHit> all;
-  const auto look = [&](const std::string& name) {
-    if (const auto hits = blocked.screen(name)) all.insert(all.end(), hits->begin(), hits->end());
-  };
-  for (const OrderField& field : order_fields()) {
-    if (!field.screened) continue;
-    const auto value = field.text(order);
-    if (field.form != OrderField::Form::object)
-      look(value);
-    else
-      for (const auto& text : texts_in(value)) look(text);
-  }
-  for (const Party* side : {&order.payer, &order.payee}) {
-    if (side->phone) look(side->phone.text());
-    if (side->id) look(side->id.id);
-    if (!side->name.empty()) look(side->name);
-  }
-  if (const auto address = PostalAddress::from(order.payout.address); !order.payout.address.empty())
-    for (const std::string* line : {&address.street, &address.postcode, &address.town}) look(*line);
-  std::ranges::stable_sort(all, {}, &ScreeningHit::kind);
-  return all;
-}
-
-std::vector<Text> words_of(const std::vector<ScreeningHit>& hits) {
-  std::vector<Text> sentences;
-  sentences.reserve(hits.size());
-  for (const ScreeningHit& hit : hits)
-    sentences.push_back(
-        say_order("held_for_compliance", hit.why, hit.entry.name, hit.entry.line, hit.entry.reason));
-  return sentences;
-}
 }  // namespace
 
 std::string_view to_string(BankStatus status) {
@@ -172,22 +138,10 @@ Admission judge_within(const SettlementOrder& order, const Rules& rules, const P
   const auto short_wish =
       order.insufficient_funds == Otherwise::by_policy ? policy.insufficient_funds : order.insufficient_funds;
   a.queue_if_short = short_wish == Otherwise::queue;
-  if (auto hits = hits_in(order, policy.blocked); !hits.empty()) {
-    a.waiting = Waiting::compliance;
-    a.waiting_detail = std::move(hits.front());
-  }
+
   return a;
 }
 }  // namespace
-
-std::vector<Text> hits_in(const SettlementOrder& order, const BlockedList& blocked) {
-  return words_of(screen(order, blocked));
-}
-
-std::vector<Text> hits_in(const std::string& name, const BlockedList& blocked) {
-  const auto hits = blocked.screen(name);
-  return hits ? words_of(*hits) : std::vector<Text>();
-}
 
 WindowAnswer Judge::window(const WindowQuestion& question, const Rules& rules, const Policy& policy,
                            const ZoneOffset& zone_offset) {
@@ -217,12 +171,7 @@ Admission judge_without_window(const SettlementOrder& order, const Policy& polic
   Admission a;
   a.settlement_date = a.value_date = rfc3339(now_us).substr(0, 10);
   if (gives_back(order)) return a;
-  if (auto refusal = check_amount(order, policy.limits)) {
-    a.refusal = std::move(*refusal);
-  } else if (auto hits = hits_in(order, policy.blocked); !hits.empty()) {
-    a.waiting = Waiting::compliance;
-    a.waiting_detail = std::move(hits.front());
-  }
+  if (auto refusal = check_amount(order, policy.limits)) a.refusal = std::move(*refusal);
   return a;
 }
 }  // namespace

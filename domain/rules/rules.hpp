@@ -3,7 +3,6 @@
 #pragma once
 #include "domain/calendars/window.hpp"
 #include "domain/rules/limits.hpp"
-#include "domain/rules/screening.hpp"
 
 #include <map>
 #include <optional>
@@ -47,7 +46,7 @@ const BankProfile* profile_of(const Rules& rules, const std::string& bic);
 /// Comes from the configuration and does not change while the process runs.
 struct Policy {
   AmountLimits limits;
-  BlockedList blocked;
+
   bool windows_always_open = false;  // for the development profile
   Otherwise outside_window = Otherwise::queue;
   Otherwise insufficient_funds = Otherwise::refuse;
@@ -65,11 +64,6 @@ struct Admission {
                                   // value date of the open session if that is earlier
   bool queue_if_short = false;    // if funds are missing, wait instead of failing
 };
-
-/// A sentence for each hit in the screened fields of the order, the surest first.
-std::vector<Text> hits_in(const SettlementOrder& order, const BlockedList& blocked);
-/// The same for one name, number or BIC.
-std::vector<Text> hits_in(const std::string& name, const BlockedList& blocked);
 
 /// The state of the windows for one kind of order. Valid for one second.
 struct WindowOutlook {

@@ -94,12 +94,16 @@ std::string_view to_string(MatchKind kind) {
   return "exact";
 }
 
-Result<NormalName> normal_name(std::string_view name) {
-  const auto decoded = decode_utf8(short_bic(name));
-  if (!decoded) return Refusal{Errc::invalid_value, "", say("not_utf8"), say("utf8_text")};
-  auto words = words_of(*decoded);
+std::vector<std::string> words_of_name(std::string_view name) {
+  auto words = words_of(decode_utf8(short_bic(name)).value_or(U""));
   // A name may consist of legal forms only, such as "Company Limited". Then keep them.
   if (!std::all_of(words.begin(), words.end(), legal_form)) std::erase_if(words, legal_form);
+  return words;
+}
+
+Result<NormalName> normal_name(std::string_view name) {
+  if (!valid_utf8(name)) return Refusal{Errc::invalid_value, "", say("not_utf8"), say("utf8_text")};
+  auto words = words_of_name(name);
   NormalName normal;
   for (const auto& word : words) normal.joined += word;
   std::sort(words.begin(), words.end());
@@ -178,17 +182,27 @@ std::vector<Refusal> BlockedList::load(std::string_view file) {
       wrong(in_quotes(fields[0]) + " has no letter or digit to compare");
       continue;
     }
-    loaded.entries_.push_back(
+    loaded.add(
         {{std::string(fields[0]), std::string(fields[1]), std::string(fields[2]), line}, *std::move(normal)});
   }
-  if (!out.empty()) return out;
-  for (std::size_t i = 0; i < loaded.entries_.size(); ++i) {
-    const auto& normal = loaded.entries_[i].normal;
-    for (const auto& word : normal.words) loaded.by_word_[word].push_back(i);
-    loaded.by_joined_[normal.joined].push_back(i);
-  }
-  *this = std::move(loaded);
+  if (out.empty()) *this = std::move(loaded);
   return out;
+}
+
+void BlockedList::add(Entry entry) {
+  for (const auto& word : entry.normal.words) by_word_[word].push_back(entries_.size());
+  by_joined_[entry.normal.joined].push_back(entries_.size());
+  entries_.push_back(std::move(entry));
+}
+
+void BlockedList::add_new(const BlockedList& other) {
+  for (const Entry& entry : other.entries_) {
+    const auto is_same = [&](std::size_t place) {
+      return entries_[place].normal.words == entry.normal.words;
+    };
+    const auto alike = by_joined_.find(entry.normal.joined);
+    if (alike == by_joined_.end() || std::ranges::none_of(alike->second, is_same)) add(entry);
+  }
 }
 
 Result<std::vector<ScreeningHit>> BlockedList::screen(std::string_view name) const {
@@ -224,7 +238,7 @@ Result<std::vector<ScreeningHit>> BlockedList::screen(std::string_view name) con
   std::vector<ScreeningHit> hits;
   hits.reserve(found.size());
   for (const auto& [kind, i] : found)
-    hits.push_back({entries_[i].party, kind, why_of(kind, name, entries_[i].party, entries_[i].normal)});
+    hits.push_back({entries_[i].party, i, kind, why_of(kind, name, entries_[i].party, entries_[i].normal)});
   return hits;
 }
 

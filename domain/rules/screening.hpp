@@ -21,6 +21,8 @@ struct NormalName {
 /// Errors: invalid_value if the name is not UTF-8. Overlong forms, surrogates and cut-off characters are
 /// errors.
 Result<NormalName> normal_name(std::string_view name);
+/// The same words in the order as written. None if the name is not UTF-8.
+std::vector<std::string> words_of_name(std::string_view name);
 
 /// Returns every text value of a JSON object, at any depth, but no keys. Clients name their fields in many
 /// languages, so all texts are compared with the blocked list. REQUIRES: well-formed JSON.
@@ -43,6 +45,7 @@ std::string_view to_string(MatchKind kind);
 
 struct ScreeningHit {
   BlockedParty entry;
+  std::size_t place = 0;  // of the entry
   MatchKind kind = MatchKind::exact;
   Text why;  // for the person who decides
 };
@@ -53,7 +56,10 @@ class BlockedList {
   /// line is wrong, the whole file is refused and the old list stays in use, because half a list would let
   /// blocked parties pass. `field` names each wrong line ("line 7").
   std::vector<Refusal> load(std::string_view file);
+  /// Takes over the entries whose names this list lacks.
+  void add_new(const BlockedList& other);
   std::size_t size() const { return entries_.size(); }
+  const BlockedParty& at(std::size_t place) const { return entries_.at(place).party; }
   /// Returns all hits, the surest kind first, then by line. Errors: invalid_value (not UTF-8).
   Result<std::vector<ScreeningHit>> screen(std::string_view name) const;
 
@@ -62,6 +68,8 @@ class BlockedList {
     BlockedParty party;
     NormalName normal;
   };
+  void add(Entry entry);
+
   std::vector<Entry> entries_;
   std::unordered_map<std::string, std::vector<std::size_t>> by_word_;
   std::unordered_map<std::string, std::vector<std::size_t>> by_joined_;

@@ -8,7 +8,8 @@
 namespace settled {
 namespace {
 WalletLimits limits_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"transfer_max", "balance_max"}, problems);
+  JsonFields fields(value, "", {"transfer_max", "balance_max", "day_max", "month_max", "month_in_max"},
+                    problems);
   const auto read = [&](std::string_view name, std::int64_t& limit) {
     const auto text = fields.text(name, false, 20);
     if (text.empty()) return;
@@ -21,6 +22,9 @@ WalletLimits limits_from(Currency currency, const JsonValue& value, std::vector<
   WalletLimits limits;
   read("transfer_max", limits.transfer_max);
   read("balance_max", limits.balance_max);
+  read("day_max", limits.day_max);
+  read("month_max", limits.month_max);
+  read("month_in_max", limits.month_in_max);
   return limits;
 }
 
@@ -41,9 +45,13 @@ const RecordType wallet_limits_type{.name = "wallet_limits",
                                     .check = check_wallet_limits,
                                     .two_people = true};
 
+const Record* wallet_limits_record(const Records& records, Currency currency, std::int16_t tier, Micros now) {
+  return records.in_force(wallet_limits_type.name, std::string(currency.code()) + '-' + std::to_string(tier),
+                          now);
+}
+
 WalletLimits wallet_limits(const Records& records, Currency currency, std::int16_t tier, Micros now) {
-  const auto name = std::string(currency.code()) + '-' + std::to_string(tier);
-  const Record* found = records.in_force(wallet_limits_type.name, name, now);
+  const Record* found = wallet_limits_record(records, currency, tier, now);
   if (!found) return {};
   std::vector<Refusal> problems;
   const auto limits = limits_from(currency, json_value_from(found->value).value_or(JsonValue{}), problems);
@@ -67,4 +75,18 @@ Refusal wallet_is_full(std::int16_t tier) {
   return {Errc::amount_above_max, "", say_account("tier_holds_less", tier),
           say_account("smaller_amount_or_tier")};
 }
+WalletTurnover WalletTurnover::on(Date later) const {
+  if (later <= day) return *this;
+  const std::chrono::year_month_day from(day), to(later);
+  return from.year() == to.year() && from.month() == to.month()
+             ? WalletTurnover{later, 0, sent_in_month, received_in_month}
+             : WalletTurnover{later};
+}
+
+void WalletTurnover::add(std::int64_t sent, std::int64_t received) {
+  for (const auto& [sum, more] :
+       {std::pair(&sent_in_day, sent), {&sent_in_month, sent}, {&received_in_month, received}})
+    *sum += std::min(more, largest_balance - *sum);
+}
+
 }  // namespace settled

@@ -68,6 +68,11 @@ inline bool is_transfer(const SettlementOrder& order) {
   return !order.job && (order.flow == Flow::transfer || order.flow == Flow::to_another_house);
 }
 
+/// The owner of an account here sends its own money. That counts for its ceilings.
+inline bool is_spending(const SettlementOrder& order) {
+  return order.flow == Flow::transfer || (order.kind() == OrderKind::payout && !out_of_transit(order));
+}
+
 /// The side whose bank or operator the connector talks to.
 inline const Party& outer_party(const SettlementOrder& order) {
   return collects(order) ? order.payer : order.payee;

@@ -59,6 +59,10 @@ Resource own_transfer_resource();
 Resource journal_entry_resource();
 Resource cover_resource();
 Resource general_ledger_resource();
+Resource screening_list_resource();
+Resource screening_hit_resource();
+Resource customer_resource();
+Resource freeze_resource();
 
 /// In the order of the OpenAPI document.
 inline constexpr std::array resource_files{order_resource,
@@ -115,6 +119,10 @@ inline constexpr std::array resource_files{order_resource,
                                            own_transfer_resource,
                                            journal_entry_resource,
                                            cover_resource,
-                                           general_ledger_resource};
+                                           general_ledger_resource,
+                                           screening_list_resource,
+                                           screening_hit_resource,
+                                           customer_resource,
+                                           freeze_resource};
 
 }  // namespace settled

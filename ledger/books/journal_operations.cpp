@@ -80,6 +80,7 @@ JournalId JournalOperations::post_lines(const std::string& name, const JournalEn
   const JournalId journal{settings_.ids()};
   for (const auto& line : entry.lines) {
     core_.post(Posting{line.account, line.amount}, journal.uuid, now, batch);
+    if (line.amount < 0 && !entry.payment) core_.count_turnover({line.account, line.amount}, now, batch);
     core_.event(batch, now, "account.adjusted", line.account.uuid,
                 JsonObject{}
                     .text("journal", journal.text())

@@ -87,24 +87,6 @@ std::optional<Refusal> FundsCheck::cannot_post(const Postings& postings) const {
   return std::nullopt;
 }
 
-std::optional<Refusal> FundsCheck::beyond_senders_tier(const Settlement& s) const {
-  const Money& amount = s.order.amount;
-  const AccountRow& sender = core_.accounts().at(s.debit_account);
-  if (sender.kind != AccountKind::wallet) return std::nullopt;
-  return sends_too_much(wallet_limits(records_.records(), amount.currency, sender.tier(), s.created_at),
-                        sender.tier(), amount);
-}
-
-std::optional<Refusal> FundsCheck::beyond_receivers_tier(const Settlement& s, const char* field) const {
-  const Money& amount = s.order.amount;
-  const AccountRow& receiver = core_.accounts().at(s.credit_account);
-  if (receiver.kind != AccountKind::wallet) return std::nullopt;
-  const auto limits = wallet_limits(records_.records(), amount.currency, receiver.tier(), settings_.clock());
-  auto full = holds_too_much(limits, receiver.tier(), receiver.balance + open_.incoming_to(receiver.id),
-                             amount.minor);
-  return full ? std::optional(about_field(field, std::move(*full))) : std::nullopt;
-}
-
 std::optional<Refusal> FundsCheck::cannot_receive(const Settlement& s) {
   const SettlementOrder& order = s.order;
   const AccountRow& receiver = core_.accounts().at(s.credit_account);

@@ -1,20 +1,29 @@
 // Whether accounts can pay an order and take its money: their funds, the shares of participants, the tiers of
 // wallets.
 #pragma once
+#include "ledger/compliance/customer_book.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
 #include "ledger/state/record_book.hpp"
 #include "ledger/state/shares.hpp"
 #include "ledger/state/transit.hpp"
+#include "messages/compliance.hpp"
 
 namespace settled {
 
 class FundsCheck {
  public:
   FundsCheck(const LedgerBookSettings& settings, const LedgerCore& core, const RecordBook& records,
-             const OpenOrders& open, const Transit& transit)
-      : settings_(settings), core_(core), records_(records), open_(open), transit_(transit) {}
+             const OpenOrders& open, const Transit& transit, const CustomerBook& customers)
+      : settings_(settings),
+        core_(core),
+        records_(records),
+        open_(open),
+        transit_(transit),
+        customers_(customers) {}
+
+  const CustomerBook& customers() const { return customers_; }
 
   /// What the account has for this order: without what is in transit for others, and within the share of the
   /// order's participant.
@@ -35,8 +44,12 @@ class FundsCheck {
   /// -1 it adds to them.
   void count_share(const Settlement& s, int sign);
 
-  /// Is the amount more than the sender's tier may send?
-  std::optional<Refusal> beyond_senders_tier(const Settlement& s) const;
+  // Ceilings, over all wallets of a customer (ledger/compliance/ceilings.cpp).
+  CeilingsUsed ceilings_used(const AccountRow& wallet) const;
+  /// Is the amount more than the sender's tier may send? `besides` is sent before it.
+  std::optional<Refusal> beyond_senders_tier(const Settlement& s, std::int64_t besides = 0) const;
+  /// For an order that has waited, while its ceiling may have been lowered.
+  std::optional<Refusal> beyond_ceilings_now(const Settlement& s) const;
   /// Is it more than the receiver's tier may hold? `field` names the receiver in a refusal.
   std::optional<Refusal> beyond_receivers_tier(const Settlement& s, const char* field) const;
   /// Why the receiver of an order on us cannot take it. The answer depends on another's balance, so this is
@@ -44,11 +57,17 @@ class FundsCheck {
   std::optional<Refusal> cannot_receive(const Settlement& s);
 
  private:
+  const WalletLimits& limits_of(const AccountRow& wallet) const;
+  std::optional<Refusal> beyond_day_or_month(const Settlement& s, std::int64_t more) const;
+
   const LedgerBookSettings& settings_;
   const LedgerCore& core_;
   const RecordBook& records_;
   const OpenOrders& open_;
   const Transit& transit_;
+  const CustomerBook& customers_;
+  /// By currency, tier and version of the record.
+  mutable std::map<std::tuple<Currency, std::int16_t, std::int64_t>, WalletLimits> limits_;
   OperatorShares shares_;
   FullWallets full_wallets_;
 };

@@ -38,6 +38,15 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
   return found;
 }
 
+std::optional<Refusal> RiskCheck::barred_row(const Settlement& s, std::int64_t before) const {
+  if (auto refusal = screener_.barred_party(s)) return refusal;
+  if (!core_.accounts().find(s.debit_account)) return std::nullopt;
+  if (auto refusal = screener_.frozen({s.debit_account, must_add(before, s.order.amount.minor)}))
+    return refusal;
+  if (auto refusal = funds_.beyond_senders_tier(s, before)) return refusal;
+  return s.credit_account ? funds_.beyond_receivers_tier(s, "") : std::nullopt;
+}
+
 OrdersTried RiskCheck::try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs) {
   const Micros now = settings_.clock();
   OrdersTried answer{.verdicts = {}, .tried = request.tried ? request.tried : std::make_shared<RiskBook>()};
@@ -51,7 +60,7 @@ OrdersTried RiskCheck::try_orders(const TryOrders& request, std::vector<RiskPair
     auto& said = answer.verdicts.emplace_back();
     const Settlement s = screener_.with_known_accounts(order);
     said.held = screener_.held_because(s);
-    if (auto refusal = screener_.suspended_party(s)) {
+    if (auto refusal = barred_row(s, tried.tried_sum)) {
       said.refusal = std::move(*refusal);
     } else if (has_rules && has_risk(order)) {
       auto payment = risk_payment(order, now, phone_of(named_account(order)));
@@ -60,6 +69,8 @@ OrdersTried RiskCheck::try_orders(const TryOrders& request, std::vector<RiskPair
       if (verdict.action == RiskRule::Action::refuse) said.refusal = {Errc::risk_refused, "", why(verdict)};
       if (verdict.action == RiskRule::Action::hold && said.held.empty()) said.held = why(verdict);
     }
+    if (said.refusal.code == Errc::ok)
+      tried.tried_sum += std::min(order.amount.minor, largest_balance - tried.tried_sum);
   }
   return answer;
 }

@@ -1,5 +1,6 @@
 // Applies the rules against fraud to new orders, and to orders that are only tried.
 #pragma once
+#include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/ledger_core.hpp"
@@ -12,8 +13,13 @@ namespace settled {
 class RiskCheck {
  public:
   RiskCheck(const LedgerBookSettings& settings, const LedgerCore& core, const RecordBook& records,
-            RiskBook& risk, const Screener& screener)
-      : settings_(settings), core_(core), records_(records), risk_(risk), screener_(screener) {}
+            RiskBook& risk, const Screener& screener, const FundsCheck& funds)
+      : settings_(settings),
+        core_(core),
+        records_(records),
+        risk_(risk),
+        screener_(screener),
+        funds_(funds) {}
 
   /// What the rules against fraud say of a new order.
   struct Assessed {
@@ -33,6 +39,8 @@ class RiskCheck {
   OrdersTried try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs);
 
  private:
+  /// What freezes, suspensions and ceilings say of a row, after rows with this sum.
+  std::optional<Refusal> barred_row(const Settlement& s, std::int64_t before) const;
   /// The phone number of a wallet. Empty: the account is none.
   PhoneNumber phone_of(AccountId account) const;
   std::int64_t tier_of_payer(const RiskPayment& payment) const;
@@ -42,6 +50,7 @@ class RiskCheck {
   const RecordBook& records_;
   RiskBook& risk_;
   const Screener& screener_;
+  const FundsCheck& funds_;
 };
 
 }  // namespace settled

@@ -1,76 +1,179 @@
 #include "ledger/checks/screener.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/payouts/beneficiary.hpp"
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/order_fields.hpp"
+#include "security/digest.hpp"
 #include "text/catalogue/orders.hpp"
+#include "text/encoding/hex.hpp"
+#include "text/json/json_text.hpp"
 
 namespace settled {
 
+namespace {
+void add_once(std::vector<ScreenedName>& names, ScreenedName name) {
+  const auto is_same = [&](const ScreenedName& one) {
+    return one.text == name.text && one.party == name.party;
+  };
+  if (!name.text.empty() && std::ranges::none_of(names, is_same)) names.push_back(std::move(name));
+}
+
+std::vector<std::string> free_texts_of(const SettlementOrder& order) {
+  std::vector<std::string> all;
+  for (const OrderField& field : order_fields()) {
+    if (!field.screened) continue;
+    if (auto value = field.text(order); field.form == OrderField::Form::object)
+      std::ranges::move(texts_in(value), std::back_inserter(all));
+    else if (!value.empty())
+      all.push_back(std::move(value));
+  }
+  if (order.payout.address.empty()) return all;
+  const auto address = PostalAddress::from(order.payout.address);
+  all.insert(all.end(), {address.street, address.postcode, address.town});
+  return all;
+}
+
+Digest digest_of_party(const ScreenedName& name) {
+  auto words = words_of_name(name.text);
+  std::ranges::sort(words);
+  return sha256(json_string(name.party) + json_strings(words));
+}
+}  // namespace
+
+std::string Screener::PaymentSide::party() const {
+  if (phone) return phone.text();
+  return number.empty() ? std::string(short_bic(bank)) : number + ' ' + std::string(short_bic(bank));
+}
+
+Screener::PaymentSide Screener::side_of(const AccountRow& account) const {
+  Account a = core_.accounts().whole(account);
+  return {.phone = a.phone,
+          .bank = std::move(a.bank),
+          .name = std::move(a.name),
+          .owner = std::move(a.owner),
+          .customer = customers_.of_wallet(a.id)};
+}
+
 std::vector<Screener::PaymentSide> Screener::parties_of(const Settlement& s) const {
   const SettlementOrder& order = s.order;
+  const AccountTable& accounts = core_.accounts();
   std::vector<PaymentSide> parties;
-  const auto add = [&](const AccountRow* row, const char* field) {
-    if (!row || (row->kind != AccountKind::wallet && row->kind != AccountKind::vostro)) return;
-    Account a = core_.accounts().whole(*row);
-    parties.push_back({a.phone, std::move(a.bank), std::move(a.name), std::move(a.owner), field});
+  const auto add = [&](bool pays, AccountId id, const Party& named, const char* of_transfer,
+                       const char* of_settlement) {
+    if (const AccountRow* own = accounts.find(id); own && of_a_customer(own->kind)) {
+      PaymentSide& side = parties.emplace_back(side_of(*own));
+      side.pays = pays;
+      side.field = id == named_account(order) ? input::account
+                   : stays_inside(order)      ? of_transfer
+                                              : of_settlement;
+      if (stays_inside(order) || (pays && is_slice(order))) return;
+    }
+    PaymentSide& outer =
+        parties.emplace_back(PaymentSide{pays, named.phone, named.id.id, named.bank, named.name});
+    outer.field = of_settlement;
+    // A party outside may have an account here as well, and so a name.
+    const AccountRow* known = named.phone ? accounts.wallet(named.phone, order.amount.currency)
+                                          : accounts.vostro(named.bank, order.amount.currency);
+    if (known && outer.name.empty()) outer.name = accounts.whole(*known).name;
+    if (known) outer.customer = customers_.of_wallet(known->id);
   };
-  const auto field_of = [&](AccountId id, const char* of_transfer, const char* of_settlement) {
-    return id == named_account(order) ? input::account : stays_inside(order) ? of_transfer : of_settlement;
-  };
-  add(core_.accounts().find(s.debit_account),
-      field_of(s.debit_account, input::sender_number, input::payer_bank));
-  add(core_.accounts().find(s.credit_account),
-      field_of(s.credit_account, input::receiver_number, input::payee_bank));
-  if (stays_inside(order)) return parties;
-  if (const AccountRow* treasury = from_treasury(order) ? core_.accounts().find(s.credit_account) : nullptr)
+  add(true, s.debit_account, order.payer, input::sender_number, input::payer_bank);
+  add(false, s.credit_account, order.payee, input::receiver_number, input::payee_bank);
+  if (const AccountRow* treasury = from_treasury(order) ? accounts.find(s.credit_account) : nullptr)
     parties.push_back({.bank = treasury->bank(), .field = input::method});
-  parties.push_back({.phone = order.payer.phone,
-                     .bank = order.payer.bank,
-                     .name = order.payer.name,
-                     .field = input::payer_bank});
-  parties.push_back({.phone = order.payee.phone,
-                     .bank = order.payee.bank,
-                     .name = order.payee.name,
-                     .field = input::payee_bank});
   return parties;
 }
 
-std::vector<std::string> Screener::names_of(PaymentSide party, Currency currency) const {
-  // A party outside may have an account here as well, and so a name.
-  const AccountRow* known = party.phone ? core_.accounts().wallet(party.phone, currency)
-                                        : core_.accounts().vostro(party.bank, currency);
-  if (known && party.name.empty()) party.name = core_.accounts().whole(*known).name;
-  std::vector<std::string> names{party.name, party.bank};
-  if (party.phone) names.push_back(party.phone.text());
-  for (const std::string& bic : {party.bank, other_spelling(party.bank)})
-    if (const auto bank = rules_.banks.find(bic); bank != rules_.banks.end())
-      names.push_back(bank->second.name);
+void Screener::add_names(const PaymentSide& side, std::vector<ScreenedName>& names) const {
+  const std::string party = side.party(), bank(short_bic(side.bank));
+  const auto born = side.customer ? side.customer->born : std::nullopt;
+  add_once(names, {side.name, party, born});
+  if (side.customer) add_once(names, {side.customer->name, party, born});
+  add_once(names, {side.phone ? party : side.number, party, {}, true});
+  add_once(names, {side.bank, bank, {}, true});
+  for (const std::string& bic : {side.bank, other_spelling(side.bank)})
+    if (const auto known = rules_.banks.find(bic); known != rules_.banks.end())
+      add_once(names, {known->second.name, bank});
   for (const Participant& one : participants_)
-    if (one.id == party.owner || (!one.bic.empty() && one_bank(one.bic, party.bank)))
-      names.push_back(one.name);
-  std::erase(names, std::string());
+    if (one.id == side.owner || (!one.bic.empty() && one_bank(one.bic, side.bank)))
+      add_once(names, {one.name, one.id});
+}
+
+std::vector<ScreenedName> Screener::names_of(const AccountRow& wallet, const Customer* customer) const {
+  PaymentSide side = side_of(wallet);
+  side.customer = customer;
+  std::vector<ScreenedName> names;
+  add_names(side, names);
   return names;
 }
 
+std::vector<ScreenedName> Screener::names_of(const Settlement& s) const {
+  const auto sides = parties_of(s);
+  std::vector<ScreenedName> names;
+  for (const PaymentSide& side : sides) add_names(side, names);
+  // The texts of a payroll's row are about its payee.
+  const auto payee = std::ranges::find(sides, false, &PaymentSide::pays)->party();
+  for (std::string& text : free_texts_of(s.order))
+    add_once(names, {std::move(text), s.order.job ? payee : sides.front().party() + " > " + payee});
+  return names;
+}
+
+std::vector<ListHit> Screener::look_up(const ScreenedName& name) const {
+  constexpr std::size_t clean_max = 100'000, kept_bytes_max = 64;
+  auto& clean = name.is_code ? clean_codes_ : clean_names_;
+  if (known_lists_ != lists_ || clean.size() >= clean_max) {
+    known_lists_ = lists_;
+    clean_names_.clear();
+    clean_codes_.clear();
+  }
+  if (clean.contains(name.text)) return {};
+  auto hits = lists_.hits(name);
+  if (hits.empty() && name.text.size() <= kept_bytes_max) clean.insert(name.text);
+  return hits;
+}
+
+std::vector<PartyHit> Screener::hits_of(const std::vector<ScreenedName>& names) const {
+  std::vector<PartyHit> all;
+  for (const ScreenedName& name : names) {
+    auto hits = look_up(name);
+    const Digest party = hits.empty() ? Digest{} : digest_of_party(name);
+    for (ListHit& hit : hits) {
+      auto id = hex_of(sha256(party, hit.list + stored_form_of(*hit.entry))).substr(0, 32);
+      const bool cleared = records_.in_force(namesake_type.name, id, at_any_time) != nullptr;
+      all.push_back({std::move(id), name, std::move(hit), cleared});
+    }
+  }
+  std::ranges::stable_sort(all, std::greater{}, [](const PartyHit& one) { return one.hit.score; });
+  return all;
+}
+
+HitsFound Screener::hits_of(const Settlement& s) const {
+  const auto sides = parties_of(s);
+  const auto in_words = [&](bool pays) {
+    const PaymentSide& side = *std::ranges::find(sides, pays, &PaymentSide::pays);
+    return side.name.empty() ? side.party() : side.name + ", " + side.party();
+  };
+  return {hits_of(names_of(s)), in_words(true), in_words(false), s.order.purpose};
+}
+
 Text Screener::held_because(const Settlement& s, std::string_view approved) const {
-  auto hits = settings_.hits_in(s.order);
-  if (settings_.listed)
-    for (PaymentSide& party : parties_of(s))
-      for (const std::string& name : names_of(std::move(party), s.order.amount.currency))
-        for (Text& hit : settings_.listed(name)) hits.push_back(std::move(hit));
+  if (!has_lists()) return {};
   // Any further ones hold it again after its release.
   constexpr int shown_max = 8;
   Text all;
-  for (int shown = 0; Text & hit : hits)
-    if (shown < shown_max && !was_shown(hit, approved) && !was_shown(hit, all.in(Lang::en))) {
-      all = and_also(std::move(all), std::move(hit));
+  for (int shown = 0; const PartyHit& one : hits_of(names_of(s)))
+    if (const Text& hit = one.hit.sentence;
+        one.holds() && shown < shown_max && !was_shown(hit, approved) && !was_shown(hit, all.in(Lang::en))) {
+      all = and_also(std::move(all), hit);
       ++shown;
     }
   return all;
 }
 
-std::optional<Refusal> Screener::suspended_party(const Settlement& s) const {
+std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
+  if (auto refusal = customers_.frozen(s)) return refusal;
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))
     if (suspended(rules_, party.bank))

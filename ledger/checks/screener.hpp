@@ -1,45 +1,76 @@
 // Screening. An order may name a party by a number, a BIC or an account. The ledger resolves each to the same
 // party, so that the way of naming it makes no difference.
 #pragma once
+
 #include "domain/access/access.hpp"
 #include "domain/rules/rules.hpp"
-#include "ledger/ledger_book_settings.hpp"
+#include "ledger/compliance/customer_book.hpp"
 #include "ledger/state/ledger_core.hpp"
+#include "messages/compliance.hpp"
+
+#include <boost/unordered/unordered_flat_set.hpp>
 
 namespace settled {
 
 class Screener {
  public:
-  Screener(const LedgerBookSettings& settings, const LedgerCore& core, const Rules& rules,
-           const std::vector<Participant>& participants)
-      : settings_(settings), core_(core), rules_(rules), participants_(participants) {}
+  Screener(const ScreeningLists& lists, const LedgerCore& core, const Records& records, const Rules& rules,
+           const std::vector<Participant>& participants, const CustomerBook& customers)
+      : lists_(lists),
+        core_(core),
+        records_(records),
+        rules_(rules),
+        participants_(participants),
+        customers_(customers) {}
 
-  /// Why compliance must review it: the order's texts or its parties are on the blocked list. Empty: it need
-  /// not. Hits that stand in a text of `approved` are left out.
+  bool has_lists() const { return !lists_.empty(); }
+  /// Why compliance must review it: the order's texts or its parties are listed. Empty: it need not. Hits
+  /// that stand in a text of `approved` are left out.
   Text held_because(const Settlement& s, std::string_view approved = {}) const;
-  /// Refuses it with bank_suspended if the bank of a party is suspended.
-  std::optional<Refusal> suspended_party(const Settlement& s) const;
+  /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen.
+  std::optional<Refusal> barred_party(const Settlement& s) const;
+  std::optional<Refusal> frozen(const Posting& posting) const { return customers_.frozen(posting); }
   /// An order that is only tried, with the accounts that it names.
   Settlement with_known_accounts(const SettlementOrder& order) const;
+
+  /// All under which a list could have a wallet, if it belongs to this customer or to none.
+  std::vector<ScreenedName> names_of(const AccountRow& wallet, const Customer* customer) const;
+  std::vector<ScreenedName> names_of(const Settlement& s) const;
+  /// The highest score first.
+  std::vector<PartyHit> hits_of(const std::vector<ScreenedName>& names) const;
+  /// With the payment's sides.
+  HitsFound hits_of(const Settlement& s) const;
 
  private:
   /// One side of a payment.
   struct PaymentSide {
+    bool pays = false;
     PhoneNumber phone = {};
-    std::string bank = {};   // its own, or the one that runs its wallet
-    std::string name = {};   // of its account
+    std::string number = {};  // of an account elsewhere
+    std::string bank = {};    // its own, or the one that runs its wallet
+    std::string name = {};
     std::string owner = {};  // the participant whose wallet it is
+    const Customer* customer = nullptr;
     const char* field = "";  // of the order, for a refusal
-  };
-  /// Payer and payee with number, bank and name, as far as the ledger knows them.
-  std::vector<PaymentSide> parties_of(const Settlement& s) const;
-  /// The names, numbers and BICs under which the list could have it.
-  std::vector<std::string> names_of(PaymentSide party, Currency currency) const;
 
-  const LedgerBookSettings& settings_;
+    std::string party() const;
+  };
+  PaymentSide side_of(const AccountRow& account) const;
+  /// As far as the ledger knows them. The first one that pays is the payer, and the first other one the
+  /// payee.
+  std::vector<PaymentSide> parties_of(const Settlement& s) const;
+  void add_names(const PaymentSide& side, std::vector<ScreenedName>& names) const;
+  std::vector<ListHit> look_up(const ScreenedName& name) const;
+
+  const ScreeningLists& lists_;
   const LedgerCore& core_;
+  const Records& records_;
   const Rules& rules_;
   const std::vector<Participant>& participants_;
+  const CustomerBook& customers_;
+  /// Texts that match nothing in these lists. The same parties pay again and again.
+  mutable ScreeningLists known_lists_;
+  mutable boost::unordered_flat_set<std::string> clean_names_, clean_codes_;
 };
 
 }  // namespace settled

@@ -76,6 +76,9 @@ struct LedgerSnapshot {
   /// Slices that banks have refused for compliance, as long as payouts to their beneficiaries are held.
   std::vector<std::pair<PartyId, SettlementId>> refused_slices = {};
   AfterRestore after_restore = {};
+  std::vector<Customer> customers = {};
+  /// Of the lists that are in force or proposed, by their SHA-256.
+  std::map<std::string, std::string> list_contents = {};
 };
 
 // What the database has recorded under an idempotency key.

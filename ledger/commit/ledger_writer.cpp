@@ -398,9 +398,12 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::fund),
       operation(self, &LedgerBook::accounts, &AccountOperations::change_account),
       operation(self, &LedgerBook::rule_operations, &RuleOperations::change_rules),
-      operation(self, &LedgerBook::rule_operations, &RuleOperations::change_record),
+      operation(self, &LedgerBook::change_record),
       operation(self, &Decider::revoke_stolen_key),
-      operation(self, &LedgerBook::queue, &OrderQueue::screen_again),
+      operation(self, &LedgerBook::compliance, &ComplianceOperations::screen_again),
+      operation(self, &LedgerBook::compliance, &ComplianceOperations::change_list),
+      operation(self, &LedgerBook::compliance, &ComplianceOperations::clear_namesake),
+      operation(self, &LedgerBook::compliance, &ComplianceOperations::change_customer),
       operation(self, &Decider::decide_record),
       operation(self, &LedgerBook::on_behalf, &OnBehalf::record_notice),
       operation(self, &LedgerBook::report_connector),
@@ -422,6 +425,14 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
                            [](const auto& book, const auto& asked) { return book.ways.plan_routes(asked); }),
       question<PreviewOrder>(
           self, [](const auto& book, const auto& asked) { return book.orders.preview(asked.order); }),
+      question<ReadHits>(self,
+                         [](const auto& book, const auto& asked) { return book.compliance.hits(asked); }),
+      question<ReadWalletNames>(
+          self, [](const auto& book, const auto& asked) { return book.compliance.wallet_names(asked); }),
+      question<ReadCustomers>(self,
+                              [](const auto& book, const auto& asked) { return book.customers.read(asked); }),
+      question<DescribeForCompliance>(
+          self, [](const auto& book, const auto& asked) { return book.compliance.in_words(asked.proposal); }),
       question<ReadInFlight>(
           self, [](const auto& book, const auto&) { return InFlight{book.open_orders().oldest_first()}; }),
       [=](const WriteBatch& due) {

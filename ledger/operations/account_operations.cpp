@@ -6,6 +6,7 @@
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/json/json_text.hpp"
 
@@ -66,6 +67,7 @@ AccountChanged AccountOperations::open_account(AccountId id, const OpenAccount& 
 
   // From here on it cannot fail.
   core_.open_account(a, settings_.clock(), batch);
+  if (a.kind == AccountKind::wallet) customers_.screen_wallet(a.id, batch);
   return terms.empty() ? AccountChanged{.account = a} : propose_terms(request.caller, a, terms, batch);
 }
 
@@ -102,9 +104,11 @@ std::optional<Refusal> AccountOperations::cannot_fund(const FundAccount& request
       !fits(checked_add(clearing_balance, -debit_of(request, *target))))
     return refuse(Errc::amount_overflow, input::amount, say_account("this_balance_too_large"),
                   say_account("balances_up_to", format_amount(largest_balance, target->currency)));
-  if (auto refusal = funds_.beyond_receivers_tier(
-          {.order = {.amount = request.amount}, .credit_account = target->id}, input::amount))
-    return refusal;
+  const Settlement credit{.order = {.amount = request.amount}, .credit_account = target->id};
+  if (auto refusal = funds_.beyond_receivers_tier(credit, input::amount)) return refusal;
+  if (auto refusal = screener_.frozen({target->id, -request.amount.minor})) return refusal;
+  if (auto why = settings_.controls >= 2 ? screener_.held_because(credit) : Text(); !why.empty())
+    return refuse(Errc::blocked_party, input::subject, std::move(why), say_compliance("clear_it_first"));
   if (request.reference.empty() && (settings_.funding_needs_reference || needs_second_person(request)))
     return refuse(Errc::missing_field, input::reference, say_order("funding_reference_missing"),
                   say_order("a_reference"));
@@ -142,6 +146,7 @@ JournalId AccountOperations::post_funding(const FundAccount& request, LedgerBatc
       core_.own_account(AccountKind::clearing, request.amount.currency, settings_.ids, now, batch);
   core_.transfer(request.account, clearing, journal.uuid,
                  debit_of(request, core_.accounts().at(request.account)), now, batch);
+  core_.count_turnover({request.account, -request.amount.minor}, now, batch);
   batch.fundings.push_back({.journal = journal,
                             .caller = request.caller.client,
                             .idempotency_key = request.idempotency_key,

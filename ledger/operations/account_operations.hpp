@@ -3,6 +3,8 @@
 #include "domain/records/decisions.hpp"
 #include "domain/rules/funding.hpp"
 #include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/screener.hpp"
+#include "ledger/compliance/customer_operations.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/breaks.hpp"
 #include "ledger/state/daily_sums.hpp"
@@ -15,14 +17,17 @@ namespace settled {
 class AccountOperations {
  public:
   AccountOperations(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records,
-                    const OpenOrders& open, const Breaks& breaks, const FundsCheck& funds, DailySums& sums)
+                    const OpenOrders& open, const Breaks& breaks, const FundsCheck& funds, DailySums& sums,
+                    const Screener& screener, CustomerOperations& customers)
       : settings_(settings),
         core_(core),
         records_(records),
         open_(open),
         breaks_(breaks),
         funds_(funds),
-        sums_(sums) {}
+        sums_(sums),
+        screener_(screener),
+        customers_(customers) {}
 
   std::optional<Account> account(AccountId id) const;
   AccountChanged open_account(AccountId id, const OpenAccount& request, LedgerBatch& batch);
@@ -65,6 +70,8 @@ class AccountOperations {
   const Breaks& breaks_;
   const FundsCheck& funds_;
   DailySums& sums_;
+  const Screener& screener_;
+  CustomerOperations& customers_;
 };
 
 }  // namespace settled

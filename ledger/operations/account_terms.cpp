@@ -9,6 +9,7 @@
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/json/json_text.hpp"
 
@@ -49,6 +50,9 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
   };
   if (!row)
     return refuse(Errc::unknown_account, input::subject, say_account("no_account", request.id.text()));
+  const Customer* customer = funds_.customers().of_wallet(row->id);
+  if (customer && customer->is_anonymous())
+    return refuse(Errc::account_closed, input::subject, say_account("this_account_closed", row->id.text()));
   Account a = core_.accounts().whole(*row);
   const auto show = [&](std::int64_t minor) { return format_for_people(minor, a.currency); };
   a.status = account_status_from(request.status).value_or(a.status);
@@ -77,6 +81,10 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
   if (request.tier) {
     if (a.kind != AccountKind::wallet)
       return refuse(Errc::invalid_value, input::tier, say_account("only_wallets"), say_account("a_wallet"));
+    if (customer && *request.tier != a.tier)
+      return refuse(Errc::invalid_value, input::tier,
+                    say_compliance("wallet_of_customer", a.id.text(), customer->id.text()),
+                    verbatim("PATCH /api/v1/customers/" + customer->id.text()));
     a.tier = static_cast<std::int16_t>(*request.tier);
   }
   if (request.set_floor) {
@@ -116,6 +124,8 @@ void AccountOperations::record_change(const Account& after, const std::string& b
   JsonObject json, before;
   add_terms(json.text("by", by), after).raw("before", add_terms(before, *account(after.id)).done());
   core_.event(batch, now, "account.changed", after.id.uuid, json.done());
+  if (after.kind == AccountKind::wallet && after.status != core_.accounts().at(after.id).status)
+    customers_.note_new_status(after.id, batch);
   core_.change_limits(after, now, batch);
 }
 

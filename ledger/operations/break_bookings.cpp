@@ -33,7 +33,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_transit(Settl
                    say_control("places_for_transit", s.order.amount.currency.code())};
   const Settlement elsewhere{
       .order = {.amount = s.order.amount}, .debit_account = s.debit_account, .credit_account = to->id};
-  if (auto refusal = screener_.suspended_party(elsewhere)) return std::move(*refusal);
+  if (auto refusal = screener_.barred_party(elsewhere)) return std::move(*refusal);
   if (auto why = screener_.held_because(elsewhere); !why.empty())
     return Refusal{Errc::blocked_party, input::book_to, std::move(why)};
   found.other = to->id;
@@ -59,9 +59,9 @@ std::optional<Refusal> BreakOperations::barred(const Posting& posting, AccountId
                                                const std::string& payer) const {
   const Settlement s{
       .order = {.payer = {.name = payer}, .amount = {size_of(posting), core_.accounts().at(other).currency}},
-      .debit_account = posting.account,
-      .credit_account = other};
-  if (auto refusal = screener_.suspended_party(s)) return refusal;
+      .debit_account = posting.amount > 0 ? posting.account : other,
+      .credit_account = posting.amount > 0 ? other : posting.account};
+  if (auto refusal = screener_.barred_party(s)) return refusal;
   if (auto why = screener_.held_because(s); !why.empty())
     return Refusal{Errc::blocked_party, input::book_to, std::move(why)};
   return posting.amount > 0 ? funds_.beyond_receivers_tier(s, input::book_to) : std::nullopt;
@@ -181,6 +181,7 @@ void BreakOperations::post_funding(const Posting& ours, AccountId beneficiary, c
   const Money amount{ours.amount, core_.accounts().at(ours.account).currency};
   const JournalId journal{settings_.ids()};
   core_.transfer(ours.account, beneficiary, journal.uuid, ours.amount, now, batch);
+  core_.count_turnover({beneficiary, -ours.amount}, now, batch);
   batch.fundings.push_back({.journal = journal,
                             .caller = std::string(runtime_client),
                             .idempotency_key = key,

@@ -6,6 +6,7 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
+#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/windows.hpp"
 #include "text/json/json_text.hpp"
@@ -90,7 +91,9 @@ std::vector<Settlement> NettingOperations::waiting_in(const NettingWindow& windo
     if (s.order.flow == Flow::between_banks && s.order.amount.currency == window.currency && of_the_day(s) &&
         (!window.one_method || s.order.method == window.method) && takes_part(s.order.payer.bank) &&
         takes_part(s.order.payee.bank) && !one_bank(s.order.payer.bank, s.order.payee.bank) &&
-        !without_answer.contains(s.id) && screener_.held_because(s, open_.approved_of(s.id)).empty())
+        !without_answer.contains(s.id) && !screener_.barred_party(s) &&
+        !screener_.frozen({vostro_of(s.order.payee.bank, window.currency).id, -s.order.amount.minor}) &&
+        screener_.held_because(s, open_.approved_of(s.id)).empty())
       orders.push_back(s);
   }
   std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
@@ -106,23 +109,21 @@ NettingWindowFound NettingOperations::netting_window(const NettingWindow& window
 // The rules that an order has to pass when it comes in.
 std::optional<Refusal> NettingOperations::barred(const BookNetting& request) const {
   if (request.by_window) return std::nullopt;  // its orders have passed them
+  std::unordered_set<std::string_view> screened;
   for (std::size_t i = 0; i < request.obligations.size(); ++i) {
     const auto& o = request.obligations[i];
-    for (const auto& [bank, side] : {std::pair(&o.from, "from"), {&o.to, "to"}})
+    for (const auto& [bank, side] : {std::pair(&o.from, "from"), {&o.to, "to"}}) {
+      if (!screened.insert(*bank).second) continue;
+      const auto field = std::string(input::obligations) + '/' + std::to_string(i) + '/' + side + "_bank";
       if (suspended(rules_, *bank))
-        return Refusal{Errc::bank_suspended,
-                       std::string(input::obligations) + '/' + std::to_string(i) + '/' + side + "_bank",
-                       say_order("bank_suspended", *bank), say_order("active_bank")};
+        return Refusal{Errc::bank_suspended, field, say_order("bank_suspended", *bank),
+                       say_order("active_bank")};
+      if (auto why = screener_.held_because({.order = {.payer = {.bank = *bank}, .amount = o.amount}});
+          !why.empty())
+        return Refusal{Errc::blocked_party, field, say_decision("blocked_bank", *bank, why),
+                       say_decision("unblocked_bank")};
+    }
   }
-  if (request.barred.code != Errc::ok) return request.barred;
-  std::unordered_set<std::string_view> screened;
-  for (const auto& o : request.obligations)
-    for (const std::string* bank : {&o.from, &o.to})
-      if (settings_.listed && screened.insert(*bank).second)
-        if (auto why = screener_.held_because({.order = {.payer = {.bank = *bank}, .amount = o.amount}});
-            !why.empty())
-          return Refusal{Errc::blocked_party, input::obligations, std::move(why),
-                         say_decision("unblocked_bank")};
   return std::nullopt;
 }
 
@@ -166,6 +167,12 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan, boo
   }
   for (const auto& position : plan.netting.multilateral) {
     const AccountRow& a = vostro_of(position.participant, position.currency);
+    // What it owes counts in full: a debt that is set off is paid.
+    for (const auto amount : {position.out.sum, -position.in.sum})
+      if (screener_.frozen({a.id, amount}))
+        return Refusal{Errc::account_unavailable, field,
+                       say_compliance("vostro_frozen", position.participant),
+                       say_compliance("netting_without_it")};
     // By window each order has its own entries, all credits before all debits.
     const auto highest = checked_add(a.balance, by_window ? position.in.sum : position.net);
     if (!highest || *highest > largest_balance)

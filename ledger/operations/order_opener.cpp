@@ -86,7 +86,7 @@ void OrderOpener::check_past(const Draft& draft, Admission& admission) const {
 }
 
 void OrderOpener::screen_further_banks(const Draft& whole, Checked& found) const {
-  for (std::size_t i = 1; settings_.listed && i < whole.slices.size(); ++i) {
+  for (std::size_t i = 1; screener_.has_lists() && i < whole.slices.size(); ++i) {
     if (whole.slices[i].account == whole.slices[i - 1].account) continue;
     Settlement slice = whole.s;
     facts_.slicer.apply(whole.slices[i], slice);
@@ -99,9 +99,9 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   Admission& admission = found.admission;
   if (admission.refusal.code != Errc::ok) return admission.refusal;
   if (auto refusal = revoked_meanwhile(facts_.records.records(), caller)) return refusal;
-  // The intake has seen the order's texts. Its parties are known only now.
-  if (auto refusal = screener_.suspended_party(s)) return refusal;
-  if (settings_.listed || gives_back(s.order)) {
+
+  if (auto refusal = screener_.barred_party(s)) return refusal;
+  if (screener_.has_lists()) {
     auto why = screener_.held_because(s, admission.waiting_detail.in(Lang::en));
     if (gives_back(s.order) && !why.empty())
       return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};

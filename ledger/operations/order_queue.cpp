@@ -138,8 +138,9 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
     return {.next = Next::fail, .refusal = std::move(*refusal)};
   // Only money that goes back waits without a connector. The next reversal looks for one again.
   if (s.connector.empty()) return {.next = Next::fail, .refusal = no_connector(s.order)};
-  // A suspension may end, so the order does not. It holds nothing, and no other order waits behind it.
-  if (auto refusal = screener_.suspended_party(s))
+  // A suspension or a freeze may end, so the order does not. It holds nothing, and no other order waits
+  // behind it.
+  if (auto refusal = screener_.barred_party(s))
     return {.next = Next::wait, .waiting = Waiting::window, .why = std::move(refusal->detail)};
   if (const AccountRow* account = funds_.account_to_wait_for(s, awaited)) {
     if (!s.queue_if_short) return {.next = Next::fail, .refusal = funds_.insufficient(*account, s)};
@@ -151,6 +152,8 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   // The list of blocked parties may have changed while the order waited.
   if (auto why = screener_.held_because(s, open_.approved_of(s.id)); !why.empty())
     return {.next = Next::review, .why = std::move(why)};
+  if (auto refusal = funds_.beyond_ceilings_now(s))
+    return {.next = Next::fail, .refusal = std::move(*refusal)};
   if (auto refusal = on_us(core_, s) ? funds_.cannot_receive(s) : std::nullopt)
     return {.next = Next::fail, .refusal = std::move(*refusal)};
   if (bank_is_full && !on_us(core_, s))
@@ -232,20 +235,6 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
     open_.keep(row);
   }
   return {.started = {}, .ended = {}, .still_waiting = static_cast<std::int64_t>(waiting.size())};
-}
-
-Count OrderQueue::screen_again(const ScreenAgain&, LedgerBatch& batch) {
-  if (!settings_.listed) return {};
-  const auto before = batch.stopped.size();
-  steps_.stop_where(
-      [&](const Settlement& s) {
-        // Money in transit must arrive somewhere. A release is that of the first try.
-        const bool is_ordered = !s.order.parent || is_slice(s.order) || gives_back(s.order);
-        return is_ordered && !holds_nothing(s.status) && s.accepted_at == 0 && !collects(s.order) &&
-               !screener_.held_because(s, open_.approved_of(s.id)).empty();
-      },
-      Stop::compliance, batch);
-  return {static_cast<std::int64_t>(batch.stopped.size() - before)};
 }
 
 void OrderQueue::end_reviews_after_restore(LedgerBatch& batch) {

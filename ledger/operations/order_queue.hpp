@@ -35,9 +35,7 @@ class OrderQueue {
   Released release_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
   /// The windows have changed: gives the orders that wait for one a new time. Releases none.
   Released plan_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
-  /// Stops the payments that hold money and have a hit that nobody has released. One that has left ends as
-  /// its bank says.
-  Count screen_again(const ScreenAgain&, LedgerBatch& batch);
+
   ActionAnswered cancel(const CancelSettlement& request, LedgerBatch& batch);
   /// `dead` is the recorded settlement, and nothing has followed it.
   ActionAnswered dismiss(const CancelSettlement& request, const SettlementPtr& dead, LedgerBatch& batch);

@@ -162,6 +162,7 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
   if (s.status == Status::COMPLETED) {
     core_.end_hold(s, HoldEnd::posted, batch);
     core_.post(postings(s), s.id.uuid, now, batch);
+    count_turnover(s, now, batch);
     if (is_recalled_refund(s)) {
       s.failure_code = to_string(Errc::cancelled);
       set_failure_detail(s, say_try("was_recalled", s.id.text()));
@@ -178,6 +179,14 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
   }
 }
 
+void SettlementSteps::count_turnover(const Settlement& s, Micros at, LedgerBatch& batch) {
+  if (!(is_spending(s.order) || s.order.flow == Flow::collection) ||
+      funds_.customers().have_one_customer(s.debit_account, s.credit_account))
+    return;
+  core_.count_turnover({s.debit_account, s.order.amount.minor}, at, batch);
+  core_.count_turnover({s.credit_account, -s.order.amount.minor}, at, batch);
+}
+
 void SettlementSteps::count_repayment(const Settlement& s, LedgerBatch& batch) {
   if (gives_back(s.order) && at_operators(s.order))
     batch.repaid.push_back({s.order.parent, s.order.amount.minor});
@@ -187,6 +196,7 @@ void SettlementSteps::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch
   if (on_us(core_, s)) {
     walk_on_us(s, at);
     core_.post(postings(s), s.id.uuid, at, batch);
+    count_turnover(s, at, batch);
     return;
   }
   s.status = Status::EXECUTING;

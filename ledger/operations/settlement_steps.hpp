@@ -83,6 +83,9 @@ class SettlementSteps {
   void end_transit(SettlementId leg, LedgerBatch& batch);
   SettlementPtr send_back_late_money(const SettlementPtr& ended, const Attempt& attempt, LedgerBatch& batch);
 
+  /// Counts a payment that is made for the ceilings of its wallets.
+  void count_turnover(const Settlement& s, Micros at, LedgerBatch& batch);
+
  private:
   /// Before money that a bank did not take back is sent to it again.
   static constexpr Micros first_reversal_pause = 5'000'000;

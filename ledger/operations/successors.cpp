@@ -45,7 +45,7 @@ SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, Ledger
   const auto cut = facts_.slicer.cut(s.order, 1);
   if (!cut) return {};
   facts_.slicer.apply(cut->front(), s);
-  if (screener_.suspended_party(s) || !screener_.held_because(s).empty()) return {};
+  if (screener_.barred_party(s) || !screener_.held_because(s).empty()) return {};
 
   // From here on it cannot fail.
   if (s.next_cut_off == 0 || s.created_at < s.next_cut_off) {
@@ -99,7 +99,7 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   }
   if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
   if (!refusal) refusal = closed_while_waiting(core_, s);
-  if (!refusal) refusal = screener_.suspended_party(s);
+  if (!refusal) refusal = screener_.barred_party(s);
   if (!refusal)
     if (const AccountRow* lacking = funds_.short_account(s)) refusal = funds_.insufficient(*lacking, s);
   if (!refusal && !reverses(ended->order)) {

@@ -237,6 +237,9 @@ ActionAnswered TwoPeople::compensate(JournalId journal, OperatorAction a, const 
   if (auto refusal = closed_account_of(s)) return refused(a, settlement, std::move(*refusal));
   // If the payee's bank has its account here, the money must still be there.
   const Postings back = reversed(postings(s));
+  for (const Posting& posting : back)
+    if (auto refusal = posting.amount > 0 ? funds_.customers().frozen(posting) : std::nullopt)
+      return refused(a, settlement, std::move(*refusal));
   if (auto refusal = cannot_post(back, past)) {
     refusal->field.clear();  // the approval has no field with the amount
     return refused(a, settlement, std::move(*refusal));
@@ -394,6 +397,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
   const Micros now = a.approved_at;
   Settlement paid = s;
   paid.status = *next(s.status, Event::book);
+  steps_.count_turnover(paid, now, batch);
   paid.confirmed_at = paid.finalized_at = now;
   paid.last_outcome = to_string(Outcome::completed);
   if (!a.bank_reference.empty()) paid.bank_reference = a.bank_reference;

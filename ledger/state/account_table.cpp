@@ -53,12 +53,26 @@ void AccountTable::add(const Account& account) {
   ensure(names_.size() < std::numeric_limits<std::uint32_t>::max(), "the accounts' names fit");
   ensure(by_id_.insert(number).second, "an account is in the book once");
   if (account.kind == AccountKind::vostro) vostros_.insert(number);
-  if (account.kind == AccountKind::wallet) wallets_.insert(number);
+  if (account.kind == AccountKind::wallet && account.phone) wallets_.insert(number);
   if (!account.owner.empty()) owners_.insert(account.owner);
   set_limits(row, account);
 }
 
 void AccountTable::change(const Account& account) { set_limits(at(account.id), account); }
+
+void AccountTable::make_anonymous(AccountId wallet) {
+  const auto number = number_of(wallet);
+  const Account known = whole(at(wallet));
+  wallets_.erase(number);
+  std::fill_n(at(wallet).holder.begin(), sizeof(std::uint64_t), '\0');
+  std::fill_n(&names_[name_at_[number] + known.owner.size() + known.bank.size() + 2], known.name.size(),
+              '\0');
+}
+
+WalletTurnover AccountTable::turnover(AccountId wallet) const {
+  const auto found = turnovers_.find(wallet);
+  return found == turnovers_.end() ? WalletTurnover{} : found->second;
+}
 
 void AccountTable::set_limits(AccountRow& row, const Account& account) {
   row.status = account.status;

@@ -2,7 +2,9 @@
 // hardly ever in the processor's cache. So the size of a row decides how long a look-up takes.
 #pragma once
 #include "domain/account.hpp"
+#include "domain/rules/wallet_limits.hpp"
 
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>
 
 #include <array>
@@ -51,6 +53,10 @@ class AccountTable {
   void add(const Account& account);
   /// Takes over status, floor, thresholds and external id.
   void change(const Account& account);
+  /// Erases the name and the number of a wallet.
+  void make_anonymous(AccountId wallet);
+  WalletTurnover turnover(AccountId wallet) const;
+  void set_turnover(AccountId wallet, const WalletTurnover& now) { turnovers_[wallet] = now; }
 
   const AccountRow* find(const AccountId& id) const;
   const AccountRow& at(const AccountId& id) const;
@@ -142,6 +148,7 @@ class AccountTable {
   std::unordered_map<AccountId, Thresholds> thresholds_;     // of watched accounts
   std::unordered_map<AccountId, std::string> external_ids_;  // of those that have one
   std::unordered_set<std::string> owners_;
+  boost::unordered_flat_map<AccountId, WalletTurnover, std::hash<AccountId>> turnovers_;
 };
 
 }  // namespace settled

@@ -1,7 +1,9 @@
 // The rows of one group commit. LedgerBook adds them with each decision; the store writes one statement per
 // table.
 #pragma once
+#include "domain/compliance/customer.hpp"
 #include "domain/rails/incident.hpp"
+#include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/facts.hpp"
 #include "ledger/state/break_subject.hpp"
 #include "messages/operating.hpp"
@@ -193,6 +195,7 @@ struct EventRow {
 /// What one batch changes on one account. These are differences, so that credits of other writers are kept.
 struct AccountDelta {
   std::int64_t balance = 0, held = 0, entries = 0;
+  std::optional<WalletTurnover> turnover = {};  // as it is afterwards
 };
 
 struct LedgerBatch {
@@ -230,6 +233,8 @@ struct LedgerBatch {
   std::vector<Record> records;               // new versions
   std::map<IncidentId, Incident> incidents;  // new, or changed
   DailySumRows daily_sums;
+  std::vector<Customer> customers;                                          // new or changed, in this order
+  std::map<std::string, std::shared_ptr<const std::string>> list_contents;  // by their SHA-256
   std::vector<EventRow> events;
   boost::unordered_flat_map<AccountId, AccountDelta, std::hash<AccountId>> deltas;
   boost::unordered_flat_map<SettlementId, std::size_t, std::hash<SettlementId>> again_rows;  // in `changed`

@@ -125,6 +125,14 @@ void LedgerCore::change_limits(const Account& a, Micros at, LedgerBatch& batch) 
     earlier->account = a;
 }
 
+void LedgerCore::count_turnover(const Posting& posting, Micros at, LedgerBatch& batch) {
+  if (accounts_.at(posting.account).kind != AccountKind::wallet) return;
+  WalletTurnover now = accounts_.turnover(posting.account).on(utc_day_of(at));
+  now.add(std::max<std::int64_t>(posting.amount, 0), std::max<std::int64_t>(-posting.amount, 0));
+  accounts_.set_turnover(posting.account, now);
+  batch.deltas[posting.account].turnover = now;
+}
+
 Postings LedgerCore::lowering(const Settlement& s) const {
   Postings lowering;
   for (const Posting& posting : postings(s))

@@ -47,6 +47,10 @@ class LedgerCore {
   void open_account(const Account& account, Micros at, LedgerBatch& batch);
   /// Takes over status, floor and thresholds.
   void change_limits(const Account& account, Micros at, LedgerBatch& batch);
+  /// The customer's row tells the database.
+  void make_anonymous(AccountId wallet) { accounts_.make_anonymous(wallet); }
+  /// Counts an entry for the ceilings, if it is of a wallet: a debit as sent, a credit as received.
+  void count_turnover(const Posting& posting, Micros at, LedgerBatch& batch);
 
   /// The postings of a settlement that lower their account. They need funds, which are held until it ends.
   Postings lowering(const Settlement& s) const;

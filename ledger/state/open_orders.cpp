@@ -39,6 +39,11 @@ __extension__ __int128 OpenOrders::incoming_to(AccountId wallet) const {
   return at == incoming_.end() ? 0 : at->second;
 }
 
+__extension__ __int128 OpenOrders::outgoing_from(AccountId wallet) const {
+  const auto at = outgoing_.find(wallet);
+  return at == outgoing_.end() ? 0 : at->second;
+}
+
 std::vector<SettlementPtr> OpenOrders::reviewed_with(const SettlementPtr& s) const {
   std::vector<SettlementPtr> all{s};
   if (!is_slice(s->order) || s->order.payout.amount == s->order.amount.minor) return all;
@@ -67,16 +72,21 @@ void OpenOrders::keep(const SettlementPtr& s) {
   waiting_.remove(s);
   const bool is_new = open_.insert_or_assign(s->id, s).second;
   if (is_new && comes_to_a_wallet(s->order)) incoming_[s->credit_account] += s->order.amount.minor;
+  if (is_new && is_spending(s->order)) outgoing_[s->debit_account] += s->order.amount.minor;
   if (holds_nothing(s->status)) waiting_.add(s);
 }
 
 void OpenOrders::drop(SettlementId id) {
   if (!released_.empty()) released_.erase(id);
   const auto dropped = open_.extract(id);
-  if (dropped) slices_.count(dropped.mapped(), -1);
-  if (!dropped || !comes_to_a_wallet(dropped.mapped()->order)) return;
+  if (!dropped) return;
   const Settlement& s = dropped.mapped();
-  if ((incoming_.at(s.credit_account) -= s.order.amount.minor) == 0) incoming_.erase(s.credit_account);
+  slices_.count(s, -1);
+  const auto take_from = [&](auto& sums, AccountId account) {
+    if ((sums.at(account) -= s.order.amount.minor) == 0) sums.erase(account);
+  };
+  if (comes_to_a_wallet(s.order)) take_from(incoming_, s.credit_account);
+  if (is_spending(s.order)) take_from(outgoing_, s.debit_account);
 }
 
 void OpenOrders::forget_waiting(const Settlement& s) {

@@ -31,6 +31,8 @@ class OpenOrders {
   SettlementPtr opened_after(SettlementId id) const;
   /// What open collections will bring to a wallet. It counts for the largest balance of its tier.
   __extension__ __int128 incoming_to(AccountId wallet) const;
+  /// What its open payments will take, also those that wait.
+  __extension__ __int128 outgoing_from(AccountId wallet) const;
 
   /// Adds it, or replaces its row.
   void keep(const SettlementPtr& s);
@@ -60,7 +62,7 @@ class OpenOrders {
 
  private:
   std::unordered_map<SettlementId, SettlementPtr> open_;
-  __extension__ std::unordered_map<AccountId, __int128> incoming_;
+  __extension__ std::unordered_map<AccountId, __int128> incoming_, outgoing_;
   WaitingOrders waiting_;
   SliceLoad slices_;
   AwaitedAccounts awaited_;

@@ -5,6 +5,7 @@
 #include "domain/access/identity.hpp"
 #include "domain/access/masking.hpp"
 #include "domain/access/team.hpp"
+#include "domain/compliance/compliance_records.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "security/access_key.hpp"
@@ -183,6 +184,7 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
     return refused(std::move(problems));
   // The same value again is no change. A decision that the ledger carries out may be needed again.
   const bool is_decision = request.kind == account_terms_type.name ||
+                           request.kind == customer_terms_type.name ||
                            request.kind == break_closing_type.name || request.kind == hand_match_type.name;
   if (const Record* same = records_.in_force(request.kind, request.name, now);
       same && same == &versions.back() && !is_decision && same->value == change.value &&

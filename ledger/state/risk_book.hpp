@@ -20,6 +20,8 @@ class RiskBook {
   /// About 50 bytes each, and about 80 in each window. Of more payments in 24 hours, the oldest are
   /// forgotten.
   static constexpr std::size_t payments_max = 1'000'000;
+  /// In a book of orders that are only tried: what those that would pass add up to.
+  std::int64_t tried_sum = 0;
 
   explicit RiskBook(std::vector<RiskPayment> recent = {}, std::size_t most = payments_max);
 

@@ -74,9 +74,12 @@ void start_ledger(PartContext& context) {
       .make_store = [store] { return make_pg_ledger_store(store); },
       .book = {.clock = context.clock,
                .ids = context.ids,
-               .hits_in = [rules = context.process.house_policy](
-                              const SettlementOrder& order) { return hits_in(order, rules->blocked); },
-               .listed = listed_in(context.process.house_policy),
+               .blocked_file =
+                   [&file = context.process.blocked_list] {
+                     const auto fresh = file.read();
+                     return fresh ? *fresh : file.now();
+                   },
+               .retention = context.config.archive.retain,
                .waiting = {.in_all = context.config.settlement.max_waiting,
                            .of_one_client = context.config.settlement.max_waiting_per_client},
                .reversal_pause = micros(context.config.settlement.reversal_every),

@@ -21,6 +21,15 @@ std::int64_t payments_per_second(PartContext& context, const WalletRail& rail) {
       1, at_once * 1'000 / std::max(10, rail.answer_ms > 0 ? rail.answer_ms : usual_answer_ms));
 }
 
+std::shared_ptr<HolderSource> holder_source(PartContext& context, const std::string& code) {
+  if (!context.goes_on()) throw std::runtime_error("the server stops");
+  for (const RailPtr& rail : context.connectors.registry.running())
+    if (rail->connector && rail->connector->holders() && rail->config.status != ConnectorStatus::testing &&
+        std::ranges::count(rail->rule.banks, code) > 0)
+      return {rail->connector, rail->connector->holders()};
+  return nullptr;
+}
+
 BulkFacts bulk_facts(PartContext& context, Currency currency) {
   const auto published = context.records.get();
   const Records& all = *published;
@@ -71,7 +80,8 @@ void start_bulk(PartContext& context) {
                            stored_bulk_file(context.database_url.text(), job.id),
                            static_cast<std::size_t>(job.file_size), job.digest);
                      },
-                 .stored_form = std::bind_front(&FileCipher::stored_form, context.process.cipher)},
+                 .stored_form = std::bind_front(&FileCipher::stored_form, context.process.cipher),
+                 .holders = std::bind_front(holder_source, std::ref(context))},
       .job = {.store = store, .intake = context.actors.intake, .process_start = context.clock()},
       .alone_max =
           [&context, production](Currency currency) {

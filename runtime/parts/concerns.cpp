@@ -1,5 +1,6 @@
 #include "actors/concerns.hpp"
 
+#include "runtime/parts/compliance.hpp"
 #include "runtime/parts/own_books.hpp"
 #include "runtime/parts/parts.hpp"
 #include "storage/read/pg_concerns.hpp"
@@ -44,6 +45,7 @@ void start_concerns(PartContext& context) {
     sources.of_process = [&context] {
       std::vector<Concern> all;
       add_proposals(*context.records.get(), all);
+      add_screening_concerns(context, all);
       if (context.believed.has_jumped())
         all.push_back(
             {ConcernKind::clock, "jump",

@@ -67,6 +67,7 @@ struct PartContext {
   SharedText ledger_trouble;
   BooksGuard books;
   Published<Records> records{Records()};
+  Published<std::vector<Concern>> screening_concerns{std::vector<Concern>()};
   LogReaders log_readers;
   const std::shared_ptr<SealGap> seal_gap = std::make_shared<SealGap>();
 

@@ -19,6 +19,7 @@ void start_scheduler(PartContext& context);
 void start_figures(PartContext& context);
 void wait_for_the_rules(PartContext& context);
 void wait_for_the_first_check(PartContext& context);
+void start_list_loader(PartContext& context);
 void start_hub(PartContext& context);
 void start_health(PartContext& context);
 void start_bank_watch(PartContext& context);
@@ -52,6 +53,7 @@ inline constexpr std::array parts_of_owner{migrate_books,
                                            start_figures,
                                            wait_for_the_rules,
                                            wait_for_the_first_check,
+                                           start_list_loader,
                                            start_hub,
                                            start_health,
                                            start_bank_watch,

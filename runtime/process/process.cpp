@@ -50,6 +50,8 @@ void Process::start() {
   if (!config.server.tls.certificate.empty())
     certificate = std::make_unique<PortCertificate>(config.server.tls, data_dir);
   cipher = std::make_shared<FileCipher>(config.secrets, config.storage.encrypt_files);
+  if (const auto read = blocked_list.read(); !read)
+    throw StartFailure(exit_config, read.refusal().detail.in(Lang::en));
   house_policy = std::make_shared<const Policy>(policy_of(config));
   watchdog = std::make_unique<PgWatchdog>();
   start_database();

@@ -5,6 +5,7 @@
 #include "api/access/key_ring.hpp"
 #include "config/config.hpp"
 #include "postgres/private_postgres.hpp"
+#include "runtime/blocked_list_file.hpp"
 #include "runtime/clock.hpp"
 #include "runtime/guard/books_seen.hpp"
 #include "runtime/policy.hpp"
@@ -46,6 +47,7 @@ struct Process {
   Metrics metrics;
   std::unique_ptr<TraceExport> traces;  // none: nobody has asked for them
   std::shared_ptr<const Policy> house_policy;
+  BlockedListFile blocked_list{config.compliance.blocked_list};
   std::unique_ptr<DataFolder> data_folder;
   BooksSeen books_seen{
       config.storage.data_dir, config.settlement.lift_quarantine, config.cluster.enabled(),

@@ -104,14 +104,17 @@ PayeesFound find_bulk_payees(pqxx::transaction_base& tx, const FindPayees& q) {
   // One look at the index for each number: the ledger may have millions of wallets.
   for (const auto& row : tx.exec_params(
            R"(
-         select t.place, a.id = $2::uuid, a.tier, a.balance from unnest($1::bigint[]) with ordinality t(msisdn, place),
-         lateral (select id, tier, balance from accounts
+         select t.place, a.id = $2::uuid, a.tier, a.balance,
+             coalesce((select c.name from customer_wallets w join customers c on c.id = w.customer_id where w.account_id = a.id), a.name)
+      from unnest($1::bigint[]) with ordinality t(msisdn, place),
+         lateral (select id, tier, balance, name from accounts
                   where msisdn = t.msisdn and currency = $3 and kind = 'wallet' and status = 'open' limit 1) a)",
            pqxx::binarystring(phones.bytes()), to_string(q.payer.uuid), std::string(q.currency.code())))
     found.wallets.at(row[0].as<std::size_t>() - 1) = {
         .wallet = row[1].as<bool>() ? PayeeWallet::payer : PayeeWallet::here,
         .tier = row[2].as<std::int16_t>(),
-        .balance = row[3].as<std::int64_t>()};
+        .balance = row[3].as<std::int64_t>(),
+        .name = row[4].c_str()};
   return found;
 }
 

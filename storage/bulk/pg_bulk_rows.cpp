@@ -111,6 +111,10 @@ const PgColumnOfJob layout_column{"layout", Of::text,
                                   [](PgArray& values, const J& j) { values.text(json_of(j.layout)); },
                                   [](J& j, PgText text) { j.layout = file_layout_from(text.value_or("")); }};
 
+const PgColumnOfJob names_column{"name_checks", Of::text,
+                                 [](PgArray& values, const J& j) { values.text(json_of(j.names)); },
+                                 [](J& j, PgText text) { j.names = name_checks_from(text.value_or("")); }};
+
 const std::array job_columns{
     column::of<J, &J::id>("id"),
     column::of<J, &J::state>("state"),
@@ -147,6 +151,7 @@ const std::array job_columns{
     column::of<J, &J::uploaded_with>("uploaded_with"),
     choices_column,
     layout_column,
+    names_column,
     column::of<J, &J::checks>("checks"),
     column::of<J, &J::announced>("announced"),
 };

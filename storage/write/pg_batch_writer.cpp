@@ -10,6 +10,7 @@
 #include "telemetry/failpoint.hpp"
 #include "telemetry/mutant.hpp"
 
+#include <fmt/format.h>
 #include <pqxx/pqxx>
 
 #include <algorithm>
@@ -89,10 +90,31 @@ void change_limits(PgStatements& sending, const LedgerBatch& batch, Floors which
   });
 }
 
+using Delta = std::pair<AccountId, AccountDelta>;
+
+/// Adds the columns of the wallets that have sent or received, and returns their assignments.
+std::string add_turnovers(PgRows& rows, const std::vector<Delta>& deltas) {
+  std::string assignments;
+  const auto add = [&](const char* name, Of type, auto put, auto member) {
+    PgArray& values = rows.column(name, type);
+    for (const auto& [id, delta] : deltas)
+      if (delta.turnover)
+        (values.*put)(*delta.turnover.*member);
+      else
+        values.null();
+    assignments += fmt::format(", {0} = coalesce(t.{0}, a.{0})", name);
+  };
+  add("turnover_day", Of::date, &PgArray::date, &WalletTurnover::day);
+  add("sent_in_day", Of::int8, &PgArray::int8, &WalletTurnover::sent_in_day);
+  add("sent_in_month", Of::int8, &PgArray::int8, &WalletTurnover::sent_in_month);
+  add("received_in_month", Of::int8, &PgArray::int8, &WalletTurnover::received_in_month);
+  return assignments;
+}
+
 void change_accounts(PgStatements& sending, const LedgerBatch& batch) {
   if (batch.deltas.empty()) return;
   // In the order of the accounts' ids. The database then locks them in this order.
-  using Delta = std::pair<AccountId, AccountDelta>;
+
   std::vector<Delta> deltas(batch.deltas.begin(), batch.deltas.end());
   std::sort(deltas.begin(), deltas.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
   RowsOf rows(deltas);
@@ -105,11 +127,16 @@ void change_accounts(PgStatements& sending, const LedgerBatch& batch) {
   std::unordered_map<AccountId, std::int64_t> first_versions;
   for (const EntryRow& entry : batch.entries) first_versions.emplace(entry.account, entry.version);
   rows.number("first_version", [&](const Delta& d) { return first_versions[d.first]; });
-  sending.update("every account of a batch exists, and has none of its versions", rows,
-                 [](const std::string& t) {
+  const bool counts =
+      std::ranges::any_of(deltas, [](const Delta& d) { return d.second.turnover.has_value(); });
+  const auto turnovers = counts ? add_turnovers(rows, deltas) : "";
+  sending.update(std::string("every account of a batch exists, and has none of its versions") +
+                     (counts ? " (wallets)" : ""),
+                 rows, [&](const std::string& t) {
                    return "update accounts a set balance = a.balance + t.balance, held = a.held + t.held, "
-                          "version = a.version + t.entries from " +
-                          t + " where a.id = t.id and (t.entries = 0 or a.version < t.first_version)";
+                          "version = a.version + t.entries" +
+                          turnovers + " from " + t +
+                          " where a.id = t.id and (t.entries = 0 or a.version < t.first_version)";
                  });
 }
 

@@ -7,6 +7,7 @@
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_incidents.hpp"
+#include "storage/write/pg_compliance.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
@@ -205,7 +206,7 @@ bool has_decisions(const LedgerBatch& b) {
            b.nettings.empty() && b.netted.empty() && b.records.empty() && b.incidents.empty() &&
            b.daily_sums.empty() && b.facts.empty() && b.stopped.empty() && b.refused_slices.empty() &&
            b.out_of_suspense.empty() && b.own_transfers.empty() && b.own_transfer_ends.empty() &&
-           b.manual_lines.empty());
+           b.manual_lines.empty() && b.customers.empty());
 }
 
 void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
@@ -224,6 +225,7 @@ void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
   for (const NettingRow& n : batch.nettings) insert_netting(tx, n);
   change_netted(tx, batch.netted);
   write_own_books(tx, batch);
+  write_compliance(tx, batch);
   for (const Record& record : batch.records) insert_record(tx, record);
   for (const auto& [id, incident] : batch.incidents) write_incident(tx, incident);
   for (const auto& [key, sum] : batch.daily_sums) write_daily_sum(tx, sum);

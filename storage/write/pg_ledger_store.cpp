@@ -3,6 +3,7 @@
 #include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/write/pg_batch_writer.hpp"
+#include "storage/write/pg_compliance.hpp"
 #include "storage/write/pg_decision_reader.hpp"
 #include "storage/write/pg_known_orders.hpp"
 #include "storage/write/pg_lease.hpp"
@@ -100,8 +101,9 @@ class PgLedgerStore final : public PgLookUps {
       snapshot.chain_started = hash.size() == snapshot.last_hash.size();
       if (snapshot.chain_started) std::copy(hash.begin(), hash.end(), snapshot.last_hash.begin());
       read_books(tx, *lanes_[0].db, snapshot);
-      lanes_[0].db->expect_answers_within(usual_statement_max);
       read_decisions(tx, snapshot);
+      read_compliance(tx, lanes_[0].db->handle(), snapshot);
+      lanes_[0].db->expect_answers_within(usual_statement_max);
       snapshot.in_transit = read_transit(tx);
       if (!snapshot.records.names(risk_rule_type.name).empty())
         copy_out(lanes_[0].db->handle(), recent_payments_query(tx), [&](std::span<const PgText> r) {

@@ -4,6 +4,7 @@
 #include "actors/intake/intake.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "tests/actors/scripted_rail.hpp"
+#include "tests/ledger/blocking.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -23,35 +24,37 @@ struct ActorFixture {
       .transaction_timeout = 60s, .send_begins_max = 10s, .answer_max = 20s, .send_lasts_max = 5s};
   std::size_t payments_max = 256;
   bool in_quarantine = false;
-  std::function<Text(const SettlementOrder&)> compliance = [](const SettlementOrder&) { return Text(); };
+  BlockedFilePtr blocked;
   Micros proven = 0;
   std::chrono::seconds commit_takes{0};  // so old is the proof of each commit
 
   ActorFixture() {
     rail->clock = world.steady();
     writer = caf::actor_cast<LedgerActor>(world.system().spawn(
-        ledger_writer,
-        LedgerWriterSettings{.make_store =
-                                 [this] {
-                                   auto now = store;
-                                   now.fault = [this](const LedgerBatch& b) { return store.fault(b); };
-                                   now.on_durable = [this] { store.on_durable(); };
-                                   now.steady = world.steady();
-                                   now.on_proved = [this](Micros since) {
-                                     proven = since - micros(commit_takes);
-                                   };
-                                   return make_memory_ledger_store(now);
-                                 },
-                             .book = {.clock = world.wall(),
-                                      .ids = world.ids(),
-                                      .hits_in =
-                                          [this](const SettlementOrder& order) {
-                                            const Text why = compliance(order);
-                                            return why.empty() ? std::vector<Text>() : std::vector{why};
-                                          },
-                                      .quarantined = [this] { return in_quarantine; }}}));
+        ledger_writer, LedgerWriterSettings{.make_store =
+                                                [this] {
+                                                  auto now = store;
+                                                  now.fault = [this](const LedgerBatch& b) {
+                                                    return store.fault(b);
+                                                  };
+                                                  now.on_durable = [this] { store.on_durable(); };
+                                                  now.steady = world.steady();
+                                                  now.on_proved = [this](Micros since) {
+                                                    proven = since - micros(commit_takes);
+                                                  };
+                                                  return make_memory_ledger_store(now);
+                                                },
+                                            .book = {.clock = world.wall(),
+                                                     .ids = world.ids(),
+                                                     .blocked_file = [this] { return blocked; },
+                                                     .quarantined = [this] { return in_quarantine; }}}));
     open_account(AccountKind::vostro, "ABIDCIAB");
     open_account(AccountKind::nostro, "DAKRSNDA");
+  }
+
+  void block(const std::string& name) {
+    blocked = blocking(name);
+    world.ask<Count>(writer, ScreenAgain{});
   }
 
   ~ActorFixture() { world.kill_all_but({}); }

@@ -171,9 +171,7 @@ BOOST_AUTO_TEST_CASE(what_a_netting_settles_waits_no_more_and_has_ended) {
 }
 
 BOOST_AUTO_TEST_CASE(a_bank_on_the_blocked_list_is_not_netted) {
-  Policy with_list{.windows_always_open = true};
-  BOOST_REQUIRE(with_list.blocked.load("ABIDCIAB; sanctions; list of the house\n").empty());
-  policy = std::make_shared<const Policy>(std::move(with_list));
+  block("ABIDCIAB");
   const auto intake = start();
   open_account(AccountKind::vostro, "DAKRSNDA");
   auto request = netting();
@@ -383,9 +381,7 @@ BOOST_AUTO_TEST_CASE(an_order_that_waits_is_counted_once_however_often_it_is_see
 
 BOOST_AUTO_TEST_CASE(an_order_that_compliance_holds_takes_no_place_and_waits_until_it_is_called_back) {
   in_flight_max = 1;
-  Policy strict{.windows_always_open = true};
-  BOOST_REQUIRE(strict.blocked.load("Fantome; sanctions; list\n").empty());
-  policy = std::make_shared<const Policy>(strict);
+  block("Fantome");
   const auto intake = start();
   auto held = order("held");
   held.order.metadata = R"({"client":"Fantome"})";
@@ -485,11 +481,12 @@ BOOST_AUTO_TEST_CASE(an_order_that_waited_is_screened_again_before_it_goes_and_t
   open_between(intake, 14, 18);
   submit(intake, "k");
   BOOST_TEST(only_one().status == Status::PENDING);
-  compliance = [](const SettlementOrder&) { return verbatim("the list is longer now"); };
+  block("DAKRSNDA");
   open_between(intake, 8, 18);
   world.advance(2s);
   BOOST_TEST(only_one().status == Status::VALIDATING);
-  BOOST_TEST(only_one().waiting_detail == "the list is longer now");
+  BOOST_TEST(only_one().waiting_detail ==
+             ScreeningLists{.file = blocked}.hits({"DAKRSNDA"}).at(0).sentence.in(Lang::en));
   BOOST_TEST(rail->sends.empty());
   const auto asked = world.ask<ActionAnswered>(writer, ProposeAction{.caller = "first",
                                                                      .kind = ActionKind::decide,

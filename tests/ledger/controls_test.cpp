@@ -42,12 +42,6 @@ struct Merchants : tests::Payments {
                  .amount = {minor, ghs},
                  .flow = Flow::collection});
   }
-  void block(const std::string& name) {
-    settings.listed = [name](const std::string& text) {
-      return text == name ? std::vector{verbatim("listed")} : std::vector<Text>();
-    };
-    restart();
-  }
 };
 }  // namespace
 
@@ -61,6 +55,26 @@ BOOST_AUTO_TEST_CASE(a_blocked_wallet_is_held_when_an_order_names_its_account) {
     BOOST_TEST(to_string(taken(from_a_to_b(100))->waiting) == "compliance");
     BOOST_TEST(to_string(taken(disburse(b, 100))->status) == "EXECUTING");
   }
+}
+
+BOOST_AUTO_TEST_CASE(a_blocked_party_is_found_under_whatever_key_its_name_stands) {
+  block("Société Fantôme");
+  const auto waits_with = [&](const char* metadata) {
+    return to_string(taken(send({.payer = {.account = a},
+                                 .payee = {.phone = ama},
+                                 .amount = {100, ghs},
+                                 .metadata = metadata,
+                                 .flow = Flow::disbursement}))
+                         ->waiting);
+  };
+  for (const char* metadata :
+       {R"({"donneur_ordre":"SOCIETE FANTOME"})", R"({"client":{"nom":"Société Fantôme SARL"}})",
+        R"({"remittance":["facture 7, Societe Fantome, Lomé"]})",
+        R"({"x":"Soci\u00e9t\u00e9 Fant\u00f4me"})"})
+    BOOST_TEST(waits_with(metadata) == "compliance");
+  for (const char* metadata :
+       {R"({"Société Fantôme":"1"})", R"({"invoice":"F-1","note":"Société Générale"})", ""})
+    BOOST_TEST(waits_with(metadata) == to_string(Waiting::no));
 }
 
 BOOST_AUTO_TEST_CASE(a_suspended_bank_moves_nothing_through_its_vostro) {

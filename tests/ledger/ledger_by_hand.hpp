@@ -1,6 +1,7 @@
 // A ledger in memory that is led by hand: each decision is committed to books with the database's rules.
 #pragma once
 #include "ledger/ledger_book.hpp"
+#include "tests/ledger/blocking.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"
 #include "tests/values.hpp"
 
@@ -94,6 +95,10 @@ struct LedgerByHand {
   /// A new book over what is on the disk, as after a restart.
   void restart() {
     begin_with(make_memory_ledger_store({.books = std::make_shared<MemoryBooks>(disk)})->take_over());
+  }
+  void block(const std::string& name) {
+    settings.blocked_file = [name] { return blocking(name); };
+    restart();
   }
   void begin_with(LedgerSnapshot snapshot) {
     std::destroy_at(&book);

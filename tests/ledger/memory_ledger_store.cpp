@@ -334,6 +334,10 @@ void MemoryBooks::write(const LedgerBatch& b, std::int64_t writer_epoch) {
     attempts.push_back({row, n, writer_epoch});
   }
   for (const auto& [key, sum] : b.daily_sums) daily_sums.insert_or_assign(key, sum);
+  for (const auto& [id, delta] : b.deltas)
+    if (delta.turnover) turnovers[id] = *delta.turnover;
+  for (const Customer& one : b.customers) customers[one.id] = one;
+  for (const auto& [digest, content] : b.list_contents) list_contents[digest] = *content;
   for (const FundingRow& row : b.fundings) fundings.emplace(Key{row.caller, row.idempotency_key}, row);
   for (const SettlementPtr& s : b.own_transfers) own_transfers[s->id] = {s, s->order.own};
   for (const OwnTransferEndRow& row : b.own_transfer_ends) {
@@ -380,6 +384,9 @@ class MemoryLedgerStore final : public LedgerStore {
       snapshot.refused_slices.emplace_back(beneficiary, id);
     snapshot.in_transit = books_.in_transit();
     for (const auto& [key, sum] : books_.daily_sums) snapshot.daily_sums.push_back(sum);
+    for (const auto& [id, one] : books_.turnovers) snapshot.accounts.set_turnover(id, one);
+    for (const auto& [id, one] : books_.customers) snapshot.customers.push_back(one);
+    snapshot.list_contents = books_.list_contents;
     for (const Record& record : books_.records) snapshot.records.add(record);
     for (const auto& [id, incident] : books_.incidents)
       if (incident.closed_at == 0) snapshot.open_incidents.push_back(incident);

@@ -85,6 +85,9 @@ struct MemoryBooks {
   PaymentHistory history_of(SettlementId id) const;
   TransitLegs in_transit() const;
   DailySumRows daily_sums;
+  std::map<AccountId, WalletTurnover> turnovers;
+  std::map<CustomerId, Customer> customers;
+  std::map<std::string, std::string> list_contents;
 
  private:
   void check_accounts(const LedgerBatch& batch) const;

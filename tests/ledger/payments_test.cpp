@@ -42,10 +42,7 @@ BOOST_AUTO_TEST_CASE(an_approved_change_of_an_operator_holds_for_the_next_paymen
 BOOST_AUTO_TEST_CASE(a_customer_who_was_blocked_after_the_payment_gets_no_refund) {
   const auto payment = collect(500);
   ends(payment, true);
-  settings.hits_in = [](const SettlementOrder& order) {
-    return order.payee.phone == ama ? std::vector{verbatim("blocked")} : std::vector<Text>();
-  };
-  restart();
+  block(ama.text());
   BOOST_TEST((refund(payment, 500).refusal.code == Errc::blocked_party));
 }
 

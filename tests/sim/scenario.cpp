@@ -3,6 +3,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "tests/sim/sim_books.hpp"
 #include "tests/sim/sim_clients.hpp"
+#include "tests/sim/sim_compliance.hpp"
 #include "tests/sim/sim_file_bank.hpp"
 #include "tests/sim/sim_payroll.hpp"
 #include "tests/sim/sim_process.hpp"
@@ -104,6 +105,7 @@ class Scenario {
   std::unique_ptr<SimPayroll> payroll_;        // null: this run has no file of payments
   std::unique_ptr<SimStatements> statements_;  // null: this run has none
   std::optional<SimTreasury> treasury_;
+  std::optional<SimCompliance> compliance_;
   std::list<SimFileBank> file_banks_;
   AccountId shop_;
 };
@@ -176,7 +178,10 @@ SimProcessSettings Scenario::process_settings() {
   auto& chance = world_.chance();
   SimProcessSettings settings;
   settings.store.books = books_;
-  settings.store.fault = [this](const LedgerBatch&) { return commit_fault(); };
+  settings.store.fault = [this](const LedgerBatch& batch) {
+    if (auto why = compliance_ ? compliance_->wrong_in(batch) : ""; !why.empty()) verdict_.fail(why);
+    return commit_fault();
+  };
   settings.store.on_durable = [this] { durable(); };
   settings.store.on_read = [this] {
     if (on_standby()) throw std::runtime_error("the server is a standby");
@@ -549,6 +554,7 @@ void Scenario::final_checks() {
   if (auto why = payroll_ ? payroll_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
   if (auto why = statements_ ? statements_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
   if (auto why = treasury_ ? treasury_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
+  if (auto why = compliance_ ? compliance_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
   for (const SimFileBank& bank : file_banks_)
     if (auto why = bank.wrong_at_the_end(); !why.empty()) return verdict_.fail(why);
   if (const auto left = world_.living("settlement").size(); left > 0)
@@ -564,6 +570,7 @@ void Scenario::final_checks() {
 void Scenario::run() {
   process_->start();
   open_accounts();
+  if (seed_ % 6 == 1) compliance_.emplace(world_, *process_, *books_, shop_, PhoneNumber(2250587654321));
   if (seed_ % 5 == 0) statements_ = std::make_unique<SimStatements>(world_, *process_, books_);
   if (seed_ % 7 == 1) plan_payouts();
   if (seed_ % 14 == 8) treasury_.emplace(world_, *process_, *clients_, *books_);

@@ -22,6 +22,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/jobs.hpp"
 #include "text/catalogue/levels.hpp"
@@ -53,7 +54,7 @@ std::span<const std::span<const Phrase>> catalogues() {
        payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
        webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
        sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue,
-       job_catalogue,     story_catalogue,     books_catalogue});
+       job_catalogue,     story_catalogue,     books_catalogue,       compliance_catalogue});
   return all;
 }
 

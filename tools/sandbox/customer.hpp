@@ -34,6 +34,11 @@ struct Customer {
 };
 /// `phone` in any form.
 Customer customer_of(std::string_view phone);
+/// A number that ends with 777 is that of Ali Kone. The others have no name, so that any payroll can be
+/// tried.
+inline std::string_view name_of_holder(std::string_view phone) {
+  return phone.ends_with("777") ? "Ali Kone" : "";
+}
 
 /// How an operator calls each of these: its codes, in the order of CustomerDoes. Empty: no failure.
 using FailureCodes = std::array<std::string_view, customer_deeds>;

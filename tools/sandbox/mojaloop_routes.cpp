@@ -6,6 +6,7 @@
 #include "security/hmac.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/time.hpp"
+#include "tools/sandbox/customer.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -308,6 +309,10 @@ std::function<int(const std::string&)> add_mojaloop_routes(HttpServer& server, F
   const auto sdk = std::make_shared<Sdk>(server, faults, times);
   server.route("GET", "/sdk/", [](const Request&) { return Answer{200, ""}; });
   server.route("GET", "/sdk/journal", [sdk](const Request&) { return sdk->journal(); });
+  server.route("GET", "/sdk/parties/{path}", [](const Request& r) {
+    return Answer{200, R"({"currentState":"COMPLETED","party":{"headers":{},"body":{"name":")" +
+                           std::string(name_of_holder(r.id)) + "\"}}}"};
+  });
   server.route("POST", "/sdk/transfers", [sdk](const Request& r) { return sdk->post(r); });
   server.route("PUT", "/sdk/transfers/{id}", [sdk](const Request& r) { return sdk->put(r); });
   server.route("GET", "/sdk/transfers/{id}", [sdk](const Request& r) { return sdk->get(r); });

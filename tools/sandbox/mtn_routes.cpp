@@ -162,6 +162,14 @@ class Product {
     });
   }
 
+  Answer holder(const Request& request) {
+    if (auto no = stranger(request)) return *no;
+    if (!request.id.ends_with("/basicuserinfo"))
+      return error(404, "RESOURCE_NOT_FOUND", "Requested resource was not found.");
+    return {200,
+            JsonObject{}.text("name", name_of_holder(request.id.substr(0, request.id.find('/')))).done()};
+  }
+
   Answer balance(const Request& request) {
     if (auto no = stranger(request)) return *no;
     const bool ivorian = request.header("x-target-environment") == "mtnivorycoast";
@@ -228,6 +236,8 @@ void add_mtn_routes(HttpServer& server, Bank& bank, FaultBook& faults, const Ope
                  written(bank, [product](const Request& r) { return product->show(r); }));
     server.route("GET", path + "/v1_0/account/balance",
                  [product](const Request& r) { return product->balance(r); });
+    server.route("GET", path + "/v1_0/accountholder/msisdn/{path}",
+                 [product](const Request& r) { return product->holder(r); });
   };
   add("collection", "requesttopay", true);
   add("disbursement", "transfer", false);

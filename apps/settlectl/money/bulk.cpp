@@ -84,6 +84,8 @@ void print_job(const json& job) {
     tell(remark);
   if (const auto count = number(job, "repeated"); count > 0)
     tell(say_bulk("bulk_ctl_repeated", grouped(count)));
+  for (const auto& one : job.value("/names/words"_json_pointer, json::array()))
+    print_line(text(one, "message"));
   for (const auto& remark : job.value("remarks", json::array())) print_line(text(remark, "message"));
   if (const auto count = number(job, "to_be_held"); count > 0)
     tell(say_bulk("bulk_ctl_held", grouped(count)));

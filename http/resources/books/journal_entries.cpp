@@ -229,10 +229,11 @@ Task list_suspense(Call& call) {
 }  // namespace
 
 Resource journal_entry_resource() {
-  const auto refusals = with_amount(
-      {Errc::unbalanced, Errc::period_closed, Errc::unknown_account, Errc::account_closed,
-       Errc::currency_mismatch, Errc::insufficient_funds, Errc::amount_above_max, Errc::blocked_party,
-       Errc::not_found, Errc::already_resolved, Errc::illegal_transition, Errc::reference_exists});
+  const auto refusals =
+      with_amount({Errc::unbalanced, Errc::period_closed, Errc::unknown_account, Errc::account_closed,
+                   Errc::account_unavailable, Errc::currency_mismatch, Errc::insufficient_funds,
+                   Errc::amount_above_max, Errc::blocked_party, Errc::not_found, Errc::already_resolved,
+                   Errc::illegal_transition, Errc::reference_exists});
   return {.shapes = {described<journal_entry_body>, described<entry_reversal_body>,
                      described<journal_entry_shape>, described<entry_preview_shape>,
                      described<suspense_item_shape>},

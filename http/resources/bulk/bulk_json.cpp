@@ -104,6 +104,18 @@ void bulk_shape(Shape out, const BulkView& view, Lang lang) {
   out.number("rows", job.rows);
   out.number("wrong", job.wrong, {"Rows with errors, which are not paid."});
   out.number("repeated", job.repeated, {"Rows that pay the same as an earlier row."});
+  out.object("names",
+             [&] {
+               out.number("same", job.names.same);
+               out.number("other", job.names.other, {"The wallet belongs to somebody else."});
+               out.number("unchecked", job.names.unchecked());
+               out.list("other_rows", job.names.other_rows, [&](std::int64_t row) { out.number("row", row); },
+                        {"The first 1,000."});
+               out.list("words", job.names.in_words(),
+                        [&](const Text& one) { out.text("message", one.in(lang)); },
+                        {"Show them to each person who approves."});
+             },
+             {"The names of the good rows, compared with the holders of their wallets."});
   out.list("remarks", view.remarks, [&](const Text& one) { out.text("message", one.in(lang)); },
            {"Of a draft: rows that pay one number twice, or under different names."});
   out.number("to_be_held", job.to_be_held,

@@ -107,7 +107,7 @@ Resource checkout_resource() {
                .answer = "Checkout",
                .parameters = {"Prefer", "traceparent"},
                .refusals = {Errc::idempotency_mismatch, Errc::no_operator, Errc::account_closed,
-                            Errc::amount_below_min, Errc::amount_above_max},
+                            Errc::account_unavailable, Errc::amount_below_min, Errc::amount_above_max},
                .other_answers = {{200, "The final state", "Checkout"}},
                .read_orders = pay_with_token,
                .for_payment_token = true},

@@ -194,10 +194,10 @@ Resource netting_resource() {
                .body = "Netting",
                .status = 201,
                .answer = "NettingBooked",
-               .refusals = with_amount(
-                   with_key({Errc::same_bank, Errc::unknown_bank, Errc::account_closed,
-                             Errc::netting_infeasible, Errc::nothing_to_net, Errc::illegal_transition,
-                             Errc::bank_suspended, Errc::blocked_party, Errc::already_resolved})),
+               .refusals = with_amount(with_key(
+                   {Errc::same_bank, Errc::unknown_bank, Errc::account_closed, Errc::account_unavailable,
+                    Errc::netting_infeasible, Errc::nothing_to_net, Errc::illegal_transition,
+                    Errc::bank_suspended, Errc::blocked_party, Errc::already_resolved})),
                .other_answers = {{200, "With \"dry_run\": true, what would happen", "NettingDryRun"}},
                .read = post,
                .large_body = true},

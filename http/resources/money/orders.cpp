@@ -168,10 +168,10 @@ Resource order_resource() {
            .answer = "Receipt",
            .parameters = {"Prefer", "traceparent"},
            // What an order can be refused with before anything is recorded.
-           .refusals = with_amount(
-               with_key({Errc::same_bank, Errc::currency_mismatch, Errc::unknown_bank, Errc::account_closed,
-                         Errc::no_rail, Errc::amount_below_min, Errc::amount_above_max, Errc::date_past,
-                         Errc::window_closed, Errc::bank_suspended, Errc::obligation_exists})),
+           .refusals = with_amount(with_key(
+               {Errc::same_bank, Errc::currency_mismatch, Errc::unknown_bank, Errc::account_closed,
+                Errc::account_unavailable, Errc::no_rail, Errc::amount_below_min, Errc::amount_above_max,
+                Errc::date_past, Errc::window_closed, Errc::bank_suspended, Errc::obligation_exists})),
            .other_answers = {{202,
                               "Recorded: being settled, or waiting. With Prefer: wait, the settlement as it "
                               "stands",
@@ -202,8 +202,8 @@ Resource order_resource() {
            .status = 202,
            .answer = "Receipt",
            .refusals = {Errc::not_found, Errc::illegal_transition, Errc::obligation_exists,
-                        Errc::unknown_bank, Errc::account_closed, Errc::no_rail, Errc::window_closed,
-                        Errc::bank_suspended},
+                        Errc::unknown_bank, Errc::account_closed, Errc::account_unavailable, Errc::no_rail,
+                        Errc::window_closed, Errc::bank_suspended},
            .read = retry},
       }};
 }

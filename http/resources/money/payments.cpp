@@ -211,10 +211,10 @@ Resource payment_resource() {
            .status = 202,
            .answer = "PaymentReceipt",
            .parameters = {"Prefer", "traceparent"},
-           .refusals =
-               with_amount(with_key({Errc::same_bank, Errc::no_operator, Errc::unknown_account,
-                                     Errc::account_closed, Errc::currency_mismatch, Errc::insufficient_funds,
-                                     Errc::amount_below_min, Errc::amount_above_max, Errc::risk_refused})),
+           .refusals = with_amount(
+               with_key({Errc::same_bank, Errc::no_operator, Errc::unknown_account, Errc::account_closed,
+                         Errc::account_unavailable, Errc::currency_mismatch, Errc::insufficient_funds,
+                         Errc::amount_below_min, Errc::amount_above_max, Errc::risk_refused})),
            .other_answers = {{202, "Recorded, and on its way. With Prefer: wait, the payment as it stands",
                               "PaymentReceipt|Payment"},
                              {200, "With Prefer: wait, the final state", "Payment"}},

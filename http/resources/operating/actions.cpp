@@ -207,9 +207,9 @@ Task list_actions(Call& call) {
 }
 
 const std::vector<Errc> proposal_refusals{Errc::not_found, Errc::already_resolved, Errc::illegal_transition};
-const std::vector<Errc> approval_refusals{Errc::not_found,        Errc::same_person,
-                                          Errc::already_resolved, Errc::digest_mismatch,
-                                          Errc::account_closed,   Errc::insufficient_funds};
+const std::vector<Errc> approval_refusals{
+    Errc::not_found,      Errc::same_person,         Errc::already_resolved,  Errc::digest_mismatch,
+    Errc::account_closed, Errc::account_unavailable, Errc::insufficient_funds};
 }  // namespace
 
 void answer_action(PendingRequest& asker, int status, const OperatorAction& action) {

@@ -116,7 +116,7 @@ Resource break_resource() {
                .answer = "ClosedBreak",
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition,
                             Errc::insufficient_funds, Errc::blocked_party, Errc::bank_suspended,
-                            Errc::account_closed, Errc::reference_exists},
+                            Errc::account_closed, Errc::account_unavailable, Errc::reference_exists},
                .other_answers =
                    {{202, "A second person approves the booking, or the compensation of a returned payment",
                      "RecordStory|Action"}},

@@ -143,9 +143,9 @@ Task dismiss(Call& call) {
 
 std::vector<Errc> with_payout(std::vector<Errc> own) {
   own.insert(own.end(),
-             {Errc::unknown_account, Errc::account_closed, Errc::currency_mismatch, Errc::unknown_bank,
-              Errc::bank_suspended, Errc::no_rail, Errc::insufficient_funds, Errc::operator_funds,
-              Errc::amount_below_min, Errc::amount_above_max, Errc::risk_refused});
+             {Errc::unknown_account, Errc::account_closed, Errc::account_unavailable, Errc::currency_mismatch,
+              Errc::unknown_bank, Errc::bank_suspended, Errc::no_rail, Errc::insufficient_funds,
+              Errc::operator_funds, Errc::amount_below_min, Errc::amount_above_max, Errc::risk_refused});
   return own;
 }
 

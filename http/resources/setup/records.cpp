@@ -148,6 +148,9 @@ Task show_record(Call& call) {
             answer_with(last, 200, story_shape, *records, RecordStory{kind, name, now, words}, last.lang);
           };
           if (!proposal) return show(t, nullptr);
+          if (is_of_compliance(kind))
+            return context.ask_besides<InWords>(&FrontActors::ledger, DescribeForCompliance{*proposal}, asker,
+                                                show);
           if (is_about_the_books(*proposal))
             return context.ask_besides<InWords>(&FrontActors::statements, DescribeProposal{*proposal}, asker,
                                                 show);
@@ -353,9 +356,9 @@ Task withdraw_proposal(Call& call) {
 }
 
 const std::vector<Errc> decision_refusals{
-    Errc::not_found,          Errc::already_resolved,   Errc::same_person,      Errc::digest_mismatch,
-    Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists, Errc::hub_mismatch,
-    Errc::connector_in_use,   Errc::period_closed};
+    Errc::not_found,          Errc::already_resolved,   Errc::same_person,         Errc::digest_mismatch,
+    Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists,    Errc::hub_mismatch,
+    Errc::connector_in_use,   Errc::period_closed,      Errc::account_unavailable, Errc::blocked_party};
 }  // namespace
 
 void answer_changed_record(PendingRequest& asker, const Records& records, std::string_view kind,

@@ -1,0 +1,86 @@
+#include "domain/compliance/name_checks.hpp"
+
+#include "domain/bulk/bulk.hpp"
+#include "domain/compliance/likeness.hpp"
+#include "domain/records/json_fields.hpp"
+#include "text/catalogue/house/compliance.hpp"
+#include "text/json/json_text.hpp"
+
+namespace settled {
+namespace {
+constexpr std::size_t other_rows_max = 1'000, other_rows_told = 20;
+constexpr std::array check_counts{std::pair("same", &NameChecks::same),
+                                  std::pair("other", &NameChecks::other),
+                                  std::pair("unnamed", &NameChecks::unnamed)};
+constexpr std::array check_gaps{std::pair("cannot_tell", &NameChecks::cannot_tell),
+                                std::pair("not_told", &NameChecks::not_told)};
+}  // namespace
+
+void NameChecks::count(std::int64_t row, const std::string& name, const std::string& operator_code,
+                       const Holder& holder) {
+  if (name.empty()) {
+    ++unnamed;
+  } else if (holder.name.empty()) {
+    ++(holder.said == Holder::Said::cannot_tell ? cannot_tell : not_told)[operator_code];
+  } else if (name == holder.name ||
+             likeness(name_words(name), name_words(holder.name)).score >= alike_score) {
+    ++same;
+  } else {
+    ++other;
+    if (other_rows.size() < other_rows_max) other_rows.push_back(row);
+  }
+}
+
+std::int64_t NameChecks::unchecked() const {
+  auto all = unnamed;
+  for (const auto& [name, gaps] : check_gaps)
+    for (const auto& [code, rows] : this->*gaps) all += rows;
+  return all;
+}
+
+std::vector<Text> NameChecks::in_words() const {
+  std::vector<Text> all;
+  std::string rows;
+  for (std::size_t i = 0; i < std::min(other_rows.size(), other_rows_told); ++i)
+    rows += (i == 0 ? "" : ", ") + std::to_string(other_rows[i]);
+  if (other_rows.size() > other_rows_told) rows += " …";
+  if (other > 0)
+    all.push_back(other == 1 ? say_compliance("names_one_other", rows)
+                             : say_compliance("names_other", other, rows));
+  if (same > 0) all.push_back(say_compliance("names_same", same));
+  for (const auto& [code, count] : cannot_tell)
+    all.push_back(code == at_a_bank ? say_compliance("names_at_banks", count)
+                                    : say_compliance("names_cannot_tell", code, count));
+  for (const auto& [code, count] : not_told)
+    all.push_back(code == in_house ? say_compliance("names_not_here", count)
+                                   : say_compliance("names_not_told", code, count));
+  if (unnamed > 0 && !all.empty()) all.push_back(say_compliance("names_unnamed", unnamed));
+  return all;
+}
+
+std::string json_of(const NameChecks& checks) {
+  JsonObject json;
+  for (const auto& [name, count] : check_counts) json.number(name, checks.*count);
+  for (const auto& [name, gaps] : check_gaps) {
+    json.open(name, '{');
+    for (const auto& [code, rows] : checks.*gaps) json.number(code, rows);
+    json.close('}');
+  }
+  return json
+      .raw("other_rows", json_array(checks.other_rows, [](std::int64_t row) { return std::to_string(row); }))
+      .done();
+}
+
+NameChecks name_checks_from(std::string_view json) {
+  NameChecks checks;
+  const auto stored = json_value_from(json);
+  if (!stored) return checks;
+  for (const auto& [name, count] : check_counts) checks.*count = std::stoll(text_of(*stored, name));
+  for (const auto& [name, gaps] : check_gaps)
+    for (const JsonValue& one : stored->member(name)->below) (checks.*gaps)[one.name] = std::stoll(one.text);
+  for (const JsonValue& row : stored->member("other_rows")->below)
+    checks.other_rows.push_back(std::stoll(row.text));
+  return checks;
+}
+
+}  // namespace settled

@@ -1,0 +1,55 @@
+// All lists that are in force, and what they say of one name.
+#pragma once
+
+#include "domain/compliance/screening_list.hpp"
+#include "domain/rules/screening.hpp"
+
+#include <map>
+
+namespace settled {
+
+/// What hits call the file of `compliance.blocked_list`.
+inline constexpr std::string_view blocked_list_name = "blocked_list";
+
+/// That file. Its whole words hold by rules of their own, and near matches as for any list.
+struct BlockedFile {
+  explicit BlockedFile(BlockedList read);
+  BlockedList list;
+  ScreeningList near;
+};
+using BlockedFilePtr = std::shared_ptr<const BlockedFile>;
+
+struct ListHit {
+  std::string list;
+  std::shared_ptr<const ListEntry> entry = std::make_shared<const ListEntry>();
+  std::string listed_name = {};
+  int score = 0;
+  Text reason = {};
+  Text sentence = {};  // all of this, as the reason of a held payment
+
+  bool holds() const { return score >= alike_score; }
+};
+
+/// A name or another text of a payment or a wallet.
+struct ScreenedName {
+  std::string text;
+  /// Whose it is: a phone number, an account at a bank, or a BIC. Of a free text: payer and payee.
+  std::string party = {};
+  std::optional<Date> born = {};
+  bool is_code = false;  // a BIC or a number, which has no near matches
+  bool operator==(const ScreenedName&) const = default;
+};
+
+struct ScreeningLists {
+  std::map<std::string, ListPtr> loaded = {};
+  BlockedFilePtr file = {};
+  bool near = true;
+
+  bool empty() const { return loaded.empty() && (!file || file->list.size() == 0); }
+  /// The highest score first.
+  std::vector<ListHit> hits(const ScreenedName& name) const;
+  bool holds(const ScreenedName& name) const;
+  bool operator==(const ScreeningLists&) const = default;
+};
+
+}  // namespace settled
