@@ -6,6 +6,8 @@
 #include "text/catalogue/house/compliance.hpp"
 #include "text/json/json_text.hpp"
 
+#include <algorithm>
+
 namespace settled {
 namespace {
 constexpr std::size_t other_rows_max = 1'000, other_rows_told = 20;
@@ -14,6 +16,19 @@ constexpr std::array check_counts{std::pair("same", &NameChecks::same),
                                   std::pair("unnamed", &NameChecks::unnamed)};
 constexpr std::array check_gaps{std::pair("cannot_tell", &NameChecks::cannot_tell),
                                 std::pair("not_told", &NameChecks::not_told)};
+
+/// Here a doubt must not count as a match: Sall is not Fall, and Amadou is not Mamadou.
+bool is_same_holder(const NameWords& named, const NameWords& holder) {
+  constexpr int with_a_slip_min = 85;
+  const auto has_own_given_name = [](const NameWords& one, const NameWords& other) {
+    return std::ranges::any_of(one, [&](const NameWord& word) {
+      return word.common && std::ranges::count(other, word.sound, &NameWord::sound) == 0;
+    });
+  };
+  const Likeness like = likeness(named, holder);
+  return like.score >= (like.slips > 0 ? with_a_slip_min : alike_score) &&
+         !(has_own_given_name(named, holder) && has_own_given_name(holder, named));
+}
 }  // namespace
 
 void NameChecks::count(std::int64_t row, const std::string& name, const std::string& operator_code,
@@ -22,8 +37,7 @@ void NameChecks::count(std::int64_t row, const std::string& name, const std::str
     ++unnamed;
   } else if (holder.name.empty()) {
     ++(holder.said == Holder::Said::cannot_tell ? cannot_tell : not_told)[operator_code];
-  } else if (name == holder.name ||
-             likeness(name_words(name), name_words(holder.name)).score >= alike_score) {
+  } else if (name == holder.name || is_same_holder(name_words(name), name_words(holder.name))) {
     ++same;
   } else {
     ++other;

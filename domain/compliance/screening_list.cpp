@@ -37,7 +37,8 @@ IndexKey key_of_all_letters(const NameWords& words) {
 }
 
 std::uint16_t bit_of(const NameWords& words, std::size_t place) {
-  return place >= part_words_max || words[place].minor ? 0 : static_cast<std::uint16_t>(1U << place);
+  if (place >= part_words_max || words[place].minor) return 0;
+  return static_cast<std::uint16_t>(1U << place);
 }
 
 std::uint16_t bits_of(const NameWords& words) {

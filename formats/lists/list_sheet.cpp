@@ -1,9 +1,11 @@
 // A list of the house's own, or a national one, as a sheet.
+#include "domain/beneficiaries/bank_account.hpp"
 #include "domain/written/written_date.hpp"
 #include "formats/lists/list_readers.hpp"
 #include "formats/sheets/heading.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
@@ -34,6 +36,29 @@ std::string list_cell(const SheetRow& row, const Heading& heading, std::string_v
   return all;
 }
 
+/// The other ways in which a payment can have what the row lists.
+std::vector<std::string> other_forms_of(const ListEntry& entry) {
+  std::vector<std::string> forms(1);
+  for (const auto& word : folded_words(entry.name))
+    if (listed_in("alias aka dit dite", word))
+      forms.emplace_back();
+    else
+      forms.back() += word + ' ';
+  if (forms.size() == 1) forms.clear();
+  auto names = entry.aliases;
+  // Beside a surname, "other names" are the given ones.
+  if (entry.name.find(' ') == std::string::npos)
+    for (const auto& other : names) forms.push_back(other + ' ' + entry.name);
+  names.push_back(entry.name);
+  for (const auto& name : names) {
+    if (name.find_first_of(ten_digits) == name.npos) continue;
+    const auto number = compact_number(name);
+    if (const auto iban = iban_from(number)) forms.push_back(iban->text);
+    if (number.starts_with("00") && all_digits(number)) forms.push_back('+' + number.substr(2));
+  }
+  return forms;
+}
+
 void take_list_row(const SheetRow& row, const FoundTable& table, ListBuilder& builder) {
   const Heading& heading = table.heading;
   const auto last = std::find_if(row.cells.rbegin(), row.cells.rend(),
@@ -49,6 +74,7 @@ void take_list_row(const SheetRow& row, const FoundTable& table, ListBuilder& bu
                   .note = list_cell(row, heading, "reason")};
   if (const auto born = list_cell(row, heading, "birth_date"); !read_births(born, entry.born))
     builder.list.warnings.resize(1, say_compliance("list_bad_birth", row.number, excerpt(born)));
+  std::ranges::move(other_forms_of(entry), std::back_inserter(entry.aliases));
   builder.add(std::move(entry), row.number);
 }
 }  // namespace
@@ -61,7 +87,7 @@ TableForm list_form() {
       {"aliases", "alias aliases aka surnom surnoms pseudonyme pseudonymes", "", "name names 1 2 3 4 5"},
       {"aliases", "other autres autre", "name names nom noms"},
       {"birth_date", "birth birthdate born dob naissance ne nee", "", "date year annee e"},
-      {"name", "name names surname nom noms prenom prenoms denomination", "",
+      {"name", "name names surname forename forenames nom noms prenom prenoms denomination", "",
        "full first middle last given family complet famille sociale s"},
       {"name", "raison", "sociale", "nom ou"},
       {"reference", "reference ref id", "", "n no numero number"},

@@ -214,6 +214,17 @@ std::optional<Refusal> JournalOperations::cannot_post(const JournalEntry& entry,
   for (const Line& line : entry.lines)
     if (auto refusal = check_line(line))
       return about_field(field_of_line(&line - entry.lines.data()), std::move(*refusal));
+  // Freezes and ceilings count over all wallets of a customer, so its lines count together.
+  for (const auto& line : entry.lines) {
+    std::int64_t together = 0;
+    for (const auto& other : entry.lines)
+      if ((other.amount < 0) == (line.amount < 0) &&
+          funds_.customers().have_one_customer(line.account, other.account))
+        together = must_add(together, other.amount);
+    if (together == 0 || together == line.amount) continue;
+    if (auto refusal = breaks_.barred({{}, -together}, line.account))
+      return about_field("/lines", std::move(*refusal));
+  }
   return check_purpose(entry, known);
 }
 }  // namespace settled

@@ -96,8 +96,14 @@ RecordsFound ComplianceOperations::change_list(const ChangeList& request, Ledger
     return {{}, {std::move(*refusal)}};
   if (request.proposed && !request.caller.person) return {{}, {not_a_person(request.caller)}};
 
-  // From here on it cannot fail.
   const std::string kind(screening_list_type.name);
+  // A nightly load of the same file must not end what waits for a second person.
+  if (const Record* now = records_.records().in_force(kind, request.name, at_any_time);
+      now && request.at_once && !request.proposed && records_.records().proposed(kind, request.name) &&
+      list_version_from(*now).content == request.at_once->about.content)
+    return records_.read({kind, request.name});
+
+  // From here on it cannot fail.
   const auto stored = [&](const ChangeList::Version& version) {
     if (contents_.emplace(version.about.content, version.list).second)
       batch.list_contents.emplace(version.about.content, version.content);

@@ -151,6 +151,7 @@ CustomersFound CustomerOperations::change(const ChangeCustomer& request, LedgerB
   if (!later.empty() && !request.caller.person) return {.refusal = not_a_person(request.caller)};
   const auto after = with_terms(*detailed, at_once);
   if (!after) return {.refusal = after.refusal()};
+  if (auto refusal = would_end_a_hit(*after)) return {.refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
   const std::string kind(customer_terms_type.name), name = after->id.text();

@@ -9,6 +9,7 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
+#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -104,7 +105,9 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   if (screener_.has_lists()) {
     auto why = screener_.held_because(s, admission.waiting_detail.in(Lang::en));
     if (gives_back(s.order) && !why.empty())
-      return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};
+      return Refusal{
+          Errc::blocked_party, input::subject,
+          caller.participant.empty() ? say_payment("refund_blocked") : say_compliance("cannot_pay_now")};
     found.hold(std::move(why));
   }
   if (is_own_transfer(s.order)) {

@@ -85,4 +85,11 @@ BOOST_AUTO_TEST_CASE(a_payroll_counts_a_relative_as_somebody_else) {
 
 BOOST_AUTO_TEST_SUITE_END()
 
+BOOST_AUTO_TEST_CASE(a_payroll_takes_no_other_name_for_a_slip) {
+  NameChecks checks;
+  for (const char* name : {"Amadou Sall", "Mamadou Fall"})
+    checks.count(1, name, "house", {Holder::Said::its_name, "Amadou Fall"});
+  BOOST_TEST(checks.other == 2);
+}
+
 }  // namespace settled

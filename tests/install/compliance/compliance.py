@@ -112,6 +112,30 @@ class Compliance(Case):
         self.assertEqual(self.kofi.get("accounts/" + wallet["id"])["status"], "closed")
         self.kofi.ctl("verify")
 
+    def test_a_sheet_holds_each_form_of_what_it_lists(self):
+        rows = ["Surname,Other names", "Zorbatov,Igor", "Karl Vexler alias Ivan Dragov dit Tom Quix,", "SN0100152000048500003035,", "00221770009199,"]
+        self.officer.call("POST", "screening-lists/forms", "\n".join(rows)).ok(200)
+        for name in ("Igor Zorbatov", "Ivan Dragov", "SN08SN0100152000048500003035", "+221770009199"):
+            self.assertTrue(self.held(name), name)
+
+    def test_a_birth_date_ends_no_hit_while_the_rest_of_its_change_waits(self):
+        self.load("c", "Oleg Brashnikov,1960").ok(200)
+        wallets = [self.house.wallet(name="Oleg Brashnikow")["id"]]
+        customer = self.officer.post("customers", reference="K-3", name="Oleg Brashnikow", wallets=wallets).ok(201)["id"]
+        self.refused(self.officer.call("PATCH", "customers/" + customer, {"birth_date": "1990-01-01", "remove_wallets": wallets}), 422, "end a hit")
+
+    def test_the_lines_of_an_entry_count_together_against_a_frozen_sum(self):
+        wallets = [self.house.wallet(1000)["id"] for _ in range(2)]
+        customer = self.officer.post("customers", reference="K-4", name="Coumba Sy", wallets=wallets).ok(201)["id"]
+        self.officer.post("freezes", customer=customer, amount="1000", currency="XOF", reason="order 15").ok(201)
+        lines = [*({"account": one, "debit": "1000"} for one in wallets), {"account": "income", "credit": "2000"}]
+        self.refused(self.awa.post("journal-entries", currency="XOF", lines=lines, reason="a fee"), 409, "account_unavailable")
+
+    def test_the_same_list_again_leaves_a_proposal_waiting(self):
+        self.load("d", "Zoran Kvetnik,", "Yuri Plazmov,").ok(200)
+        self.load("d", "Zoran Kvetnik,").ok(202)
+        self.load("d", "Zoran Kvetnik,", "Yuri Plazmov,").ok(202)
+
     def test_screen_prints_one_object_for_each_line(self):
         Path("list.csv").write_text("name\nUthman Talmoudi\n")
         Path("names.txt").write_text("Ousmane Talmoudi\r\n\r\nAwa Diop")
