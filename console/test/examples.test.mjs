@@ -82,6 +82,17 @@ const values = {
   WALLET: () => idOf(firstOf("accounts?msisdn=%2B2250755500909")),
   NOSTRO: () => idOf(firstOf("accounts/nostro?bank=ACCRGHAC")),
   FLOAT: () => idOf(firstOf("accounts/nostro?bank=MTN-GH")),
+  LISTED_WALLET: once(() =>
+    idOf(post("accounts", { kind: "wallet", msisdn: "+221775550888", currency: "XOF", name: "Uthman Exemplaire" })),
+  ),
+  HIT: () => idOf(firstOf("screening-hits")),
+  async NAMESAKE() {
+    const id = await values.HIT();
+    await door.ask(door.second, "POST", `records/namesake/${id}/approve`, { digest });
+    return id;
+  },
+  CUSTOMER: () => idOf(firstOf("customers")),
+  FREEZE: () => idOf(firstOf("freezes")),
   OWN_TRANSFER: () => idOf(firstOf("own-transfers")),
   JOURNAL_ENTRY: once(async () => {
     const { id, proposal } = await firstOf("journal-entries");

@@ -1,5 +1,5 @@
 // All views, by their names in addresses: where each stands in the menu, who sees it, and its key.
-import { ArrowLeftRight, BookOpen, Cable, Code, House, Inbox, Scale, Settings, Wallet } from "lucide";
+import { ArrowLeftRight, BookOpen, Cable, Code, House, Inbox, Scale, Settings, ShieldCheck, Wallet } from "lucide";
 import type { FunctionComponent } from "preact";
 import { place } from "../route";
 import { inTeam, may, ofTheHouse } from "../store";
@@ -9,6 +9,9 @@ import { Activity } from "../views/activity/activity";
 import { Banks } from "../views/banks";
 import { Books } from "../views/books";
 import { Breaks } from "../views/breaks";
+import { Customers } from "../views/compliance/customers";
+import { Freezes } from "../views/compliance/freezes";
+import { Screening } from "../views/compliance/lists";
 import { Connectors } from "../views/connectors/connectors";
 import { Audit } from "../views/developers/audit";
 import { ApiKeys } from "../views/developers/keys";
@@ -44,6 +47,7 @@ export const groups = {
   todo: Inbox,
   reconciliation: Scale,
   books: BookOpen,
+  compliance: ShieldCheck,
   connections: Cable,
   developers: Code,
   settings: Settings,
@@ -87,6 +91,9 @@ const views = {
   cover: { group: "books", show: Cover, scope: operations },
   accounting: { group: "books", show: Accounting, scope: operations },
   entries: { group: "books", show: Entries, scope: operations },
+  screening: { group: "compliance", show: Screening, scope: operations },
+  freezes: { group: "compliance", show: Freezes, scope: operations },
+  customers: { group: "compliance", show: Customers, scope: operations },
   banks: { group: "connections", show: Banks, scope: operations, key: "1" },
   connectors: { group: "connections", show: Connectors, scope: operations, key: "c" },
   hub: { group: "connections", show: Hub, scope: operations, key: "h" },

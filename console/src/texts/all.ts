@@ -1,6 +1,7 @@
 // The texts: English, French. How {values} work: text.ts.
 import { auditTexts } from "./audit";
 import { bookTexts } from "./books";
+import { complianceTexts } from "./compliance";
 import { connectorTexts } from "./connectors";
 import { controlTexts } from "./controls";
 import { clusterTexts } from "./cluster";
@@ -1164,4 +1165,5 @@ export const all = {
   ...officeTexts,
   ...settingTexts,
   ...bookTexts,
+  ...complianceTexts,
 } satisfies Record<string, Pair>;

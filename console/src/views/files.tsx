@@ -107,15 +107,8 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
       {job.started_at && <progress max={Math.max(1, job.payments)} value={job.paid + job.failed} aria-label={t("file_progress")} />}
       <Verbs job={job} payer={payer} again={again} />
       <Problems job={job} rows={rows.rows} />
-      {job.remarks.length > 0 && (
-        <Section title={t("file_remarks")}>
-          <ul class="lines">
-            {job.remarks.map(({ message }) => (
-              <li key={message}>{message}</li>
-            ))}
-          </ul>
-        </Section>
-      )}
+      <Remarks title={t("file_names")} all={job.names.words} />
+      <Remarks title={t("file_remarks")} all={job.remarks} />
       <div class="two">
         <Facts
           rows={[
@@ -364,7 +357,7 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
         job.edits.length > 0 && t("file_differs", { count: job.edits.length }),
         job.wrong > 0 && t("file_leaves_out", { count: job.wrong }),
         job.repeated > 0 && t("file_pays_twice", { count: job.repeated }),
-        ...job.remarks.slice(0, 3).map(({ message }) => message),
+        ...[...job.names.words, ...job.remarks.slice(0, 3)].map(({ message }) => message),
         job.to_be_held > 0 && t("file_holds", { count: job.to_be_held }),
         ...job.pays_again.map((twin) => <span class="act">{t("file_pays_again", { job: twin.job, count: twin.rows })}</span>),
         t("file_seal", { code: `${job.digest.slice(0, 4)} ${job.digest.slice(4, 8)}` }),
@@ -392,4 +385,16 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
       )}
     </Dialog>
   );
+}
+
+function Remarks({ title, all }: { title: string; all: { message: string }[] }) {
+  return all.length ? (
+    <Section title={title}>
+      <ul class="lines">
+        {all.map(({ message }) => (
+          <li key={message}>{message}</li>
+        ))}
+      </ul>
+    </Section>
+  ) : null;
 }

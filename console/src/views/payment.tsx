@@ -19,6 +19,7 @@ import { Answer, Copied, Dialog, Facts, Field, Section, StageWord, Trouble } fro
 import { go, Link, place, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
+import { HitsOf } from "./compliance/hits";
 import { bankInWords, nextCheck } from "./banks";
 import { ExchangesOfPayment } from "./connectors/exchanges";
 import { Resolve } from "./doubt";
@@ -144,6 +145,7 @@ export function Payment({ id }: { id: string }) {
           </button>
         )}
       </div>
+      {payment.status === "VALIDATING" && <HitsOf subject={{ settlement: payment.id }} />}
       <Section title={t("what_happened")}>
         <Story events={timeline.data?.data ?? []} />
         <Trouble refusal={timeline.refusal} />

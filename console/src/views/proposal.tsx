@@ -20,7 +20,8 @@ export function recordTitle(id: string, value?: Record<string, unknown> | null):
   const [kind, name] = kindAndName(id);
   if (kind === "break_closing" && value?.amount)
     return `${t("record_break_closing")} · ${listed([{ amount: String(value.amount), currency: String(value.currency) }])}`;
-  if (["journal_entry", "own_account", "own_arrival"].includes(kind)) return `${known(`record_${kind}`, kind)} ${shortId(name)}`;
+  if (["journal_entry", "own_account", "own_arrival", "namesake", "freeze", "customer_terms"].includes(kind))
+    return `${known(`record_${kind}`, kind)} ${shortId(name)}`;
   return t("record_title", { kind: known(`record_${kind}`, kind), name: nameInWords(kind, name) });
 }
 

@@ -11,6 +11,7 @@ import { Link, to } from "../../route";
 import { may, useAsked, useList } from "../../store";
 import { Table } from "../../kit/table";
 import { t } from "../../text";
+import { FreezeIt, FreezesOf } from "../compliance/freezes";
 import { NewPayment } from "../activity/new_payment";
 import { useParticipants } from "../settings/kinds";
 import { AccountChanges, Statement } from "./changes";
@@ -149,10 +150,14 @@ export function OneAccount({ id }: { id: string }) {
         }
       >
         <Statement account={account} />
+        {["wallet", "vostro"].includes(account.kind) && (
+          <FreezeIt subject={{ account: account.id }} name={accountName(account)} currency={account.currency} />
+        )}
         {may("accounts:write") && <AccountChanges account={account} />}
         {["wallet", "vostro"].includes(account.kind) && account.status === "open" && <NewPayment account={account} />}
       </PageHead>
       <Trouble refusal={refusal} />
+      <FreezesOf account={account.id} />
       <div class="figures">
         <FigureCard label={t("figure_balance")}>{sum(account.balance)}</FigureCard>
         <FigureCard label={t("figure_held")}>{sum(account.held)}</FigureCard>

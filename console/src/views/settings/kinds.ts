@@ -190,6 +190,9 @@ export const kindsWith = (participants: Option[] = []) =>
       fields: [
         { name: "transfer_max", label: "f_transfer_max", kind: "amount" },
         { name: "balance_max", label: "f_balance_max", kind: "amount" },
+        { name: "day_max", label: "f_day_max", kind: "amount" },
+        { name: "month_max", label: "f_month_max", kind: "amount" },
+        { name: "month_in_max", label: "f_month_in_max", kind: "amount" },
       ],
       dated: true,
     },

@@ -43,6 +43,8 @@ const viewOfConcern: Record<string, string> = {
   suspense: "entries",
   shortfall: "cover",
   no_cover: "cover",
+  screening: "screening",
+  no_list: "screening",
   funded_by_hand: "cover",
   connector: "banks",
   renewal: "connectors",
