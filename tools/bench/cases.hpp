@@ -41,6 +41,10 @@ std::vector<Result> many_wallets(Lab& lab);
 std::vector<Result> soak(Lab& lab);
 std::vector<Result> own_books(Lab& lab);
 std::vector<Result> takeover(Lab& lab);
+std::vector<Result> screening(Lab& lab);
+
+void open_transfer_wallets(Stand& stand);
+RequestText transfer_request(Stand& stand);
 
 // Loads that a case shares with its twin of --against.
 

@@ -53,6 +53,7 @@ const std::vector<Case>& all_cases() {
       {"pages", "each view of the console in Chromium, with 1,000,000 settlements", false, console_pages},
       {"names", "Find by name, with 1,000,000 settlements and 100,000 wallets", false, find_by_name},
       {"books", "cover, trial balance and journal, with as many", false, own_books},
+      {"screening", "names, transfers and wallets against real sanctions lists", false, screening},
       {"many-wallets", "the start with 5,000,000 wallets", false, many_wallets},
       {"soak", "minutes at half the most, kill -9 after each", false, soak},
   };
@@ -88,7 +89,7 @@ fs::path fresh_folder() {
 }
 
 constexpr std::string_view long_cases[] = {"sustained", "soak",  "history", "takeover",
-                                           "pages",     "names", "books"};
+                                           "pages",     "names", "books",   "screening"};
 
 std::vector<const Case*> chosen(const Options& options) {
   std::vector<const Case*> out;

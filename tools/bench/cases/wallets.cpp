@@ -50,17 +50,25 @@ double decision_us() {
 }
 }  // namespace
 
-std::vector<Result> transfers(Lab& lab) {
-  Stand stand(lab, "transfers");
+void open_transfer_wallets(Stand& stand) {
   for (std::int64_t i = 0; i < 1'000; ++i) {
     stand.open_account("wallet", std::to_string(221'770'000'000 + i), "XOF");
     stand.open_account("wallet", std::to_string(221'780'000'000 + i), "XOF");
   }
+}
+
+RequestText transfer_request(Stand& stand) {
+  return {
+      stand.server().api_key(), "/api/v1/transfers",
+      R"({"sender_msisdn":"+221770000###","receiver_msisdn":"+221780000###","amount":"1###","currency":"XOF"})"};
+}
+
+std::vector<Result> transfers(Lab& lab) {
+  Stand stand(lab, "transfers");
+  open_transfer_wallets(stand);
   const auto load = stand.load(stand.best_connections(), lab.options.seconds);
   auto orders = stand.orders();
-  RequestText transfer(
-      stand.server().api_key(), "/api/v1/transfers",
-      R"({"sender_msisdn":"+221770000###","receiver_msisdn":"+221780000###","amount":"1###","currency":"XOF"})");
+  auto transfer = transfer_request(stand);
   const auto rounds = lab.rounds([&] {
     const auto reference = stand.drive(load, orders), ours = stand.drive(load, orders, transfer);
     return Round{
