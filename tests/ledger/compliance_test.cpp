@@ -268,8 +268,7 @@ BOOST_AUTO_TEST_CASE(one_person_ends_no_hit_by_another_name_or_birth_date) {
 
 BOOST_AUTO_TEST_CASE(a_list_that_was_changed_in_the_database_stops_the_start) {
   list("Awa Talmoudi");
-  auto snapshot =
-      tests::make_memory_ledger_store({.books = std::make_shared<tests::MemoryBooks>(disk)})->take_over();
+  auto snapshot = make_memory_ledger_store({.books = std::make_shared<MemoryBooks>(disk)})->take_over();
   snapshot.list_contents.begin()->second.clear();
   BOOST_CHECK_THROW(LedgerBook(std::move(snapshot), settings), std::exception);
 }
