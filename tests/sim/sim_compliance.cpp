@@ -32,15 +32,32 @@ SimCompliance::SimCompliance(VirtualActors& world, SimProcess& process, MemoryBo
                    .name = "shop",
                    .value = value_of(Freeze{.account = shop, .both_ways = world.chance().per_mille(500)})});
   some_time(listing("own", {{"1", payee.text()}}));
-  cancel_what_waits();
+  decide_what_waits();
 }
 
-void SimCompliance::cancel_what_waits() {
-  for (const auto& [id, row] : books_.settlements)
-    if (const Settlement& s = row.settlement;
-        process_.runs() && (s.waiting == Waiting::compliance || s.waiting == Waiting::window))
+void SimCompliance::decide_what_waits() {
+  world_.after(std::chrono::seconds(30), [this] { decide_what_waits(); });
+  if (!process_.runs()) return;
+  for (const auto& [id, action] : books_.actions) {
+    if (action.state != ActionState::pending) continue;
+    ApproveAction yes{.caller = "second"};
+    yes.settlement = action.settlement;
+    yes.digest = action.digest;
+    caf::anon_send(process_.intake(), yes);
+    return;
+  }
+  for (const auto& [id, row] : books_.settlements) {
+    const Settlement& s = row.settlement;
+    // Money that goes back cannot be cancelled, so two people release it.
+    if (s.waiting == Waiting::compliance && reverses(s.order))
+      caf::anon_send(process_.ledger(), ProposeAction{.caller = "officer",
+                                                      .kind = ActionKind::decide,
+                                                      .settlement = id,
+                                                      .verdict = "release",
+                                                      .reason = "it goes back"});
+    else if (s.waiting == Waiting::compliance || s.waiting == Waiting::window)
       caf::anon_send(process_.intake(), CancelSettlement{"officer", id, "not to be paid"});
-  world_.after(std::chrono::seconds(30), [this] { cancel_what_waits(); });
+  }
 }
 
 std::string SimCompliance::wrong_in(const LedgerBatch& batch) const {

@@ -18,7 +18,7 @@ class SimCompliance {
   std::string wrong_at_the_end() const;
 
  private:
-  void cancel_what_waits();
+  void decide_what_waits();
 
   VirtualActors& world_;
   SimProcess& process_;
