@@ -74,9 +74,13 @@ test("an officer records a customer and freezes it, and two people lift the free
 });
 
 test("the person who approves a payroll reads whose wallets belong to somebody else, here, at MTN and over Mojaloop", async () => {
-  await post("connectors", { name: "scheme", type: "mojaloop_sdk", settings: { url: `${door.endpoint().sandbox}/sdk`, banks: ["MOJA-CI"] } });
-await approveRecord();
-const rows = [
+  await post("connectors", {
+    name: "scheme",
+    type: "mojaloop_sdk",
+    settings: { url: `${door.endpoint().sandbox}/sdk`, banks: ["MOJA-CI"] },
+  });
+  await approveRecord();
+  const rows = [
     "+221775550102,Moussa Fall",
     "+2250555501777,Aly Koné",
     "+2250555502777,Awa Sy",
@@ -87,8 +91,11 @@ const rows = [
   const job = await (
     await fetch(`${door.url}/api/v1/bulk?account=${shop}`, { method: "POST", headers: { "X-API-Key": door.first }, body })
   ).json();
-  assert.ok(job.totals.some(({ operator }) => operator === "MOJA-CI"), JSON.stringify(job));
-assert.deepEqual([job.names.same, job.names.other, job.names.unchecked], [1, 3, 1]);
+  assert.ok(
+    job.operators.some(({ operator }) => operator === "MOJA-CI"),
+    JSON.stringify(job),
+  );
+  assert.deepEqual([job.names.same, job.names.other, job.names.unchecked], [1, 3, 1]);
   await visit(`files/${job.id}`);
   await press(/^Pay /);
   await page.locator("dialog[open]").getByText("3 wallets belong to somebody else: rows 2, 4, 5.").waitFor();
