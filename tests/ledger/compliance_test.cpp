@@ -270,7 +270,8 @@ BOOST_AUTO_TEST_CASE(a_list_that_was_changed_in_the_database_stops_the_start) {
   list("Awa Talmoudi");
   auto snapshot = make_memory_ledger_store({.books = std::make_shared<MemoryBooks>(disk)})->take_over();
   snapshot.list_contents.begin()->second.clear();
-  BOOST_CHECK_THROW(LedgerBook(std::move(snapshot), settings), std::exception);
+  const auto start = [&] { return LedgerBook(std::move(snapshot), settings); };
+  BOOST_CHECK_THROW(start(), std::exception);
 }
 
 BOOST_AUTO_TEST_CASE(a_customer_is_made_anonymous_only_after_the_retention) {
