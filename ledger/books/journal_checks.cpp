@@ -168,7 +168,8 @@ std::optional<Refusal> JournalOperations::check_payment(const JournalEntry& entr
     return Refusal{Errc::illegal_transition, input::payment, say_books("payment_not_by_entry", s.id.text()),
                    say_books("refund_or_cancel")};
   if (entry.item) return std::nullopt;
-  const auto [credit, debit] = std::ranges::minmax(entry.lines, {}, &Line::amount);
+  const auto sides = std::ranges::minmax(entry.lines, {}, &Line::amount);
+  const Line &credit = sides.min, &debit = sides.max;
   const bool from_bank = debit.account == s.credit_account;
   if (entry.lines.size() != 2 || credit.account != s.debit_account ||
       (!from_bank && debit.kind != AccountKind::cost))
