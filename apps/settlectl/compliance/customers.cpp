@@ -7,6 +7,7 @@
 #include "text/encoding/hex.hpp"
 
 #include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
 
 namespace settled::ctl {
 namespace {

@@ -12,6 +12,7 @@
 #include "text/words.hpp"
 
 #include <CLI/CLI.hpp>
+#include <nlohmann/json.hpp>
 
 namespace settled::ctl {
 namespace {
