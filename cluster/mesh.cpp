@@ -47,12 +47,8 @@ class Mesh::Broker {
   void stop() {
     post([this] {
       roster_ = {};
-      while (!links_.empty()) drop(links_.begin()->first);
-      // The multiplexer must first write their last bytes.
-      post_after(100ms, [this] {
-        forwarder_.turn_away(Forwarder::Time::max());
-        self_->quit();
-      });
+      // In the multiplexer's next turn, because a link may have opened in this one (see `open`).
+      self_->backend().post([this] { post([this] { close_and_quit(); }); });
     });
   }
 
@@ -106,6 +102,15 @@ class Mesh::Broker {
     clock.schedule_message(
         clock.now() + pause, caf::actor_cast<caf::strong_actor_ptr>(handle_),
         caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, MeshWork{std::move(work)}));
+  }
+
+  void close_and_quit() {
+    while (!links_.empty()) drop(links_.begin()->first);
+    // The multiplexer must first write their last bytes.
+    post_after(100ms, [this] {
+      forwarder_.turn_away(Forwarder::Time::max());
+      self_->quit();
+    });
   }
 
   void aside(const std::function<void()>& work) {
