@@ -9,7 +9,7 @@
 
 namespace settled {
 
-inline constexpr std::size_t customer_wallets_max = 100;
+inline constexpr std::size_t customer_wallets_max = 100, former_names_max = 20;
 
 struct Customer {
   CustomerId id;
@@ -18,7 +18,8 @@ struct Customer {
   std::optional<Date> born = {};
   std::int16_t tier = 0;  // each of its wallets has it
   std::vector<AccountId> wallets = {};
-  Micros changed_at = 0;  // also when a wallet was closed
+  Micros changed_at = 0;                       // also when a wallet was closed
+  std::vector<std::string> former_names = {};  // they are screened too
 
   bool is_anonymous() const { return reference.empty(); }
   bool operator==(const Customer&) const = default;

@@ -90,8 +90,12 @@ void Screener::add_names(const PaymentSide& side, std::vector<ScreenedName>& nam
   const std::string party = side.party(), bank(short_bic(side.bank));
   const auto born = side.customer ? side.customer->born : std::nullopt;
   add_once(names, {side.name, party, born});
-  if (side.customer) add_once(names, {side.customer->name, party, born});
-  add_once(names, {side.phone ? party : side.number, party, {}, true});
+  if (side.customer) {
+    add_once(names, {side.customer->name, party, born});
+    for (const auto& former : side.customer->former_names) add_once(names, {former, party, born});
+  }
+  if (side.phone) add_once(names, {party, party, {}, true});
+  add_once(names, {side.number, party, {}, true});
   add_once(names, {side.bank, bank, {}, true});
   for (const std::string& bic : {side.bank, other_spelling(side.bank)})
     if (const auto known = rules_.banks.find(bic); known != rules_.banks.end())

@@ -23,6 +23,9 @@ class Screener {
         participants_(participants),
         customers_(customers) {}
 
+  Screener with_lists(const ScreeningLists& other) const {
+    return {other, core_, records_, rules_, participants_, customers_};
+  }
   bool has_lists() const { return !lists_.empty(); }
   /// Why compliance must review it: the order's texts or its parties are listed. Empty: it need not. Hits
   /// that stand in a text of `approved` are left out.

@@ -37,6 +37,12 @@ void ComplianceOperations::read_records() {
   lists_.loaded.clear();
   for (const Record* list : records.in_force(screening_list_type.name, at_any_time))
     lists_.loaded[list->name] = contents_.at(list_version_from(*list).content);
+  ScreeningLists proposed;
+  proposed.near = lists_.near;
+  for (const auto name : records.names(screening_list_type.name))
+    if (const Record* list = records.proposed(screening_list_type.name, name); list && !list->removed())
+      proposed.loaded[list->name] = contents_.at(list_version_from(*list).content);
+  customers_.know_proposed(std::move(proposed));
   book_.read_freezes(records);
   ++revision_;
 }

@@ -55,6 +55,11 @@ Result<Customer> CustomerOperations::with_details(const ChangeCustomer& request)
   Customer after = known ? *known : Customer{{settings_.ids()}};
   if (!request.reference.empty()) after.reference = request.reference;
   if (!request.name.empty()) after.name = request.name;
+  if (known) after.former_names.push_back(known->name);
+  std::erase(after.former_names, after.name);
+  if (after.former_names.size() > former_names_max)
+    return Refusal{Errc::invalid_value, "/name", say_compliance("many_former_names", former_names_max),
+                   say_compliance("a_former_name")};
   after.born = request.born.value_or(after.born);
   // A new customer has the tier that its first wallet has already.
   if (const auto& wallets = request.terms.add_wallets; !known && !wallets.empty())
@@ -106,14 +111,22 @@ Result<Customer> CustomerOperations::with_terms(Customer customer, const Custome
 }
 
 std::optional<Refusal> CustomerOperations::would_end_a_hit(const Customer& after) const {
+  if (auto refusal = would_end_a_hit(after, screener_)) return refusal;
+  auto refusal = proposed_.empty() ? std::nullopt : would_end_a_hit(after, screener_.with_lists(proposed_));
+  if (refusal) return Refusal{refusal->code, "", refusal->detail, say_compliance("decide_list_first")};
+  return std::nullopt;
+}
+
+std::optional<Refusal> CustomerOperations::would_end_a_hit(const Customer& after,
+                                                           const Screener& screener) const {
   auto wallets = after.wallets;
   if (const Customer* before = customers_.find(after.id))
     wallets.insert(wallets.end(), before->wallets.begin(), before->wallets.end());
   for (const AccountId id : wallets) {
     const AccountRow& wallet = core_.accounts().at(id);
-    const auto stay = screener_.hits_of(
-        screener_.names_of(wallet, std::ranges::count(after.wallets, id) > 0 ? &after : nullptr));
-    for (const PartyHit& one : screener_.hits_of(screener_.names_of(wallet, customers_.of_wallet(id))))
+    const auto stay = screener.hits_of(
+        screener.names_of(wallet, std::ranges::count(after.wallets, id) > 0 ? &after : nullptr));
+    for (const PartyHit& one : screener.hits_of(screener.names_of(wallet, customers_.of_wallet(id))))
       if (one.holds() && std::ranges::none_of(stay, [&](const PartyHit& other) {
             return other.holds() && other.hit.entry == one.hit.entry;
           }))

@@ -22,6 +22,8 @@ class CustomerOperations {
   CustomersFound change(const ChangeCustomer& request, LedgerBatch& batch);
   RecordsFound approve_terms(const DecideRecord& request, const Record& proposal, LedgerBatch& batch);
 
+  /// The versions of lists that wait for a second person.
+  void know_proposed(ScreeningLists lists) { proposed_ = std::move(lists); }
   /// Reports a wallet that is listed.
   void screen_wallet(AccountId wallet, LedgerBatch& batch);
   /// A wallet is closed, or opened again.
@@ -34,8 +36,9 @@ class CustomerOperations {
   Result<Customer> with_details(const ChangeCustomer& request) const;
   Result<Customer> with_terms(Customer customer, const CustomerTerms& terms) const;
   std::optional<Refusal> cannot_be_anonymous(const Customer& customer) const;
-  /// Another name or birth date must not do what takes two people.
+  /// Another birth date, or the removal of a wallet, must not do what takes two people.
   std::optional<Refusal> would_end_a_hit(const Customer& after) const;
+  std::optional<Refusal> would_end_a_hit(const Customer& after, const Screener& screener) const;
   /// Takes out of `terms` what needs a second person, and returns it.
   CustomerTerms hold_back(CustomerTerms& terms, const Customer& customer) const;
   void record(Customer after, LedgerBatch& batch);
@@ -47,6 +50,7 @@ class CustomerOperations {
   const Screener& screener_;
   const FundsCheck& funds_;
   std::vector<AccountId> renamed_;
+  ScreeningLists proposed_;
 };
 
 Refusal no_such_customer(CustomerId id, std::string field);

@@ -9,12 +9,13 @@ create table screening_contents (
 create trigger append_only before update or delete on screening_contents for each row execute function refuse_change();
 
 create table customers (
-  id         uuid primary key,
-  reference  text unique,  -- null: it was made anonymous
-  name       text not null,
-  birth_date date,
-  tier       smallint not null check (tier between 0 and 9),
-  changed_at timestamptz not null
+  id           uuid primary key,
+  reference    text unique,  -- null: it was made anonymous
+  name         text not null,
+  birth_date   date,
+  tier         smallint not null check (tier between 0 and 9),
+  changed_at   timestamptz not null,
+  former_names json not null
 );
 create table customer_wallets (
   account_id  uuid primary key,

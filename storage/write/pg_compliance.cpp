@@ -3,17 +3,28 @@
 #include "domain/compliance/compliance_records.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_parameters.hpp"
+#include "text/json/json_text.hpp"
+#include "text/json/json_value.hpp"
 
 namespace settled {
 namespace {
+std::vector<std::string> former_names_from(const std::string& json) {
+  std::vector<std::string> all;
+  for (auto list = json_value_from(json); JsonValue & name : list.value().below)
+    all.push_back(std::move(name.text));
+  return all;
+}
+
 void write_customer(pqxx::transaction_base& tx, const Customer& customer) {
   const auto id = to_string(customer.id.uuid);
-  tx.exec_params0(
-      "insert into customers values ($1, nullif($2, ''), $3, nullif($4, '')::date, $5, " + time_param(6) +
-          ") on conflict (id) do update set reference = excluded.reference, name = excluded.name, birth_date "
-          "= excluded.birth_date, tier = excluded.tier, changed_at = excluded.changed_at",
-      id, customer.reference, customer.name, customer.born ? to_string(*customer.born) : "", customer.tier,
-      customer.changed_at);
+  tx.exec_params0("insert into customers values ($1, nullif($2, ''), $3, nullif($4, '')::date, $5, " +
+                      time_param(6) +
+                      ", $7) on conflict (id) do update set reference = excluded.reference, name = "
+                      "excluded.name, birth_date "
+                      "= excluded.birth_date, tier = excluded.tier, changed_at = excluded.changed_at, "
+                      "former_names = excluded.former_names",
+                  id, customer.reference, customer.name, customer.born ? to_string(*customer.born) : "",
+                  customer.tier, customer.changed_at, json_strings(customer.former_names));
   PgArray ids(PgArray::Of::uuid);
   for (const AccountId wallet : customer.wallets) ids.uuid(wallet.uuid);
   const pqxx::binarystring wallets(ids.bytes());
@@ -44,7 +55,8 @@ void read_compliance(pqxx::transaction_base& tx, pg_conn* session, LedgerSnapsho
            });
   auto& customers = snapshot.customers;
   copy_out(session,
-           "select id, reference, name, birth_date, tier, changed_at, account_id from customers left join "
+           "select id, reference, name, birth_date, tier, changed_at, account_id, former_names from "
+           "customers left join "
            "customer_wallets on customer_id = id order by id, account_id",
            [&](std::span<const PgText> row) {
              if (const CustomerId id{uuid(row[0])}; customers.empty() || customers.back().id != id)
@@ -54,7 +66,8 @@ void read_compliance(pqxx::transaction_base& tx, pg_conn* session, LedgerSnapsho
                                     date_from(text(row[3])),
                                     static_cast<std::int16_t>(number(row[4])),
                                     {},
-                                    micros_from(text(row[5]))});
+                                    micros_from(text(row[5])),
+                                    former_names_from(text(row[7]))});
              if (row[6]) customers.back().wallets.push_back({uuid(row[6])});
            });
 }

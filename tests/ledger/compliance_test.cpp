@@ -259,9 +259,16 @@ BOOST_AUTO_TEST_CASE(an_open_payment_counts_for_the_day_on_which_it_is_made) {
   BOOST_TEST(goes(order(Flow::transfer, 100, false)));
 }
 
-BOOST_AUTO_TEST_CASE(one_person_ends_no_hit_by_another_name_or_birth_date) {
+BOOST_AUTO_TEST_CASE(a_former_name_holds_when_it_is_listed_later) {
+  BOOST_TEST(change({.id = awa, .name = "Awa Diop"}).customers.at(0).customer.name == "Awa Diop");
   list("Awa Talmoudi");
-  BOOST_TEST(to_string(change({.id = awa, .name = "Awa Diop"}).refusal.code) == "blocked_party");
+  BOOST_TEST(to_string(taken(order(Flow::transfer, 1))->waiting) == "compliance");
+}
+
+BOOST_AUTO_TEST_CASE(one_person_ends_no_hit_by_a_change_of_the_customer) {
+  list("Awa Talmoudi");
+  change({.id = awa, .name = "Awa Diop"});
+  BOOST_TEST(to_string(taken(order(Flow::transfer, 1))->waiting) == "compliance");
   BOOST_TEST(to_string(change({.id = awa, .terms = {.remove_wallets = {first}}}).refusal.code) ==
              "blocked_party");
 }

@@ -32,6 +32,8 @@ int print_customer(const Context& context, const json& customer) {
   if (context.json) return exit_ok;
   print_line(say_compliance("ctl_customer_wallets",
                             CLI::detail::join(customer.at("wallets").get<std::vector<std::string>>(), " ")));
+  for (const json& name : customer.at("former_names"))
+    print_line(say_compliance("ctl_former_name", name.get<std::string>()));
   for (const json& one : customer.at("ceilings")) {
     const auto used = [&](const char* name, const char* most) {
       return figure(one, name) + (one.at(most).is_null() ? "" : " / " + figure(one, most));

@@ -49,6 +49,7 @@ export const complianceTexts = {
     "Say what shows that this is another party. A payment that is held already needs its own release.",
     "Dites ce qui montre qu'il s'agit d'un autre. Un paiement déjà retenu doit être libéré séparément.",
   ],
+  former_names: ["Former names", "Anciens noms"],
   birth_date: ["Birth date", "Date de naissance"],
   freeze_it: ["Freeze", "Geler"],
   is_frozen: ["Frozen", "Gelé"],

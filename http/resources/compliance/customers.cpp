@@ -29,6 +29,7 @@ void customer_shape(Shape out, const CustomerView& view) {
   out.text("id", customer.id.text());
   out.text_or_null("reference", customer.reference, {"Null: it was made anonymous."});
   out.text_or_null("name", customer.name);
+  out.texts("former_names", customer.former_names, {"They are screened too."});
   out.text_or_null("birth_date", customer.born ? to_string(*customer.born) : "");
   out.number("tier", customer.tier);
   out.texts("wallets", customer.wallets);

@@ -100,6 +100,7 @@ class Compliance(Case):
     def test_an_anonymous_customer_leaves_no_name_and_frees_its_number(self):
         wallet = self.house.wallet(name="Binta Oubliee")
         customer = self.officer.post("customers", reference="K-2", name="Binta Oubliee", wallets=[wallet["id"]]).ok(201)["id"]
+        self.officer.call("PATCH", "customers/" + customer, {"name": "Bintou Oubliee"}).ok()
         self.awa.call("PATCH", "accounts/" + wallet["id"], {"status": "closed"}).ok()
         self.assertIn("must be kept until", self.officer.ctl("customer", "set", customer, "--anonymous", code=None))
         subprocess.run(["psql", self.house.endpoint["database_url"], "-qc", "update customers set changed_at = now() - interval '11 years'"], check=True)
@@ -123,6 +124,17 @@ class Compliance(Case):
         wallets = [self.house.wallet(name="Oleg Brashnikow")["id"]]
         customer = self.officer.post("customers", reference="K-3", name="Oleg Brashnikow", wallets=wallets).ok(201)["id"]
         self.refused(self.officer.call("PATCH", "customers/" + customer, {"birth_date": "1990-01-01", "remove_wallets": wallets}), 422, "end a hit")
+
+    def test_no_correction_gets_ahead_of_a_list_that_waits(self):
+        wallet = self.house.wallet()
+        path = "customers/" + self.officer.post("customers", reference="K-5", name='Pavel "Drozdenkow"', wallets=[wallet["id"]]).ok(201)["id"]
+        self.load("e", "Pavel Drozdenkov,1960").ok(202)
+        self.refused(self.officer.call("PATCH", path, {"birth_date": "1990-01-01"}), 422, "end a hit")
+        self.officer.call("PATCH", path, {"name": "Paul Diop"}).ok(200)
+        self.kofi.approve("screening_list/e").ok()
+        self.restart()
+        self.assertEqual(self.officer.get(path)["former_names"], ['Pavel "Drozdenkow"'])
+        self.pay(wallet).ok(202)
 
     def test_the_lines_of_an_entry_count_together_against_a_frozen_sum(self):
         wallets = [self.house.wallet(1000)["id"] for _ in range(2)]

@@ -210,6 +210,13 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
     {"col_frozen_way", "direction", "sens"},
     {"col_own_file", "reference", "référence"},
     {"col_customer_tier", "tier", "palier"},
+    {"many_former_names", "This customer has {count} former names already.",
+     "Ce client a déjà {count} anciens noms."},
+    {"a_former_name", "one of its former names, or a new customer",
+     "un de ses anciens noms, ou un nouveau client"},
+    {"ctl_former_name", "Former name: {name}", "Ancien nom : {name}"},
+    {"decide_list_first", "the same request, after a second person has decided on the list that waits",
+     "la même demande, après qu'une seconde personne a statué sur la liste en attente"},
 });
 inline constexpr Says<compliance_catalogue> say_compliance;
 

@@ -62,7 +62,8 @@ function OneCustomer({ id }: { id: string }) {
           <Facts
             rows={[
               [t("f_reference"), customer.reference ?? "–"],
-              [t("birth_date"), customer.birth_date ?? "–"],
+              [t("former_names"), customer.former_names.join(" · ") || "–"],
+[t("birth_date"), customer.birth_date ?? "–"],
               [t("f_tier"), String(customer.tier)],
               [
                 t("customer_wallets"),
