@@ -144,6 +144,12 @@ Freeze freeze_from(const Record& record) {
           currency ? *positive_amount(text_of(value, "amount"), *currency) : Money{}};
 }
 
+const Record* freeze_of_all(const Records& records) {
+  for (const Record* one : records.in_force(freeze_type.name, at_any_time))
+    if (freeze_from(*one).is_of_all()) return one;
+  return nullptr;
+}
+
 std::string value_of(const CustomerTerms& terms) {
   JsonObject json;
   if (terms.tier) json.number("tier", *terms.tier);
@@ -177,6 +183,7 @@ InWords compliance_in_words(const Record& proposal, const Records& records, cons
   }
   const Record& frozen = records.history(proposal.kind, proposal.name).front();
   const Freeze freeze = freeze_from(frozen);
+  if (freeze.is_of_all()) return {{say_compliance("words_lift_all")}};
   return {{say_compliance("words_lift",
                           freeze.account ? account_in_words(freeze.account, account_of)
                                          : verbatim(name_of(freeze.customer)),

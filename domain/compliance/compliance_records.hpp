@@ -37,9 +37,14 @@ struct Freeze {
   CustomerId customer;  // in place of the account
   bool both_ways = false;
   Money sum = {};  // 0: all of it
+
+  /// After a restore, which may have lost any freeze or list.
+  bool is_of_all() const { return !account && !customer; }
 };
 std::string value_of(const Freeze& freeze);
 Freeze freeze_from(const Record& record);
+/// Null if none is in force.
+const Record* freeze_of_all(const Records& records);
 
 std::string value_of(const CustomerTerms& terms);
 CustomerTerms customer_terms_from(const Record& record);

@@ -187,8 +187,9 @@ std::optional<Refusal> ComplianceOperations::cannot_freeze(const Freeze& freeze)
 RecordsFound ComplianceOperations::change_record(const ChangeRecord& request, LedgerBatch& batch) {
   ensure(request.kind == freeze_type.name || request.value.empty(),
          "lists, namesakes and terms have operations of their own");
-  if (auto refusal =
-          request.value.empty() ? std::nullopt : cannot_freeze(freeze_from({.value = request.value})))
+  if (auto refusal = request.value.empty() || request.caller.client == runtime_client
+                         ? std::nullopt
+                         : cannot_freeze(freeze_from({.value = request.value})))
     return {{}, {std::move(*refusal)}};
   return following([&] { return records_.change(request, settings_.clock(), core_, batch); }, batch);
 }

@@ -4,6 +4,12 @@
 #include "text/catalogue/house/compliance.hpp"
 
 namespace settled {
+Refusal account_is_unavailable(bool pays) {
+  return {Errc::account_unavailable, "",
+          pays ? say_compliance("cannot_pay_now") : say_compliance("cannot_receive_now"),
+          say_compliance("ask_the_house")};
+}
+
 CustomerBook::CustomerBook(const AccountTable& accounts, std::vector<Customer> customers)
     : accounts_(accounts) {
   for (Customer& one : customers) keep(std::move(one));
@@ -70,22 +76,31 @@ bool CustomerBook::forbids(const Uuid& subject, std::span<const AccountId> accou
   return to_keep + (is_held ? 0 : posting.amount) > 0;
 }
 
-std::optional<Refusal> CustomerBook::frozen(const Posting& posting, bool is_held) const {
+std::optional<Refusal> CustomerBook::frozen_by_name(const Posting& posting, bool is_held) const {
   if (freezes_.empty() || posting.amount == 0 || !accounts_.find(posting.account)) return std::nullopt;
   const Customer* customer = of_wallet(posting.account);
   if (!forbids(posting.account.uuid, {&posting.account, 1}, posting, is_held) &&
       !(customer && forbids(customer->id.uuid, customer->wallets, posting, is_held)))
     return std::nullopt;
-  return Refusal{Errc::account_unavailable, "",
-                 posting.amount > 0 ? say_compliance("cannot_pay_now") : say_compliance("cannot_receive_now"),
-                 say_compliance("ask_the_house")};
+  return account_is_unavailable(posting.amount > 0);
+}
+
+std::optional<Refusal> CustomerBook::frozen(const Posting& posting) const {
+  if (posting.amount > 0 && freezes_.contains(Uuid{}))
+    if (const AccountRow* account = accounts_.find(posting.account); account && of_a_customer(account->kind))
+      return account_is_unavailable(true);
+  return frozen_by_name(posting, false);
 }
 
 std::optional<Refusal> CustomerBook::frozen(const Settlement& s) const {
   if (freezes_.empty()) return std::nullopt;
+  // The freeze of all stops the sends. An order for a bank is still taken, to ask whether it was paid.
+  const AccountRow* credited = accounts_.find(s.credit_account);
+  const bool is_held = !holds_nothing(s.status),
+             is_sent = is_held || (credited && debit_normal(credited->kind));
   for (const Posting& posting : postings(s))
     if (posting.amount > 0 || !gives_back(s.order))
-      if (auto refusal = frozen(posting, !holds_nothing(s.status))) return refusal;
+      if (auto refusal = is_sent ? frozen_by_name(posting, is_held) : frozen(posting)) return refusal;
   return std::nullopt;
 }
 

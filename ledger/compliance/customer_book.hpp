@@ -32,12 +32,14 @@ class CustomerBook {
   bool has_freezes() const { return !freezes_.empty(); }
   /// It, or one of its wallets.
   bool is_frozen(const Customer& customer) const;
-  /// Why a freeze forbids this entry. `is_held`: the money of a debit is among the account's holds.
-  std::optional<Refusal> frozen(const Posting& posting, bool is_held = false) const;
+  /// Why a freeze forbids this entry.
+  std::optional<Refusal> frozen(const Posting& posting) const;
   /// The same for all entries of a payment. A refund may still reach its account.
   std::optional<Refusal> frozen(const Settlement& s) const;
 
  private:
+  /// Leaves out the freeze of all. `is_held`: the money of a debit is among the account's holds.
+  std::optional<Refusal> frozen_by_name(const Posting& posting, bool is_held) const;
   bool forbids(const Uuid& subject, std::span<const AccountId> accounts, const Posting& posting,
                bool is_held) const;
 
@@ -45,7 +47,10 @@ class CustomerBook {
   std::map<CustomerId, Customer> all_;
   std::unordered_map<AccountId, const Customer*> by_wallet_;
   std::unordered_map<std::string_view, const Customer*> by_reference_;
-  std::multimap<Uuid, Freeze> freezes_;  // by account or customer
+  std::multimap<Uuid, Freeze> freezes_;  // by account or customer; the freeze of all has no id
 };
+
+/// It names no reason, so a merchant may read it.
+Refusal account_is_unavailable(bool pays);
 
 }  // namespace settled

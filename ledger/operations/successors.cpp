@@ -95,7 +95,9 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   if (ended->stopped != Stop::no && !reverses(s.order)) {
     s.stopped = ended->stopped;
     batch.stopped.push_back({s.id, s.stopped});
-    refusal = refusal_of(s.stopped);
+    // After a restore its bank may have paid it, and must be asked before the money goes back. The stop then
+    // takes the place of the send.
+    if (s.stopped != Stop::compliance || !settings_.quarantined()) refusal = refusal_of(s.stopped);
   }
   if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
   if (!refusal) refusal = closed_while_waiting(core_, s);

@@ -1,7 +1,9 @@
 #include "runtime/guard/books_guard.hpp"
 
+#include "domain/compliance/compliance_records.hpp"
 #include "storage/installation.hpp"
 #include "telemetry/log.hpp"
+#include "text/catalogue/house/compliance.hpp"
 
 namespace settled {
 
@@ -22,6 +24,28 @@ void BooksGuard::took_over(const LedgerSnapshot& books) {
   if (older.empty()) return;
   lose(older);
   throw Fenced(older);
+}
+
+void BooksGuard::saw(const Records& records) {
+  const Record* freeze = freeze_of_all(records);
+  frozen_.set(freeze ? freeze->reason : "");
+  records_seen_->saw(records);
+}
+
+std::optional<ChangeRecord> BooksGuard::freeze_after_restore(const Records& records) const {
+  // A new data folder does not know what was lost.
+  const auto may_lack = [&](const RecordType& type) {
+    return records_seen_->has_lost(type.name) || (quarantined() && !records.names(type.name).empty());
+  };
+  const auto name = "frz_restore_" + std::to_string(era_);
+  if (!(may_lack(freeze_type) || may_lack(screening_list_type)) ||
+      !records.history(freeze_type.name, name).empty())
+    return std::nullopt;
+  return ChangeRecord{.caller = std::string(runtime_client),
+                      .kind = std::string(freeze_type.name),
+                      .name = name,
+                      .value = value_of(Freeze{}),
+                      .reason = say_compliance("all_are_frozen", name).in(Lang::en)};
 }
 
 void BooksGuard::lose(const std::string& why) {
@@ -55,7 +79,7 @@ void BooksGuard::unchecked(const std::string& why) {
 }
 
 std::string BooksGuard::sends_stopped() const {
-  for (const auto& why : {lost_.get(), why_quarantined(), wrong_.get(), unchecked_.get()})
+  for (const auto& why : {lost_.get(), why_quarantined(), wrong_.get(), unchecked_.get(), frozen_.get()})
     if (!why.empty()) return why;
   return {};
 }

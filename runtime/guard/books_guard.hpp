@@ -5,6 +5,7 @@
 #include "domain/clock.hpp"
 #include "ledger/commit/ledger_store.hpp"
 #include "messages/operating.hpp"
+#include "messages/records.hpp"
 #include "runtime/guard/books_seen.hpp"
 
 #include <atomic>
@@ -38,7 +39,9 @@ class BooksGuard {
   /// Call after each of our commits, with its last event.
   void saw(const SeenEvent& event) { seen_.saw({event.number, event.hash, era_}); }
   /// Call with the records of the ledger: after each takeover, and after each change.
-  void saw(const Records& records) { records_seen_->saw(records); }
+  void saw(const Records& records);
+  /// The freeze of all accounts that a restore calls for. There is one for each quarantine.
+  std::optional<ChangeRecord> freeze_after_restore(const Records& records) const;
   /// REQUIRES: `look_for_older_books` has run.
   const RecordsSeen& records_seen() const { return *records_seen_; }
   /// Stops all sends and all restarts of actors, and calls `on_lost`.
@@ -72,6 +75,7 @@ class BooksGuard {
   SharedText unchecked_;    // why it cannot be checked; empty: it can
   SharedText first_check_;  // why nothing is sent before the first check; empty: the check is over
   SharedText quarantine_;   // the reason; empty: there is no quarantine
+  SharedText frozen_;       // why all accounts are frozen; empty: they are not
   SharedText lost_;         // why the ledger is not ours any more; empty: it is
 };
 

@@ -21,6 +21,14 @@ namespace settled {
 namespace {
 using namespace std::chrono_literals;
 
+bool has_recorded(caf::actor_system& actors, const LedgerActor& ledger, const ChangeRecord& change) {
+  bool done = false;
+  caf::scoped_actor self{actors};
+  self->request(ledger, 60s, change)
+      .receive([&](const RecordsFound& found) { done = found.refusals.empty(); }, [](const caf::error&) {});
+  return done;
+}
+
 /// A restored backup brings back the keys and identities that were revoked after it. They end again before
 /// the port opens.
 void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const RecordType& type,
@@ -30,12 +38,7 @@ void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const Re
                                 .name = name,
                                 .value = "",
                                 .reason = "restored backup: it was revoked before"};
-  bool revoked = false;
-  caf::scoped_actor self{actors};
-  self->request(ledger, 60s, revocation)
-      .receive([&](const RecordsFound& found) { revoked = found.refusals.empty(); },
-               [](const caf::error&) {});
-  if (!revoked)
+  if (!has_recorded(actors, ledger, revocation))
     throw StartFailure(EX_UNAVAILABLE, "the " + revocation.kind + ' ' + name +
                                            " was revoked after this backup, and cannot be revoked again.");
 }
@@ -179,6 +182,9 @@ void wait_for_the_books(PartContext& context) {
     revoke_again(context.supervision.system(), context.actors.ledger, key_type, key);
   for (const auto& name : context.books.records_seen().identities_that_came_back(*context.records.get()))
     revoke_again(context.supervision.system(), context.actors.ledger, identity_type, name);
+  if (const auto freeze = context.books.freeze_after_restore(*context.records.get());
+      freeze && !has_recorded(context.supervision.system(), context.actors.ledger, *freeze))
+    throw StartFailure(EX_UNAVAILABLE, "the accounts cannot be frozen after this restore.");
   note_environment(context.database_url.text(), to_string(context.config.environment), context.clock());
   note_whether_backups_are_encrypted(context.database_url.text(),
                                      !context.config.storage.encrypt_for.empty());

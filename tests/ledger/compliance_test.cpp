@@ -237,6 +237,17 @@ BOOST_AUTO_TEST_CASE(money_in_transit_goes_back_if_its_payee_is_listed_meanwhile
   BOOST_TEST(to_string(transfer(100)->waiting) == "compliance");
 }
 
+BOOST_AUTO_TEST_CASE(after_a_restore_a_stopped_second_leg_is_asked_about_and_not_sent) {
+  const auto collected = transfer(100);
+  settings.quarantined = [] { return true; };
+  restart();
+  list(kwame.text());
+  const auto leg = ends(collected, true);
+  BOOST_TEST(to_string(leg->status) == "EXECUTING");
+  const auto ended = book.steps.advance({.id = leg->id, .path = {Event::not_sent, Event::send}}, batch);
+  BOOST_TEST(to_string(ended.value().next->order.flow) == "operator_reversal");
+}
+
 BOOST_AUTO_TEST_CASE(the_sums_of_two_freezes_add_up) {
   freeze(Freeze{.account = first, .sum = {2'000, ghs}});
   freeze(Freeze{.customer = awa, .sum = {3'000, ghs}}, "two");

@@ -150,7 +150,10 @@ int print_freezes(const Context& context, const std::vector<json>& all) {
   print_list(context, all, say_ctl("ctl_empty_list"),
              {{"ID", "id"},
               {say_compliance("col_frozen"),
-               [](const json& one) { return text(one, "account") + text(one, "customer"); }},
+               [](const json& one) {
+                 const auto id = text(one, "account") + text(one, "customer");
+                 return id.empty() ? "*" : id;
+               }},
               {say_compliance("col_frozen_way"), "direction"},
               {right(heading("col_amount")),
                [](const json& one) { return one.at("amount").is_null() ? "" : money(one); }},

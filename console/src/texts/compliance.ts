@@ -58,6 +58,7 @@ export const complianceTexts = {
   freeze_way_both: ["Money out and in", "Les sorties et les entrées"],
   freeze_sum_hint: ["Only so much must stay. Empty: all of it.", "Seule cette somme doit rester. Vide : la totalité."],
   freeze_since: ["Since", "Depuis"],
+  freeze_everybody: ["All accounts", "Tous les comptes"],
   freeze_all: ["All", "Tout"],
   freeze_lift: ["Lift", "Lever"],
   freezes_note: [

@@ -15,7 +15,7 @@ namespace {
 void freeze_shape(Shape out, const Record& record, const Records& records) {
   const Freeze freeze = freeze_from(record);
   const bool has_sum = freeze.sum.minor > 0;
-  out.named("Freeze");
+  out.named("Freeze", "Without account and customer: of all accounts, after a restore.");
   out.text("id", record.name);
   out.id_or_null("account", freeze.account);
   out.id_or_null("customer", freeze.customer);
@@ -68,7 +68,7 @@ Task list_freezes(Call& call) {
       [account = id_in_query<AccountId>(call, *query, "account", say_request("account_id")),
        customer = id_in_query<CustomerId>(call, *query, "customer", verbatim("cus_…"))](const Record* one) {
         const Freeze freeze = freeze_from(*one);
-        return (account || customer) &&
+        return (account || customer) && !freeze.is_of_all() &&
                (freeze.account ? freeze.account.uuid != account : freeze.customer.uuid != customer);
       };
   return ask<RecordsFound>(

@@ -1,5 +1,6 @@
 """A compliance officer's day."""
 import json
+import re
 import subprocess
 import unittest
 from pathlib import Path
@@ -112,6 +113,26 @@ class Compliance(Case):
         self.restart()
         self.assertEqual(self.kofi.get("accounts/" + wallet["id"])["status"], "closed")
         self.kofi.ctl("verify")
+
+    def test_no_money_moves_after_a_restore_until_two_people_say_that_nothing_is_missing(self):
+        wallet = self.house.wallet()
+        self.house.stop()
+        subprocess.run(["cp", "-a", self.house.data / "postgres", "backup"], check=True)
+        self.restart()
+        self.officer.post("freezes", account=self.shop.wallet["id"], reason="order 16").ok(201)
+        self.house.stop()
+        (self.house.data / "postgres").rename("lost")
+        Path("backup").rename(self.house.data / "postgres")
+        self.restart()
+        self.refused(self.pay(wallet), 409, "account_unavailable")
+        self.house.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[1])
+        freeze = self.officer.get("freezes")["data"][0]["id"]
+        self.assertIn("compliance lift " + freeze, self.kofi.ctl("status", code=None))
+        self.officer.ctl("compliance", "lift", freeze, "--reason", "all is entered again")
+        self.refused(self.pay(wallet), 409, "account_unavailable")
+        self.kofi.approve("freeze/" + freeze).ok()
+        self.restart()
+        self.pay(wallet).ok(201)
 
     def test_a_sheet_holds_each_form_of_what_it_lists(self):
         rows = ["Surname,Other names", "Zorbatov,Igor", "Karl Vexler alias Ivan Dragov dit Tom Quix,", "SN0100152000048500003035,", "00221770009199,"]

@@ -217,6 +217,16 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
     {"ctl_former_name", "Former name: {name}", "Ancien nom : {name}"},
     {"decide_list_first", "the same request, after a second person has decided on the list that waits",
      "la même demande, après qu'une seconde personne a statué sur la liste en attente"},
+    {"words_lift_all",
+     "Let money move again after the restore. You confirm that each freeze, list, customer and ceiling since "
+     "the backup has been entered again.",
+     "Autoriser de nouveau les mouvements après la restauration. Vous confirmez que chaque gel, liste, "
+     "client et plafond postérieur à la sauvegarde a été ressaisi."},
+    {"all_are_frozen",
+     "The restore may have lost freezes and sanctions lists. Enter them again; then two people run: "
+     "settlectl compliance lift {id}",
+     "La restauration a pu perdre des gels et des listes de sanctions. Ressaisissez-les ; puis deux "
+     "personnes lancent : settlectl compliance lift {id}"},
 });
 inline constexpr Says<compliance_catalogue> say_compliance;
 

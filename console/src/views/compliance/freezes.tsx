@@ -65,7 +65,7 @@ function FreezeGrid({ all }: { all: Freeze[] }) {
         const id = one.account ?? one.customer ?? "";
         return [
           one.id,
-          <Link href={to(one.account ? "accounts" : "customers", id)}>{shortId(id)}</Link>,
+          id ? <Link href={to(one.account ? "accounts" : "customers", id)}>{shortId(id)}</Link> : t("freeze_everybody"),
           t(`freeze_way_${one.direction}`),
           one.amount && one.currency ? <Money amount={one.amount} currency={one.currency} /> : t("freeze_all"),
           one.reason,
