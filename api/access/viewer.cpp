@@ -52,6 +52,7 @@ Settlement for_partner(Settlement s, Lang lang) {
     s.waiting_detail.clear();
     s.phrase.clear();
   }
+  if (s.stopped == Stop::compliance) s.stopped = Stop::no;
   if (!s.opened_note.empty()) s.opened_note = without_detail(s.opened_note);
   return s;
 }

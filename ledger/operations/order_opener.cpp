@@ -104,6 +104,8 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   if (auto refusal = screener_.barred_party(s)) return refusal;
   if (screener_.has_lists()) {
     auto why = screener_.held_because(s, admission.waiting_detail.in(Lang::en));
+    if (gives_back(s.order) && !why.empty() && !caller.participant.empty() && settings_.controls >= 2)
+      return account_is_unavailable(true);
     if (gives_back(s.order) && !why.empty())
       return Refusal{
           Errc::blocked_party, input::subject,

@@ -55,6 +55,15 @@ AdvanceSettlement in_place_of_send(AdvanceSettlement step, Stop why) {
   return step;
 }
 
+/// A merchant reads the code in answers, events and filters, and must not learn of a list or a freeze. The
+/// house has the detail.
+std::string_view code_to_record(const Settlement& s, std::string_view code,
+                                const LedgerBookSettings& settings) {
+  const bool tips_off =
+      settings.controls >= 2 && !s.order.owner.empty() && code == to_string(Errc::blocked_party);
+  return tips_off ? to_string(Errc::risk_refused) : code;
+}
+
 bool possible(Status from, const std::vector<Event>& path) {
   for (const Event event : path) {
     const auto to = next(from, event);
@@ -156,7 +165,7 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
   s.finalized_at = now;
   s.unknown_since = 0;
   wait_no_more(s);
-  s.failure_code = step.failure_code;
+  s.failure_code = code_to_record(s, step.failure_code, settings_);
   s.decline = step.decline;
   set_failure_detail(s, step.failure_detail);
   if (s.status == Status::COMPLETED) {
@@ -229,7 +238,7 @@ void SettlementSteps::walk_on_us(Settlement& s, Micros at) {
 void SettlementSteps::record_failed(Settlement& s, const Refusal& refusal) {
   s.status = Status::FAILED;
   wait_no_more(s);
-  s.failure_code = to_string(refusal.code);
+  s.failure_code = code_to_record(s, to_string(refusal.code), settings_);
   set_failure_detail(s, refusal.detail);
   s.finalized_at = settings_.clock();
 }

@@ -73,6 +73,16 @@ class Compliance(Case):
         self.load("b", "Issa Ouangrawa,1994").ok()
         self.pay(namesake).ok(202)
 
+    def test_a_merchant_cannot_tell_a_confirmed_hit_from_a_fraud_rule(self):
+        self.load("f", "Boris Zlatoustov,").ok(200)
+        payment = self.pay(self.house.wallet(name="Boris Zlatoustov")).ok(202)["id"]
+        action = self.awa.post(f"settlements/{payment}/decide", verdict="reject", reason="he is listed").ok()
+        self.kofi.post(f"actions/{action['id']}/approve", digest=action["digest"]).ok()
+        self.assertIn("he is listed", str(self.kofi.get("transfers/" + payment)))
+        for seen in (self.shop.get("transfers/" + payment), self.shop.get(f"transfers/{payment}/timeline")):
+            self.assertIn("risk_refused", str(seen))
+            self.assertNotRegex(str(seen), "blocked|listed|Zlatoustov")
+
     def test_a_name_that_is_added_to_the_blocked_list_holds_without_a_restart(self):
         Path("blocked.txt").write_text("Viktor Blokhine; sanctions; a list\n")
         eventually(lambda: self.held("Victor Blokhin"))
