@@ -11,9 +11,7 @@
 
 namespace settled {
 namespace {
-bool can_be_stopped(const Settlement& s) {
-  return !holds_nothing(s.status) && !reverses(s.order) && s.stopped == Stop::no;
-}
+bool can_be_stopped(const Settlement& s) { return !holds_nothing(s.status) && s.stopped == Stop::no; }
 }  // namespace
 
 void ComplianceOperations::load(const std::map<std::string, std::string>& contents, std::int64_t epoch) {
@@ -187,10 +185,9 @@ std::optional<Refusal> ComplianceOperations::cannot_freeze(const Freeze& freeze)
 RecordsFound ComplianceOperations::change_record(const ChangeRecord& request, LedgerBatch& batch) {
   ensure(request.kind == freeze_type.name || request.value.empty(),
          "lists, namesakes and terms have operations of their own");
-  if (auto refusal = request.value.empty() || request.caller.client == runtime_client
-                         ? std::nullopt
-                         : cannot_freeze(freeze_from({.value = request.value})))
-    return {{}, {std::move(*refusal)}};
+  if (const Freeze freeze = freeze_from({.value = request.value});
+      !request.value.empty() && !(freeze.is_of_all() && request.caller.client == runtime_client))
+    if (auto refusal = cannot_freeze(freeze)) return {{}, {std::move(*refusal)}};
   return following([&] { return records_.change(request, settings_.clock(), core_, batch); }, batch);
 }
 

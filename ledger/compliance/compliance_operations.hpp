@@ -43,7 +43,7 @@ class ComplianceOperations {
   /// Of the payments that hold money.
   OpenHits open_hits() const;
   /// Stops those that are frozen, or have a hit which they did not have before. One that has left ends as its
-  /// bank says, and nothing follows it but its way back.
+  /// bank says, and nothing follows it but its way back, which two people review.
   void stop_payments(const OpenHits& before, LedgerBatch& batch);
   /// Runs a change of the records, and follows it.
   RecordsFound following(const std::function<RecordsFound()>& change, LedgerBatch& batch);

@@ -99,6 +99,9 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
     // takes the place of the send.
     if (s.stopped != Stop::compliance || !settings_.quarantined()) refusal = refusal_of(s.stopped);
   }
+  // It would go back to a listed party, or come from one. Its turn in the queue puts it in review.
+  if (ended->stopped == Stop::compliance && reverses(s.order) && !screener_.held_because(s).empty())
+    refusal = refusal_of(Stop::compliance);
   if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
   if (!refusal) refusal = closed_while_waiting(core_, s);
   if (!refusal) refusal = screener_.barred_party(s);

@@ -203,6 +203,61 @@ BOOST_AUTO_TEST_CASE(each_flow_of_a_wallet_obeys_each_freeze_list_and_ceiling_ac
   BOOST_TEST(have_refused.size() == std::size_t{Walk::bars});
 }
 
+// Ceilings are those of wallets, and own transfers have no customer.
+BOOST_AUTO_TEST_CASE(each_flow_without_a_wallet_of_ours_stops_for_a_listed_party) {
+  std::set<std::string_view> walked;
+  for (std::uint64_t seed = 0; seed < 64; ++seed) BOOST_TEST_CONTEXT("SEED=" << seed) {
+      tests::Chance chance(seed);
+      WithCustomer house;
+      house.account(AccountKind::nostro, tests::payer, 0);
+      const auto paid = house.ends(house.transfer(400), true);
+      house.ends(paid, true);
+      const auto minor = chance.between(1, 100);
+      const SettlementOrder of_banks{.payer = {.bank = tests::payer},
+                                     .payee = {.bank = tests::payee},
+                                     .amount = {minor, tests::xof},
+                                     .flow = chance.one_of(Flow::between_banks, Flow::bank_collection)},
+          of_operators{.payer = {.phone = ama},
+                       .payee = {.phone = kwame},
+                       .amount = {minor, ghs},
+                       .flow = Flow::operator_collection},
+          refund{.amount = {minor, ghs}, .flow = Flow::refund_collection, .parent = paid->id};
+      const auto order = chance.one_of(of_banks, of_banks, of_operators, refund);
+      const auto send = [&] {
+        return house.send(order, order.parent ? SettlementPtr(house.recorded(paid)) : SettlementPtr());
+      };
+      auto leg = house.taken(send());
+      walked.insert(to_string(leg->order.flow));
+      if (into_transit(order) && chance.per_mille(500)) leg = house.ends(leg, true);
+      walked.insert(to_string(leg->order.flow));
+
+      if (order.flow == Flow::between_banks && chance.per_mille(500))
+        house.freeze(Freeze{.account = house.vostro});
+      else
+        house.list(order.payer.bank.empty() ? chance.one_of(ama, kwame).text()
+                                            : chance.one_of(order.payer.bank, order.payee.bank));
+      BOOST_TEST(!WithCustomer::goes(send()));
+      SettlementPtr next;
+      if (into_transit(leg->order)) {
+        next = house.ends(leg, true);
+      } else {
+        const auto tried =
+            house.book.steps.advance({.id = leg->id, .path = {Event::not_sent, Event::send}}, house.batch)
+                .value();
+        BOOST_TEST(to_string(tried.settlement->status) == "ROLLED_BACK");
+        next = tried.next;
+        house.commit();
+      }
+      if (!into_transit(order)) continue;
+      BOOST_TEST(reverses(next->order));
+      house.now += micros(std::chrono::hours(1));
+      house.release();
+      BOOST_TEST(to_string(house.recorded(next).waiting) == "compliance");
+      walked.insert(to_string(next->order.flow));
+    }
+  BOOST_TEST(walked.size() >= 9U);
+}
+
 BOOST_FIXTURE_TEST_SUITE(of_a_customer_with_two_wallets, WithCustomer)
 
 BOOST_AUTO_TEST_CASE(an_order_between_banks_waits_until_two_people_lift_the_freeze) {
@@ -239,8 +294,7 @@ BOOST_AUTO_TEST_CASE(money_in_transit_goes_back_if_its_payee_is_listed_meanwhile
 
 BOOST_AUTO_TEST_CASE(after_a_restore_a_stopped_second_leg_is_asked_about_and_not_sent) {
   const auto collected = transfer(100);
-  settings.quarantined = [] { return true; };
-  restart();
+  quarantine = true;
   list(kwame.text());
   const auto leg = ends(collected, true);
   BOOST_TEST(to_string(leg->status) == "EXECUTING");
