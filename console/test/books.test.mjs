@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { Door, freePort } from "./door.mjs";
 import { launchBrowser, until } from "./night.mjs";
-import { barriers, heading, openPage } from "./people.mjs";
+import { barriers, handsOn, heading, openPage } from "./people.mjs";
 
 const door = new Door(await freePort());
 const today = new Date().toISOString().slice(0, 10);
@@ -14,10 +14,7 @@ let browser, page, bank, wallet;
 
 const get = (path) => door.ask(door.first, "GET", path);
 const post = (path, body) => door.ask(door.first, "POST", path, body);
-const visit = (view) => page.goto(`${door.url}/console/${view}`);
-const sees = (text) => page.getByText(text).first().waitFor();
-const press = (name) => page.getByRole("button", { name }).last().click();
-const field = (label) => page.locator("dialog[open]").getByLabel(label, { exact: true });
+const { visit, sees, press, field } = handsOn(door, () => page);
 
 async function approveRecord() {
   const { kind, name } = await until("a request waits", async () => (await get("proposals")).records[0]);

@@ -3,17 +3,14 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Door, freePort } from "./door.mjs";
 import { launchBrowser, until } from "./night.mjs";
-import { barriers, openPage } from "./people.mjs";
+import { barriers, handsOn, openPage } from "./people.mjs";
 
 const door = new Door(await freePort());
 let browser, page, shop;
 
 const get = (path) => door.ask(door.first, "GET", path);
 const post = (path, body) => door.ask(door.first, "POST", path, body);
-const visit = (view) => page.goto(`${door.url}/console/${view}`);
-const sees = (text) => page.getByText(text).first().waitFor();
-const press = (name) => page.getByRole("button", { name }).last().click();
-const field = (label) => page.locator("dialog[open]").getByLabel(label, { exact: true });
+const { visit, sees, press, field } = handsOn(door, () => page);
 const submit = () => page.locator("dialog[open] button[type=submit]").click();
 const transfer = { sender_msisdn: "+221775550101", receiver_msisdn: "+221775550102", amount: "500", currency: "XOF" };
 

@@ -56,3 +56,11 @@ export async function barriers(own, rules = {}) {
     .filter(({ impact }) => impact === "serious" || impact === "critical")
     .map(({ id, nodes }) => `${own.url()}: ${id}: ${nodes[0].html}`);
 }
+
+/** What a person does in the page that `current` returns. */
+export const handsOn = (door, current) => ({
+  visit: (view) => current().goto(`${door.url}/console/${view}`),
+  sees: (text) => current().getByText(text).first().waitFor(),
+  press: (name) => current().getByRole("button", { name }).last().click(),
+  field: (label) => current().locator("dialog[open]").getByLabel(label, { exact: true }),
+});
