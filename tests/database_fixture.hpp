@@ -50,7 +50,7 @@ class Cluster {
   }
 
   static std::filesystem::path make_folder() {
-    std::string pattern = "/tmp/settled-test-XXXXXX";
+    std::string pattern = std::filesystem::temp_directory_path() / "settled-test-XXXXXX";
     if (!::mkdtemp(pattern.data())) throw std::runtime_error("no temporary folder");
     std::filesystem::permissions(pattern, std::filesystem::perms(0755));
     return pattern;

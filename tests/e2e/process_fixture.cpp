@@ -37,7 +37,7 @@ std::unique_ptr<httplib::Client> client_for(const std::string& url) {
 }
 
 fs::path fresh_folder() {
-  std::string pattern = "/tmp/settled-e2e-XXXXXX";
+  std::string pattern = std::filesystem::temp_directory_path() / "settled-e2e-XXXXXX";
   if (!::mkdtemp(pattern.data())) throw std::runtime_error("no temporary folder");
   // Root's PostgreSQL runs as another user, who must be able to pass.
   fs::permissions(pattern, fs::perms(0755));

@@ -67,7 +67,7 @@ class BooksServer {
 
  private:
   static std::filesystem::path make_folder() {
-    std::string name = "/tmp/settled-books-XXXXXX";
+    std::string name = std::filesystem::temp_directory_path() / "settled-books-XXXXXX";
     if (!::mkdtemp(name.data())) throw std::runtime_error("mkdtemp");
     namespace fs = std::filesystem;
     fs::permissions(name, fs::perms::group_exec | fs::perms::others_exec, fs::perm_options::add);
