@@ -283,4 +283,17 @@ BOOST_AUTO_TEST_CASE(the_sdk_has_habits_that_nobody_expects) {
 }
 
 BOOST_AUTO_TEST_SUITE_END()
+BOOST_FIXTURE_TEST_CASE(the_scheme_tells_who_holds_a_wallet, Scheme) {
+  const auto rail = connector();
+  const auto holder_of = [&](const std::string& ends) {
+    std::promise<std::string> name;
+    rail->ask_holder(payment(ends).order.payee, [&](const auto& told) { name.set_value(told.value_or("")); });
+    return name.get_future().get();
+  };
+  std::string name;
+  for (int tries = 0; tries < 5 && name.empty(); ++tries) name = holder_of("777");  // the SDK may be slow
+  BOOST_TEST(name == "Ali Kone");
+  BOOST_TEST(holder_of("404") == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -69,6 +69,26 @@ test_a_frozen_owner_is_deposed_and_a_lost_request_is_safe_with_its_key() {
   stop_node a
 }
 
+test_a_list_and_a_freeze_that_a_standby_took_hold_on_each_node_and_after_a_takeover() {
+  start_two_nodes
+  open_accounts
+  printf 'name\nDAKRSNDA\n' >list.csv
+  ends_with 0 settlectl compliance load own list.csv
+  post_order 202 a first
+  said '"compliance"'
+  stop_node a
+  eventually owns b
+  post_order 202 b second
+  said '"compliance"'
+  start_node a
+  use a
+  ends_with 0 settlectl compliance freeze "$(sql "select type_id('acc', id) from accounts where kind = 'vostro'" "$books")" --reason order
+  kill -9 "${pid_of[b]}"
+  eventually owns a
+  post_order 409 a third
+  said account_unavailable
+}
+
 test_sessions_holds_and_open_breakers_survive_a_takeover() {
   start_two_nodes
   open_accounts
