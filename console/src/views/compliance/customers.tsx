@@ -63,7 +63,7 @@ function OneCustomer({ id }: { id: string }) {
             rows={[
               [t("f_reference"), customer.reference ?? "–"],
               [t("former_names"), customer.former_names.join(" · ") || "–"],
-[t("birth_date"), customer.birth_date ?? "–"],
+              [t("birth_date"), customer.birth_date ?? "–"],
               [t("f_tier"), String(customer.tier)],
               [
                 t("customer_wallets"),
