@@ -283,12 +283,14 @@ void Front::start(FrontActors actors) {
   server.access = impl.settings.access;
   server.limits = impl.settings.limits;
   server.upload_folder = impl.settings.upload_folder;
-  server.body_max = [usual = impl.settings.limits.body_bytes, large = large_bodies(impl.settings.limits),
-                     small = impl.settings.limits.stranger_body_bytes](const Request& request) {
-    if (request.share == share_of_strangers) return small;
+  server.body_max = [limits = impl.settings.limits,
+                     large = large_bodies(impl.settings.limits)](const Request& request) {
+    if (request.share == share_of_strangers) return limits.stranger_body_bytes;
     const auto at =
         std::find_if(large.begin(), large.end(), [&](const auto& one) { return one.first == request.path; });
-    return at == large.end() ? usual : at->second;
+    if (at != large.end()) return at->second;
+    // A path with a name in it equals no pattern.
+    return request.takes_file ? limits.file_body_bytes : limits.body_bytes;
   };
   server.screen = [&impl](Request& request) { return impl.screen(request); };
   server.refuse = port_refusal;

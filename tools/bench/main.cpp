@@ -72,7 +72,8 @@ constexpr const char* notes =
     "as 0. Progress goes to standard error, the table (or the JSON) to standard output.\n"
     "Exit codes: 0 every bar is met, 1 one is not, 64 wrong command line, 70 the bench itself cannot run.\n\n"
     "Examples:\n"
-    "  settled-bench                          all cases but sustained, soak, history, pages, names, books "
+    "  settled-bench                          all cases but sustained, soak, history, pages, names, books, "
+    "screening "
     "and "
     "takeover\n"
     "  settled-bench --quick                  the short list, four minutes\n"
@@ -154,7 +155,8 @@ int main(int argc, char** argv) {
   CLI::App app("settled-bench: measures settled next to what it stands on", "settled-bench");
   app.footer(notes);
   app.add_option("case", options.cases,
-                 "cases to run (default: all but sustained, soak, history, pages, names, books and takeover)")
+                 "cases to run (default: all but sustained, soak, history, pages, names, books, screening "
+                 "and takeover)")
       ->check(CLI::IsMember(names));
   app.add_flag("--quick", options.quick, "the short list in four minutes");
   app.add_option("--rounds", options.rounds, "rounds of each case (default 3)")->check(CLI::Range(1, 100));

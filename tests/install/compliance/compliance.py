@@ -144,6 +144,11 @@ class Compliance(Case):
         self.restart()
         self.pay(wallet).ok(201)
 
+    def test_a_list_may_be_larger_than_other_requests(self):
+        rows = "".join(f"Qorvath {n + 10},{'x' * 400}\n" for n in range(3000))
+        self.officer.call("POST", "screening-lists/large", "name,reason\n" + rows).ok(200)
+        self.assertTrue(self.held("Qorvath 3009"))
+
     def test_a_sheet_holds_each_form_of_what_it_lists(self):
         rows = ["Surname,Other names", "Zorbatov,Igor", "Karl Vexler alias Ivan Dragov dit Tom Quix,", "SN0100152000048500003035,", "00221770009199,"]
         self.officer.call("POST", "screening-lists/forms", "\n".join(rows)).ok(200)
