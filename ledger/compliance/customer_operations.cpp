@@ -119,20 +119,33 @@ std::optional<Refusal> CustomerOperations::would_end_a_hit(const Customer& after
 
 std::optional<Refusal> CustomerOperations::would_end_a_hit(const Customer& after,
                                                            const Screener& screener) const {
-  auto wallets = after.wallets;
-  if (const Customer* before = customers_.find(after.id))
-    wallets.insert(wallets.end(), before->wallets.begin(), before->wallets.end());
-  for (const AccountId id : wallets) {
-    const AccountRow& wallet = core_.accounts().at(id);
-    const auto stay = screener.hits_of(
-        screener.names_of(wallet, std::ranges::count(after.wallets, id) > 0 ? &after : nullptr));
-    for (const PartyHit& one : screener.hits_of(screener.names_of(wallet, customers_.of_wallet(id))))
+  const auto ended = [&](const std::vector<ScreenedName>& now,
+                         const std::vector<ScreenedName>& then) -> std::optional<Refusal> {
+    const auto stay = screener.hits_of(then);
+    for (const PartyHit& one : screener.hits_of(now))
       if (one.holds() && std::ranges::none_of(stay, [&](const PartyHit& other) {
             return other.holds() && other.hit.entry == one.hit.entry;
           }))
         return Refusal{Errc::blocked_party, "", say_compliance("would_end_hit", one.hit.sentence),
                        say_compliance("clear_it_first")};
+    return std::nullopt;
+  };
+  auto wallets = after.wallets;
+  const Customer* before = customers_.find(after.id);
+  if (before) wallets.insert(wallets.end(), before->wallets.begin(), before->wallets.end());
+  for (const AccountId id : wallets) {
+    const AccountRow& wallet = core_.accounts().at(id);
+    if (auto refusal =
+            ended(screener.names_of(wallet, customers_.of_wallet(id)),
+                  screener.names_of(wallet, std::ranges::count(after.wallets, id) > 0 ? &after : nullptr)))
+      return refusal;
   }
+  if (!before || !before->wallets.empty()) return std::nullopt;
+  auto names = before->former_names;
+  names.push_back(before->name);
+  for (const auto& name : names)
+    if (auto refusal = ended({ScreenedName{name, "", before->born}}, {ScreenedName{name, "", after.born}}))
+      return refusal;
   return std::nullopt;
 }
 
@@ -141,9 +154,10 @@ CustomerTerms CustomerOperations::hold_back(CustomerTerms& terms, const Customer
   if (!settings_.two_people) return later;
   later.remove_wallets = std::exchange(terms.remove_wallets, {});
   std::erase_if(terms.add_wallets, [&](AccountId id) {
-    const bool changes_tier = core_.accounts().at(id).tier() != customer.tier;
-    if (changes_tier) later.add_wallets.push_back(id);
-    return changes_tier;
+    // Its money would count towards a frozen sum, and so free that of the other wallets.
+    const bool widens = core_.accounts().at(id).tier() != customer.tier || customers_.is_frozen(customer);
+    if (widens) later.add_wallets.push_back(id);
+    return widens;
   });
   // The second person reads the tier that such a wallet gets.
   if (const int tier = std::exchange(terms.tier, {}).value_or(customer.tier);
