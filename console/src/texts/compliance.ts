@@ -77,7 +77,7 @@ export const complianceTexts = {
   customer_remove_wallet: ["Take a wallet away", "Retirer un portefeuille"],
   customer_erase: ["Make it anonymous for good, after the retention", "L'anonymiser définitivement, après la durée de conservation"],
   customer_anonymous: ["Anonymous", "Anonyme"],
-  customer_ceilings: ["Ceilings in {currency}", "Plafonds en {currency}"],
+  customer_ceilings: ["Used / ceiling, in {currency}", "Utilisé / plafond, en {currency}"],
   f_day_max: ["Sent in a day", "Envois par jour"],
   f_month_max: ["Sent in a month", "Envois par mois"],
   f_month_in_max: ["Received in a month", "Réceptions par mois"],

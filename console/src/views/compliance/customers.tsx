@@ -44,7 +44,7 @@ function Change({ customer, close }: { customer: Customer; close: () => void }) 
 function OneCustomer({ id }: { id: string }) {
   const { data: customer, refusal } = useAsked<Customer>(`/api/v1/customers/${encodeURIComponent(id)}`, 30, ["customer.", "record."]);
   if (!customer) return <PageHead title={t("view_customers")} note={<Trouble refusal={refusal} />} />;
-  const used = (sum: string, most: string | null) => grouped(sum) + (most ? ` / ${grouped(most)}` : "");
+  const used = (sum: string, most: string | null) => `${grouped(sum)} / ${most ? grouped(most) : "∞"}`;
   return (
     <>
       <PageHead
