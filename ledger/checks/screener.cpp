@@ -6,6 +6,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "security/digest.hpp"
+#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
@@ -162,11 +163,16 @@ HitsFound Screener::hits_of(const Settlement& s) const {
   return {hits_of(names_of(s)), in_words(true), in_words(false), s.order.purpose};
 }
 
+bool Screener::is_frozen(const Settlement& s, std::string_view approved) const {
+  return customers_.frozen(s) && !was_shown(say_compliance("frozen_after_restore"), approved);
+}
+
 Text Screener::held_because(const Settlement& s, std::string_view approved) const {
-  if (!has_lists()) return {};
+  Text all;
+  if (customers_.is_being_restored() && is_frozen(s, approved)) all = say_compliance("frozen_after_restore");
+  if (!has_lists()) return all;
   // Any further ones hold it again after its release.
   constexpr int shown_max = 8;
-  Text all;
   for (int shown = 0; const PartyHit& one : hits_of(names_of(s)))
     if (const Text& hit = one.hit.sentence;
         one.holds() && shown < shown_max && !was_shown(hit, approved) && !was_shown(hit, all.in(Lang::en))) {
@@ -177,7 +183,7 @@ Text Screener::held_because(const Settlement& s, std::string_view approved) cons
 }
 
 std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
-  if (auto refusal = customers_.frozen(s)) return refusal;
+  if (auto refusal = customers_.is_being_restored() ? std::nullopt : customers_.frozen(s)) return refusal;
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))
     if (suspended(rules_, party.bank))

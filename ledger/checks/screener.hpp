@@ -30,7 +30,10 @@ class Screener {
   /// Why compliance must review it: the order's texts or its parties are listed. Empty: it need not. Hits
   /// that stand in a text of `approved` are left out.
   Text held_because(const Settlement& s, std::string_view approved = {}) const;
-  /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen.
+  /// Not if two people have released it as a lost order.
+  bool is_frozen(const Settlement& s, std::string_view approved) const;
+  /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen. After a restore a
+  /// frozen one is held instead, because it may have been paid before its freeze.
   std::optional<Refusal> barred_party(const Settlement& s) const;
   std::optional<Refusal> frozen(const Posting& posting) const { return customers_.frozen(posting); }
   /// An order that is only tried, with the accounts that it names.

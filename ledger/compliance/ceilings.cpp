@@ -47,8 +47,7 @@ CeilingsUsed FundsCheck::ceilings_used(const AccountRow& wallet) const {
 
 std::optional<Refusal> FundsCheck::beyond_day_or_month(const Settlement& s, std::int64_t more) const {
   const AccountRow& sender = core_.accounts().at(s.debit_account);
-  if (sender.kind != AccountKind::wallet || customers_.have_one_customer(s.debit_account, s.credit_account))
-    return std::nullopt;
+  if (sender.kind != AccountKind::wallet) return std::nullopt;
   const auto [currency, balance, used, most] = ceilings_used(sender);
   const bool of_month = passes_ceiling(most.month_max, used.sent_in_month, more);
   if (!of_month && !passes_ceiling(most.day_max, used.sent_in_day, more)) return std::nullopt;
@@ -72,10 +71,11 @@ std::optional<Refusal> FundsCheck::beyond_ceilings_now(const Settlement& s) cons
 
 std::optional<Refusal> FundsCheck::beyond_receivers_tier(const Settlement& s, const char* field) const {
   const AccountRow& receiver = core_.accounts().at(s.credit_account);
-  if (receiver.kind != AccountKind::wallet || customers_.have_one_customer(s.debit_account, s.credit_account))
-    return std::nullopt;
+  if (receiver.kind != AccountKind::wallet) return std::nullopt;
   const auto [currency, balance, used, most] = ceilings_used(receiver);
-  if (auto full = holds_too_much(most, receiver.tier(), balance, s.order.amount.minor))
+  const auto more =
+      customers_.have_one_customer(s.debit_account, s.credit_account) ? 0 : s.order.amount.minor;
+  if (auto full = holds_too_much(most, receiver.tier(), balance, more))
     return about_field(field, std::move(*full));
   if (!passes_ceiling(most.month_in_max, used.received_in_month, s.order.amount.minor)) return std::nullopt;
   return Refusal{Errc::amount_above_max, field, say_compliance("beyond_month_in", receiver.tier()),

@@ -3,6 +3,7 @@
 #include "domain/access/access_key.hpp"
 #include "domain/input.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "ledger/checks/account_checks.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/house/compliance.hpp"
@@ -11,7 +12,7 @@
 
 namespace settled {
 namespace {
-bool can_be_stopped(const Settlement& s) { return !holds_nothing(s.status) && s.stopped == Stop::no; }
+bool can_be_stopped(const Settlement& s) { return !holds_nothing(s.status) && s.stopped < Stop::compliance; }
 }  // namespace
 
 void ComplianceOperations::load(const std::map<std::string, std::string>& contents, std::int64_t epoch) {
@@ -55,14 +56,24 @@ ComplianceOperations::OpenHits ComplianceOperations::open_hits() const {
   return all;
 }
 
+void ComplianceOperations::stop_where(const std::function<bool(const Settlement&)>& wanted,
+                                      LedgerBatch& batch) {
+  for (const SettlementId id : steps_.stop_quietly(wanted, Stop::compliance, batch))
+    core_.event(batch, settings_.clock(), "screening.stopped", {},
+                JsonObject{}.text("settlement", id.text()).done());
+}
+
 void ComplianceOperations::stop_payments(const OpenHits& before, LedgerBatch& batch) {
   std::set<SettlementId> listed;
   for (const auto& hit : open_hits())
     if (!before.contains(hit)) listed.insert(hit.first);
   if (listed.empty() && !book_.has_freezes()) return;
-  steps_.stop_where(
-      [&](const Settlement& s) { return can_be_stopped(s) && (listed.contains(s.id) || book_.frozen(s)); },
-      Stop::compliance, batch);
+  stop_where(
+      [&](const Settlement& s) {
+        return can_be_stopped(s) &&
+               (listed.contains(s.id) || screener_.is_frozen(s, open_.approved_of(s.id)));
+      },
+      batch);
 }
 
 RecordsFound ComplianceOperations::following(const std::function<RecordsFound()>& change,
@@ -75,20 +86,22 @@ RecordsFound ComplianceOperations::following(const std::function<RecordsFound()>
 }
 
 Count ComplianceOperations::screen_again(const ScreenAgain&, LedgerBatch& batch) {
+  // As for those that open in the quarantine (ledger/operations/successors.cpp).
+  if (settings_.quarantined()) steps_.stop_quietly(is_second_leg, Stop::superfluous, batch);
   const auto stopped = batch.stopped.size();
   const auto before = open_hits();
   lists_.file = settings_.blocked_file();
   stop_payments(before, batch);
   // The file may also have changed while no process ran.
   if (screener_.has_lists())
-    steps_.stop_where(
+    stop_where(
         [&](const Settlement& s) {
           // Money in transit must arrive somewhere. A release is that of the first try.
           const bool is_ordered = !s.order.parent || is_slice(s.order) || gives_back(s.order);
           return is_ordered && !holds_nothing(s.status) && s.accepted_at == 0 && !collects(s.order) &&
                  !screener_.held_because(s, open_.approved_of(s.id)).empty();
         },
-        Stop::compliance, batch);
+        batch);
   return {static_cast<std::int64_t>(batch.stopped.size() - stopped)};
 }
 

@@ -47,6 +47,7 @@ class ComplianceOperations {
   void stop_payments(const OpenHits& before, LedgerBatch& batch);
   /// Runs a change of the records, and follows it.
   RecordsFound following(const std::function<RecordsFound()>& change, LedgerBatch& batch);
+  void stop_where(const std::function<bool(const Settlement&)>& wanted, LedgerBatch& batch);
   void read_records();
   std::optional<Refusal> cannot_freeze(const Freeze& freeze) const;
 

@@ -76,7 +76,7 @@ bool CustomerBook::forbids(const Uuid& subject, std::span<const AccountId> accou
   return to_keep + (is_held ? 0 : posting.amount) > 0;
 }
 
-std::optional<Refusal> CustomerBook::frozen_by_name(const Posting& posting, bool is_held) const {
+std::optional<Refusal> CustomerBook::frozen(const Posting& posting, bool is_held) const {
   if (freezes_.empty() || posting.amount == 0 || !accounts_.find(posting.account)) return std::nullopt;
   const Customer* customer = of_wallet(posting.account);
   if (!forbids(posting.account.uuid, {&posting.account, 1}, posting, is_held) &&
@@ -85,22 +85,11 @@ std::optional<Refusal> CustomerBook::frozen_by_name(const Posting& posting, bool
   return account_is_unavailable(posting.amount > 0);
 }
 
-std::optional<Refusal> CustomerBook::frozen(const Posting& posting) const {
-  if (posting.amount > 0 && freezes_.contains(Uuid{}))
-    if (const AccountRow* account = accounts_.find(posting.account); account && of_a_customer(account->kind))
-      return account_is_unavailable(true);
-  return frozen_by_name(posting, false);
-}
-
 std::optional<Refusal> CustomerBook::frozen(const Settlement& s) const {
   if (freezes_.empty()) return std::nullopt;
-  // The freeze of all stops the sends. An order for a bank is still taken, to ask whether it was paid.
-  const AccountRow* credited = accounts_.find(s.credit_account);
-  const bool is_held = !holds_nothing(s.status),
-             is_sent = is_held || (credited && debit_normal(credited->kind));
   for (const Posting& posting : postings(s))
     if (posting.amount > 0 || !gives_back(s.order))
-      if (auto refusal = is_sent ? frozen_by_name(posting, is_held) : frozen(posting)) return refusal;
+      if (auto refusal = frozen(posting, !holds_nothing(s.status))) return refusal;
   return std::nullopt;
 }
 

@@ -30,16 +30,16 @@ class CustomerBook {
 
   void read_freezes(const Records& records);
   bool has_freezes() const { return !freezes_.empty(); }
+  /// The freeze of all stands: nothing is sent, and lost orders are entered again.
+  bool is_being_restored() const { return freezes_.contains(Uuid{}); }
   /// It, or one of its wallets.
   bool is_frozen(const Customer& customer) const;
-  /// Why a freeze forbids this entry.
-  std::optional<Refusal> frozen(const Posting& posting) const;
+  /// Why a freeze forbids this entry. `is_held`: the money of a debit is among the account's holds.
+  std::optional<Refusal> frozen(const Posting& posting, bool is_held = false) const;
   /// The same for all entries of a payment. A refund may still reach its account.
   std::optional<Refusal> frozen(const Settlement& s) const;
 
  private:
-  /// Leaves out the freeze of all. `is_held`: the money of a debit is among the account's holds.
-  std::optional<Refusal> frozen_by_name(const Posting& posting, bool is_held) const;
   bool forbids(const Uuid& subject, std::span<const AccountId> accounts, const Posting& posting,
                bool is_held) const;
 

@@ -102,14 +102,16 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   if (auto refusal = revoked_meanwhile(facts_.records.records(), caller)) return refusal;
 
   if (auto refusal = screener_.barred_party(s)) return refusal;
-  if (screener_.has_lists()) {
+  if (const bool restores = funds_.customers().is_being_restored(); restores || screener_.has_lists()) {
     auto why = screener_.held_because(s, admission.waiting_detail.in(Lang::en));
-    if (gives_back(s.order) && !why.empty() && !caller.participant.empty() && settings_.controls >= 2)
-      return account_is_unavailable(true);
-    if (gives_back(s.order) && !why.empty())
-      return Refusal{
-          Errc::blocked_party, input::subject,
-          caller.participant.empty() ? say_payment("refund_blocked") : say_compliance("cannot_pay_now")};
+    // A lost refund that an operator has paid must be booked again.
+    if (gives_back(s.order) && !why.empty() && !(restores && at_operators(s.order))) {
+      if (caller.participant.empty())
+        return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};
+      return settings_.controls >= 2
+                 ? account_is_unavailable(true)
+                 : Refusal{Errc::blocked_party, input::subject, say_compliance("cannot_pay_now")};
+    }
     found.hold(std::move(why));
   }
   if (is_own_transfer(s.order)) {

@@ -6,6 +6,7 @@
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/decisions.hpp"
+#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/risk.hpp"
@@ -125,7 +126,11 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
 OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
                                      const AwaitedAccounts& awaited) {
   using Next = Turn::Next;
-  if (s.stopped != Stop::no) return {.next = Next::fail, .refusal = refusal_of(s.stopped)};
+  // A second leg waits only after a restore. Its bank has not been asked, and only a quarantine asks first.
+  if (is_second_leg(s) && !settings_.quarantined() && !open_.is_released(s.id))
+    return {.next = Next::review, .why = say_compliance("leg_after_restore")};
+  if (s.stopped != Stop::no && !is_second_leg(s))
+    return {.next = Next::fail, .refusal = refusal_of(s.stopped)};
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
     return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};

@@ -7,6 +7,7 @@
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/decisions.hpp"
+#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/time.hpp"
@@ -47,8 +48,9 @@ void take_answer(Settlement& s, const Attempt& attempt) {
 }
 
 /// Before each send, the money is held and nothing is on its way. So it can be cancelled there.
-AdvanceSettlement in_place_of_send(AdvanceSettlement step, Stop why) {
-  const Refusal refusal = refusal_of(why);
+AdvanceSettlement in_place_of_send(AdvanceSettlement step, const Settlement& s) {
+  Refusal refusal = refusal_of(s.stopped);
+  if (s.stopped == Stop::superfluous && is_second_leg(s)) refusal.detail = say_compliance("leg_not_paid_on");
   step.path.back() = Event::cancel;
   step.failure_code = to_string(refusal.code);
   step.failure_detail = refusal.detail;
@@ -99,7 +101,7 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
   // These steps were recorded before. The settlement's actor continues from the recorded state.
   if (!possible(from, step.path)) return SettlementFound{true, *found, false};
   if ((*found)->stopped != Stop::no && step.path.back() == Event::send)
-    return advance(in_place_of_send(step, (*found)->stopped), batch);
+    return advance(in_place_of_send(step, *found), batch);
   ensure((*found)->accepted_at == 0 || step.proof.empty(), "what a rail has accepted is never proved absent");
   ensure(step.path.back() != Event::abandon || needs_approval((*found)->order),
          "only what holds no money of ours is abandoned");
@@ -189,9 +191,7 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
 }
 
 void SettlementSteps::count_turnover(const Settlement& s, Micros at, LedgerBatch& batch) {
-  if (!(is_spending(s.order) || s.order.flow == Flow::collection) ||
-      funds_.customers().have_one_customer(s.debit_account, s.credit_account))
-    return;
+  if (!is_spending(s.order) && s.order.flow != Flow::collection) return;
   core_.count_turnover({s.debit_account, s.order.amount.minor}, at, batch);
   core_.count_turnover({s.credit_account, -s.order.amount.minor}, at, batch);
 }

@@ -61,6 +61,9 @@ class SettlementSteps {
   void end_doubt(const Settlement& s, LedgerBatch& batch);
   /// It is not sent any more. If it holds nothing, it ends. Returns it as it is now.
   SettlementPtr stop(const SettlementPtr& known, Stop why, LedgerBatch& batch);
+  /// Without a line in their stories, which merchants read. REQUIRES: they hold money, or it is in transit.
+  std::vector<SettlementId> stop_quietly(const std::function<bool(const Settlement&)>& wanted, Stop why,
+                                         LedgerBatch& batch);
   /// A bank has taken another try of their obligation.
   void stop_rivals(const std::vector<Try>& rivals, LedgerBatch& batch, Stop why = Stop::superfluous);
   /// `stop` writes this event only for one that is open.

@@ -40,6 +40,21 @@ void SettlementSteps::stop_where(const std::function<bool(const Settlement&)>& w
   for (const SettlementPtr& s : found) stop(s, why, batch);
 }
 
+std::vector<SettlementId> SettlementSteps::stop_quietly(const std::function<bool(const Settlement&)>& wanted,
+                                                        Stop why, LedgerBatch& batch) {
+  std::vector<SettlementId> found;
+  for (const auto& [id, s] : open_.all())
+    if (s->stopped < why && wanted(s)) found.push_back(id);
+  std::ranges::sort(found);
+  for (const SettlementId id : found) {
+    Settlement s = open_.at(id);
+    s.stopped = why;
+    batch.stopped.push_back({id, why});
+    *open_.find(id) = std::move(s);
+  }
+  return found;
+}
+
 // Those that hold nothing yet are held for review when their turn comes.
 SettlementPtr SettlementSteps::hold_beneficiary(const SettlementPtr& refused, LedgerBatch& batch) {
   const PartyId& beneficiary = refused->order.payee.id;

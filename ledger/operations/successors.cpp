@@ -92,16 +92,17 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   Draft draft{.s = s, .before = &*ended};
   auto refusal = plan(facts_, draft);
   if (s.fee != 0) open_house_accounts(s, batch);
-  if (ended->stopped != Stop::no && !reverses(s.order)) {
-    s.stopped = ended->stopped;
+  // Before a restore, this leg may have been paid, or its money may have gone back. So its bank is asked, and
+  // the stop takes the place of the send. The way back has its old reference.
+  const bool only_asks = settings_.quarantined() && is_second_leg(s);
+  if ((ended->stopped != Stop::no || only_asks) && !reverses(s.order)) {
+    s.stopped = std::max(ended->stopped, Stop::superfluous);
     batch.stopped.push_back({s.id, s.stopped});
-    // After a restore its bank may have paid it, and must be asked before the money goes back. The stop then
-    // takes the place of the send.
-    if (s.stopped != Stop::compliance || !settings_.quarantined()) refusal = refusal_of(s.stopped);
+    if (!only_asks) refusal = refusal_of(s.stopped);
   }
   // It would go back to a listed party, or come from one. Its turn in the queue puts it in review.
-  if (ended->stopped == Stop::compliance && reverses(s.order) && !screener_.held_because(s).empty())
-    refusal = refusal_of(Stop::compliance);
+  if (auto why = reverses(s.order) ? screener_.held_because(s) : Text(); !why.empty())
+    refusal = Refusal{Errc::blocked_party, "", std::move(why)};
   if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
   if (!refusal) refusal = closed_while_waiting(core_, s);
   if (!refusal) refusal = screener_.barred_party(s);

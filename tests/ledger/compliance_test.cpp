@@ -302,6 +302,16 @@ BOOST_AUTO_TEST_CASE(after_a_restore_a_stopped_second_leg_is_asked_about_and_not
   BOOST_TEST(to_string(ended.value().next->order.flow) == "operator_reversal");
 }
 
+BOOST_AUTO_TEST_CASE(late_money_does_not_go_back_to_a_listed_payer_without_a_review) {
+  const auto collection = collect(25);
+  abandoned(collection);
+  list(ama.text());
+  comes_late(collection);
+  now += one_day;
+  release();
+  BOOST_TEST(to_string(book.open_orders().oldest_first().at(0)->waiting) == "compliance");
+}
+
 BOOST_AUTO_TEST_CASE(the_sums_of_two_freezes_add_up) {
   freeze(Freeze{.account = first, .sum = {2'000, ghs}});
   freeze(Freeze{.customer = awa, .sum = {3'000, ghs}}, "two");
@@ -319,9 +329,10 @@ BOOST_AUTO_TEST_CASE(an_open_payment_counts_for_the_day_on_which_it_is_made) {
   BOOST_TEST(!goes(order(Flow::transfer, 101, false)));
   BOOST_TEST(goes(submit({.payer = {.phone = first_number},
                           .payee = {.phone = second_number},
-                          .amount = {900, ghs},
+                          .amount = {60, ghs},
                           .flow = Flow::transfer})));
-  BOOST_TEST(goes(order(Flow::transfer, 100, false)));
+  BOOST_TEST(!goes(order(Flow::transfer, 41, false)));
+  BOOST_TEST(goes(order(Flow::transfer, 40, false)));
 }
 
 BOOST_AUTO_TEST_CASE(a_former_name_holds_when_it_is_listed_later) {

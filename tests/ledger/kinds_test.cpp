@@ -345,7 +345,22 @@ BOOST_AUTO_TEST_CASE(in_quarantine_a_payout_without_money_waits_because_its_bank
   quarantine = false;
   now = payout->release_at;
   release();
-  BOOST_TEST(to_string(book.open_orders().oldest_first().front()->order.kind()) == "reversal");
+  BOOST_TEST(to_string(recorded(payout).waiting) == "compliance");
+}
+
+BOOST_AUTO_TEST_CASE(
+    a_second_leg_that_a_restore_finds_unpaid_goes_back_because_it_may_have_gone_back_before) {
+  account(AccountKind::nostro, "LOMETGLO", 1'000);
+  const auto in_the_backup = ends(collect(400), true);
+  quarantine = true;
+  book.compliance.screen_again({}, batch);
+  const auto opened_since = ends(collect(300), true);
+  quarantine = false;
+  restart();
+  for (const auto& leg : {in_the_backup, opened_since}) {
+    const auto ended = book.steps.advance({.id = leg->id, .path = {Event::not_sent, Event::send}}, batch);
+    BOOST_TEST(to_string(ended.value().next->order.kind()) == "reversal");
+  }
 }
 
 BOOST_AUTO_TEST_CASE(money_goes_back_if_no_connector_is_left_to_pay_it_on) {

@@ -124,25 +124,27 @@ class Compliance(Case):
         self.assertEqual(self.kofi.get("accounts/" + wallet["id"])["status"], "closed")
         self.kofi.ctl("verify")
 
-    def test_no_money_moves_after_a_restore_until_two_people_say_that_nothing_is_missing(self):
-        wallet = self.house.wallet()
+    def test_after_a_restore_nothing_leaves_and_two_people_book_what_a_frozen_account_had_paid(self):
+        wallet = self.house.wallet(500, owner="shop")
         self.house.stop()
         subprocess.run(["cp", "-a", self.house.data / "postgres", "backup"], check=True)
         self.restart()
-        self.officer.post("freezes", account=self.shop.wallet["id"], reason="order 16").ok(201)
+        self.officer.post("freezes", account=wallet["id"], reason="order 16").ok(201)
         self.house.stop()
         (self.house.data / "postgres").rename("lost")
         Path("backup").rename(self.house.data / "postgres")
         self.restart()
-        self.refused(self.pay(wallet), 409, "account_unavailable")
-        self.house.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[1])
         freeze = self.officer.get("freezes")["data"][0]["id"]
-        self.assertIn("compliance lift " + freeze, self.kofi.ctl("status", code=None))
+        self.officer.post("freezes", account=wallet["id"], reason="order 16").ok(201)
+        self.house.release(self.shop.transfer(wallet, self.shop.wallet, 100).ok(202)["id"])
+        self.house.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[1])
+        eventually(lambda: self.house.balance(wallet) == 400)
         self.officer.ctl("compliance", "lift", freeze, "--reason", "all is entered again")
-        self.refused(self.pay(wallet), 409, "account_unavailable")
+        self.assertIn("Nothing leaves", self.kofi.ctl("status", code=None))
         self.kofi.approve("freeze/" + freeze).ok()
         self.restart()
-        self.pay(wallet).ok(201)
+        self.assertNotIn("Nothing leaves", self.kofi.ctl("status", code=None))
+        self.refused(self.shop.transfer(wallet, self.shop.wallet, 100), 409, "account_unavailable")
 
     def test_a_list_may_be_larger_than_other_requests(self):
         rows = "".join(f"Qorvath {n + 10},{'x' * 400}\n" for n in range(3000))
@@ -178,6 +180,18 @@ class Compliance(Case):
         self.officer.post("freezes", customer=customer, amount="1000", currency="XOF", reason="order 15").ok(201)
         lines = [*({"account": one, "debit": "1000"} for one in wallets), {"account": "income", "credit": "2000"}]
         self.refused(self.awa.post("journal-entries", currency="XOF", lines=lines, reason="a fee"), 409, "account_unavailable")
+
+    def test_one_person_frees_no_frozen_sum_with_the_wallet_of_another(self):
+        own, other = (self.house.wallet(1000, owner="shop") for _ in range(2))
+        customer = self.officer.post("customers", reference="K-6", name="Modou Sy", wallets=[own["id"]]).ok(201)["id"]
+        self.officer.post("freezes", customer=customer, amount="1000", currency="XOF", reason="order 17").ok(201)
+        self.officer.call("PATCH", "customers/" + customer, {"add_wallets": [other["id"]]}).ok(202)
+        self.refused(self.shop.transfer(own, self.shop.wallet, 1), 409, "account_unavailable")
+
+    def test_a_birth_date_ends_no_hit_of_a_customer_without_wallets(self):
+        self.load("g", "Anton Grebnevsky,1960").ok(200)
+        customer = self.officer.post("customers", reference="K-7", name="Anton Grebnewsky").ok(201)["id"]
+        self.refused(self.officer.call("PATCH", "customers/" + customer, {"birth_date": "1990-01-01"}), 422, "end a hit")
 
     def test_the_same_list_again_leaves_a_proposal_waiting(self):
         self.load("d", "Zoran Kvetnik,", "Yuri Plazmov,").ok(200)

@@ -217,16 +217,28 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
     {"ctl_former_name", "Former name: {name}", "Ancien nom : {name}"},
     {"decide_list_first", "the same request, after a second person has decided on the list that waits",
      "la même demande, après qu'une seconde personne a statué sur la liste en attente"},
+
+    {"leg_not_paid_on",
+     "it is not paid on, because another try was paid, or a restore may have lost how it ended",
+     "il n'est pas reversé, car une autre tentative a été payée, ou une restauration a pu perdre son issue"},
+    {"leg_after_restore",
+     "a restore may have lost how it ended: reject it if the statements show that the money went back, and "
+     "release it otherwise",
+     "une restauration a pu perdre son issue : rejetez-le si les relevés montrent que l'argent est reparti, "
+     "et libérez-le sinon"},
+    {"frozen_after_restore",
+     "an account is frozen: release it only if it was paid before the freeze, and lost in the restore",
+     "un compte est gelé : ne le libérez que s'il a été payé avant le gel, puis perdu dans la restauration"},
     {"words_lift_all",
-     "Let money move again after the restore. You confirm that each freeze, list, customer and ceiling since "
-     "the backup has been entered again.",
-     "Autoriser de nouveau les mouvements après la restauration. Vous confirmez que chaque gel, liste, "
-     "client et plafond postérieur à la sauvegarde a été ressaisi."},
+     "Let money leave again after the restore. You confirm that each lost freeze, list, customer and order "
+     "has been entered again, and that no frozen money has gone to another account meanwhile.",
+     "Autoriser de nouveau les sorties après la restauration. Vous confirmez que chaque gel, liste, client "
+     "et ordre perdu a été ressaisi, et qu'aucune somme gelée n'est passée entre-temps sur un autre compte."},
     {"all_are_frozen",
-     "The restore may have lost freezes and sanctions lists. Enter them again; then two people run: "
-     "settlectl compliance lift {id}",
-     "La restauration a pu perdre des gels et des listes de sanctions. Ressaisissez-les ; puis deux "
-     "personnes lancent : settlectl compliance lift {id}"},
+     "Nothing leaves, because the restore may have lost freezes and sanctions lists. Enter them again, and "
+     "then the lost orders. Last, two people run: settlectl compliance lift {id}",
+     "Rien ne sort, car la restauration a pu perdre des gels et des listes de sanctions. Ressaisissez-les, "
+     "puis les ordres perdus. Enfin, deux personnes lancent : settlectl compliance lift {id}"},
 });
 inline constexpr Says<compliance_catalogue> say_compliance;
 
