@@ -209,6 +209,8 @@ BOOST_AUTO_TEST_CASE(each_flow_without_a_wallet_of_ours_stops_for_a_listed_party
   for (std::uint64_t seed = 0; seed < 64; ++seed) BOOST_TEST_CONTEXT("SEED=" << seed) {
       tests::Chance chance(seed);
       WithCustomer house;
+      house.settings.connector_for = [](const SettlementOrder&) { return "bank"; };
+      house.restart();
       house.account(AccountKind::nostro, tests::payer, 0);
       const auto paid = house.ends(house.transfer(400), true);
       house.ends(paid, true);
