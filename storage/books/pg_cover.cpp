@@ -88,7 +88,8 @@ Total read_open_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer,
   const Settlement& s = transfer.settlement;
   const Date first = transfer.debit_shown.value() - 3 * a_day;
   const auto lines = best_lines_of(fmt::format(R"(
-      select id from reconciliation_open_items where account_id in ($1, $2) and is_line
+      select id from reconciliation_open_items i where account_id in ($1, $2) and is_line
+        and not exists (select from settlement_transactions where id = i.settlement_id and kind::text <> 'own_transfer')
       except select {} from breaks b where account_id in ($1, $2) and {})",
                                                line_of_break, is_open_deposit));
   const auto query =

@@ -130,6 +130,19 @@ class InTransit(BooksCase):
         self.confirm().ok()
         self.refused(self.order(self.source, self.bank_account(), 5_001), 422, "cover_short")
 
+    def test_what_comes_back_of_a_payment_is_not_its_arrival(self):
+        self.house.add_file_bank(5_000)
+        bank = self.house.treasury
+        self.house.agree("own_account/" + bank["id"], safeguarding=True)
+        self.transfer = self.move(self.source, bank, 20_000)
+        self.bank_shows(self.source, (-20_000, self.transfer["reference"]))
+        payout = "payouts/" + self.awa.payout(self.house.wallet(900), 900).ok()["id"]
+        eventually(lambda: self.awa.get(payout)["status"] == "COMPLETED")
+        reference = self.awa.get(payout)["slices"][0]["end_to_end_id"]
+        bank.stated = 5_000
+        self.bank_shows(bank, (-900, reference), (-900, reference), (300, reference))
+        self.assertEqual(self.counted(), 20_000)
+
     def test_funded_by_hand_it_counts_once(self):
         self.house.fund(self.target, 49_900, "BANKREF77")
         self.bank_shows(self.target, (49_900, "BANKREF77"))
