@@ -145,9 +145,10 @@ Freeze freeze_from(const Record& record) {
 }
 
 const Record* freeze_of_all(const Records& records) {
+  const Record* found = nullptr;
   for (const Record* one : records.in_force(freeze_type.name, at_any_time))
-    if (freeze_from(*one).is_of_all()) return one;
-  return nullptr;
+    if (one->name.starts_with(restore_freeze_prefix) && (!found || freeze_from(*one).both_ways)) found = one;
+  return found;
 }
 
 std::string value_of(const CustomerTerms& terms) {
@@ -183,7 +184,8 @@ InWords compliance_in_words(const Record& proposal, const Records& records, cons
   }
   const Record& frozen = records.history(proposal.kind, proposal.name).front();
   const Freeze freeze = freeze_from(frozen);
-  if (freeze.is_of_all()) return {{say_compliance("words_lift_all")}};
+  if (freeze.is_of_all())
+    return {{freeze.both_ways ? say_compliance("words_lift_inside") : say_compliance("words_lift_all")}};
   return {{say_compliance("words_lift",
                           freeze.account ? account_in_words(freeze.account, account_of)
                                          : verbatim(name_of(freeze.customer)),

@@ -38,12 +38,13 @@ struct Freeze {
   bool both_ways = false;
   Money sum = {};  // 0: all of it
 
-  /// After a restore, which may have lost any freeze or list.
+  /// After a restore, which may have lost any freeze or list. With `both_ways`, nothing moves inside either.
   bool is_of_all() const { return !account && !customer; }
 };
 std::string value_of(const Freeze& freeze);
 Freeze freeze_from(const Record& record);
-/// Null if none is in force.
+inline constexpr const char* restore_freeze_prefix = "frz_restore_";
+/// The one to lift first. Null if none is in force.
 const Record* freeze_of_all(const Records& records);
 
 std::string value_of(const CustomerTerms& terms);

@@ -41,6 +41,16 @@ Digest digest_of_party(const ScreenedName& name) {
   std::ranges::sort(words);
   return sha256(json_string(name.party) + json_strings(words));
 }
+
+/// A release is known by this sentence. No text of the order can quote it, because the id is made later.
+Text frozen_after_restore(const Settlement& s) {
+  return say_compliance("frozen_lost_order", is_slice(s.order) ? s.order.payout.id.text() : s.id.text());
+}
+
+Refusal not_before_the_freezes() {
+  return {Errc::account_unavailable, "", say_compliance("nothing_moves_yet"),
+          say_compliance("same_key_later")};
+}
 }  // namespace
 
 std::string Screener::PaymentSide::party() const {
@@ -164,12 +174,12 @@ HitsFound Screener::hits_of(const Settlement& s) const {
 }
 
 bool Screener::is_frozen(const Settlement& s, std::string_view approved) const {
-  return customers_.frozen(s) && !was_shown(say_compliance("frozen_after_restore"), approved);
+  return customers_.frozen(s) && !was_shown(frozen_after_restore(s), approved);
 }
 
 Text Screener::held_because(const Settlement& s, std::string_view approved) const {
   Text all;
-  if (customers_.is_being_restored() && is_frozen(s, approved)) all = say_compliance("frozen_after_restore");
+  if (customers_.is_being_restored() && is_frozen(s, approved)) all = frozen_after_restore(s);
   if (!has_lists()) return all;
   // Any further ones hold it again after its release.
   constexpr int shown_max = 8;
@@ -182,7 +192,18 @@ Text Screener::held_because(const Settlement& s, std::string_view approved) cons
   return all;
 }
 
+std::optional<Refusal> Screener::frozen(const Posting& posting) const {
+  if (posting.amount > 0 && customers_.lacks_freezes()) return not_before_the_freezes();
+  return customers_.frozen(posting);
+}
+
 std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
+  const auto is_a_customers = [this](AccountId id) {
+    const AccountRow* account = core_.accounts().find(id);
+    return account && of_a_customer(account->kind);
+  };
+  if (customers_.lacks_freezes() && is_a_customers(s.debit_account) && is_a_customers(s.credit_account))
+    return not_before_the_freezes();
   if (auto refusal = customers_.is_being_restored() ? std::nullopt : customers_.frozen(s)) return refusal;
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))

@@ -35,7 +35,7 @@ class Screener {
   /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen. After a restore a
   /// frozen one is held instead, because it may have been paid before its freeze.
   std::optional<Refusal> barred_party(const Settlement& s) const;
-  std::optional<Refusal> frozen(const Posting& posting) const { return customers_.frozen(posting); }
+  std::optional<Refusal> frozen(const Posting& posting) const;
   /// An order that is only tried, with the accounts that it names.
   Settlement with_known_accounts(const SettlementOrder& order) const;
 

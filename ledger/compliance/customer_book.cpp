@@ -52,6 +52,11 @@ void CustomerBook::read_freezes(const Records& records) {
   }
 }
 
+bool CustomerBook::lacks_freezes() const {
+  const auto [first, last] = freezes_.equal_range(Uuid{});
+  return std::any_of(first, last, [](const auto& one) { return one.second.both_ways; });
+}
+
 bool CustomerBook::is_frozen(const Customer& customer) const {
   return freezes_.contains(customer.id.uuid) ||
          std::ranges::any_of(customer.wallets, [&](AccountId id) { return freezes_.contains(id.uuid); });

@@ -32,6 +32,8 @@ class CustomerBook {
   bool has_freezes() const { return !freezes_.empty(); }
   /// The freeze of all stands: nothing is sent, and lost orders are entered again.
   bool is_being_restored() const { return freezes_.contains(Uuid{}); }
+  /// Its first stage: the lost freezes and lists are still missing, so no money moves inside either.
+  bool lacks_freezes() const;
   /// It, or one of its wallets.
   bool is_frozen(const Customer& customer) const;
   /// Why a freeze forbids this entry. `is_held`: the money of a debit is among the account's holds.

@@ -32,20 +32,25 @@ void BooksGuard::saw(const Records& records) {
   records_seen_->saw(records);
 }
 
-std::optional<ChangeRecord> BooksGuard::freeze_after_restore(const Records& records) const {
+std::vector<ChangeRecord> BooksGuard::freezes_after_restore(const Records& records) const {
   // A new data folder does not know what was lost.
   const auto may_lack = [&](const RecordType& type) {
     return records_seen_->has_lost(type.name) || (quarantined() && !records.names(type.name).empty());
   };
-  const auto name = "frz_restore_" + std::to_string(era_);
-  if (!(may_lack(freeze_type) || may_lack(screening_list_type)) ||
-      !records.history(freeze_type.name, name).empty())
-    return std::nullopt;
-  return ChangeRecord{.caller = std::string(runtime_client),
-                      .kind = std::string(freeze_type.name),
-                      .name = name,
-                      .value = value_of(Freeze{}),
-                      .reason = say_compliance("all_are_frozen", name).in(Lang::en)};
+  std::vector<ChangeRecord> missing;
+  if (!may_lack(freeze_type) && !may_lack(screening_list_type)) return missing;
+  for (const bool inside : {false, true}) {
+    const auto name = restore_freeze_prefix + std::to_string(era_) + (inside ? "_inside" : "");
+    const Text why =
+        inside ? say_compliance("inside_is_frozen", name) : say_compliance("all_are_frozen", name);
+    if (records.history(freeze_type.name, name).empty())
+      missing.push_back({.caller = std::string(runtime_client),
+                         .kind = std::string(freeze_type.name),
+                         .name = name,
+                         .value = value_of(Freeze{.both_ways = inside}),
+                         .reason = why.in(Lang::en)});
+  }
+  return missing;
 }
 
 void BooksGuard::lose(const std::string& why) {

@@ -40,8 +40,8 @@ class BooksGuard {
   void saw(const SeenEvent& event) { seen_.saw({event.number, event.hash, era_}); }
   /// Call with the records of the ledger: after each takeover, and after each change.
   void saw(const Records& records);
-  /// The freeze of all accounts that a restore calls for. There is one for each quarantine.
-  std::optional<ChangeRecord> freeze_after_restore(const Records& records) const;
+  /// The freezes of all accounts that a restore calls for, once for each quarantine.
+  std::vector<ChangeRecord> freezes_after_restore(const Records& records) const;
   /// REQUIRES: `look_for_older_books` has run.
   const RecordsSeen& records_seen() const { return *records_seen_; }
   /// Stops all sends and all restarts of actors, and calls `on_lost`.

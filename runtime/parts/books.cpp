@@ -182,9 +182,9 @@ void wait_for_the_books(PartContext& context) {
     revoke_again(context.supervision.system(), context.actors.ledger, key_type, key);
   for (const auto& name : context.books.records_seen().identities_that_came_back(*context.records.get()))
     revoke_again(context.supervision.system(), context.actors.ledger, identity_type, name);
-  if (const auto freeze = context.books.freeze_after_restore(*context.records.get());
-      freeze && !has_recorded(context.supervision.system(), context.actors.ledger, *freeze))
-    throw StartFailure(EX_UNAVAILABLE, "the accounts cannot be frozen after this restore.");
+  for (const auto& freeze : context.books.freezes_after_restore(*context.records.get()))
+    if (!has_recorded(context.supervision.system(), context.actors.ledger, freeze))
+      throw StartFailure(EX_UNAVAILABLE, "the accounts cannot be frozen after this restore.");
   note_environment(context.database_url.text(), to_string(context.config.environment), context.clock());
   note_whether_backups_are_encrypted(context.database_url.text(),
                                      !context.config.storage.encrypt_for.empty());

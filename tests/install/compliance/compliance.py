@@ -134,8 +134,11 @@ class Compliance(Case):
         (self.house.data / "postgres").rename("lost")
         Path("backup").rename(self.house.data / "postgres")
         self.restart()
-        freeze = self.officer.get("freezes")["data"][0]["id"]
+        freeze, inside = sorted(one["id"] for one in self.officer.get("freezes")["data"] if "restore" in one["id"])
+        self.refused(self.shop.transfer(wallet, self.shop.wallet, 100), 409, "backup was restored")
         self.officer.post("freezes", account=wallet["id"], reason="order 16").ok(201)
+        self.officer.ctl("compliance", "lift", inside, "--reason", "the freezes are back")
+        self.kofi.approve("freeze/" + inside).ok()
         self.house.release(self.shop.transfer(wallet, self.shop.wallet, 100).ok(202)["id"])
         self.house.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[1])
         eventually(lambda: self.house.balance(wallet) == 400)

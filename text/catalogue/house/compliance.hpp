@@ -226,19 +226,36 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
      "release it otherwise",
      "une restauration a pu perdre son issue : rejetez-le si les relevés montrent que l'argent est reparti, "
      "et libérez-le sinon"},
-    {"frozen_after_restore",
-     "an account is frozen: release it only if it was paid before the freeze, and lost in the restore",
-     "un compte est gelé : ne le libérez que s'il a été payé avant le gel, puis perdu dans la restauration"},
-    {"words_lift_all",
-     "Let money leave again after the restore. You confirm that each lost freeze, list, customer and order "
-     "has been entered again, and that no frozen money has gone to another account meanwhile.",
-     "Autoriser de nouveau les sorties après la restauration. Vous confirmez que chaque gel, liste, client "
-     "et ordre perdu a été ressaisi, et qu'aucune somme gelée n'est passée entre-temps sur un autre compte."},
+
     {"all_are_frozen",
-     "Nothing leaves, because the restore may have lost freezes and sanctions lists. Enter them again, and "
-     "then the lost orders. Last, two people run: settlectl compliance lift {id}",
-     "Rien ne sort, car la restauration a pu perdre des gels et des listes de sanctions. Ressaisissez-les, "
-     "puis les ordres perdus. Enfin, deux personnes lancent : settlectl compliance lift {id}"},
+     "Nothing leaves until the orders that the restore has lost are entered again. Then two people run: "
+     "settlectl compliance lift {id}",
+     "Rien ne sort avant la ressaisie des ordres perdus dans la restauration. Puis deux personnes lancent : "
+     "settlectl compliance lift {id}"},
+    {"frozen_lost_order",
+     "an account of {id} is frozen: release it only if it was paid before the freeze, and lost in the "
+     "restore",
+     "un compte de {id} est gelé : ne le libérez que s'il a été payé avant le gel, puis perdu dans la "
+     "restauration"},
+    {"words_lift_all",
+     "Let money leave again after the restore. You confirm that each lost order has been entered again.",
+     "Autoriser de nouveau les sorties après la restauration. Vous confirmez que chaque ordre perdu a été "
+     "ressaisi."},
+    {"words_lift_inside",
+     "Let money move between our accounts again. You confirm that each freeze, list, customer and ceiling "
+     "that the restore has lost has been entered again.",
+     "Autoriser de nouveau les mouvements entre nos comptes. Vous confirmez que chaque gel, liste, client et "
+     "plafond perdu dans la restauration a été ressaisi."},
+    {"inside_is_frozen",
+     "Nothing leaves, and nothing moves between our accounts: the restore may have lost freezes and "
+     "sanctions lists. Enter them again. Then two people run: settlectl compliance lift {id}",
+     "Rien ne sort, et rien ne circule entre nos comptes : la restauration a pu perdre des gels et des "
+     "listes de sanctions. Ressaisissez-les. Puis deux personnes lancent : settlectl compliance lift {id}"},
+    {"nothing_moves_yet",
+     "A backup was restored, and no money moves between accounts yet. Nothing was recorded.",
+     "Une sauvegarde a été restaurée, et rien ne circule encore entre les comptes. Rien n'a été enregistré."},
+    {"same_key_later", "the same request with the same key, when the house says so",
+     "la même requête avec la même clé, quand l'établissement l'indique"},
 });
 inline constexpr Says<compliance_catalogue> say_compliance;
 
