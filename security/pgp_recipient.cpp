@@ -1,28 +1,14 @@
 #include "security/pgp_recipient.hpp"
 
+#include "security/rnp_owner.hpp"
 #include "security/secret.hpp"
 #include "text/catalogue/history.hpp"
 
 #include <cstring>
 #include <fstream>
-#include <rnp/rnp.h>
 
 namespace settled {
 namespace {
-/// Owns what a function of librnp writes to `handle`.
-template <class Handle, auto Destroy>
-struct RnpOwner {
-  RnpOwner() = default;
-  ~RnpOwner() {
-    if (handle) Destroy(handle);
-  }
-  RnpOwner(const RnpOwner&) = delete;
-  RnpOwner& operator=(const RnpOwner&) = delete;
-
-  Handle handle = nullptr;
-};
-using RnpInput = RnpOwner<rnp_input_t, rnp_input_destroy>;
-using RnpOutput = RnpOwner<rnp_output_t, rnp_output_destroy>;
 
 bool append_encrypted(void* text, const void* bytes, std::size_t size) {
   static_cast<std::string*>(text)->append(static_cast<const char*>(bytes), size);

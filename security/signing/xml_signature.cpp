@@ -1,71 +1,24 @@
 // XML signatures through xmlsec: enveloped, over the whole document, in exclusive canonical form.
-#include "domain/refusal.hpp"
 #include "security/pem.hpp"
 #include "security/signing/nss.hpp"
 #include "security/signing/verifier.hpp"
+#include "security/signing/xml_tree.hpp"
 #include "text/catalogue/secrets.hpp"
 #include "text/encoding/base64.hpp"
 
-#include <climits>
-
-#include <libxml/parser.h>
 #include <xmlsec/nss/crypto.h>
 #include <xmlsec/nss/pkikeys.h>
 #include <xmlsec/templates.h>
 #include <xmlsec/xmldsig.h>
 #include <xmlsec/xmltree.h>
-// It needs the headers above, and does not include them.
-#include <xmlsec/errors.h>
 
 namespace settled {
 namespace {
-using XmlDocument = OpensslOwner<xmlDoc, xmlFreeDoc>;
 using SignatureContext = OpensslOwner<xmlSecDSigCtx, xmlSecDSigCtxDestroy>;
-
-const xmlChar* xml_text(const char* text) { return reinterpret_cast<const xmlChar*>(text); }
-
-void start_xmlsec() {
-  static const bool started = [] {
-    start_nss();
-    xmlInitParser();
-    const bool ready = xmlSecInit() == 0 && xmlSecNssInit() == 0;
-    xmlSecErrorsDefaultCallbackEnableOutput(0);
-    return ready;
-  }();
-  ensure(started, "xmlsec starts");
-}
 
 /// In the order of SignatureAlgorithm.
 std::array<xmlSecTransformId, 3> signature_methods() {
   return {xmlSecNssTransformRsaSha256Id, xmlSecNssTransformRsaSha512Id, xmlSecNssTransformEcdsaSha256Id};
-}
-
-XmlDocument parsed_document(std::string_view text) {
-  start_xmlsec();
-  XmlDocument document(text.size() > INT_MAX
-                           ? nullptr
-                           : xmlReadMemory(text.data(), static_cast<int>(text.size()), nullptr, nullptr,
-                                           XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING));
-  if (!document || document->intSubset) throw SecurityError(say_secret("xml_not_signable"));
-  return document;
-}
-
-void find_below(xmlNode* parent, const xmlChar* name, std::vector<xmlNode*>& found) {
-  for (xmlNode* child = xmlFirstElementChild(parent); child; child = xmlNextElementSibling(child)) {
-    if (xmlSecCheckNodeName(child, name, xmlSecDSigNs) != 0) found.push_back(child);
-    find_below(child, name, found);
-  }
-}
-
-/// The elements of XML Signature with this name, at any depth.
-std::vector<xmlNode*> all_below(xmlNode* parent, const xmlChar* name) {
-  std::vector<xmlNode*> found;
-  find_below(parent, name, found);
-  return found;
-}
-
-bool is_named(const xmlNode* node, const char* name) {
-  return node && xmlStrEqual(node->name, xml_text(name)) != 0;
 }
 
 /// The end of a business header, or of the supplementary data of a message. Otherwise the root.
@@ -146,16 +99,12 @@ std::string signed_xml(std::string_view document, const NssKey& key, SignatureAl
     signing_failed();
   if (!certificate.empty()) show_certificate(signature, certificate);
 
-  xmlChar* bytes = nullptr;
-  int size = 0;
-  xmlDocDumpMemoryEnc(tree.get(), &bytes, &size, "UTF-8");
-  const std::unique_ptr<xmlChar, xmlFreeFunc> owner(bytes, xmlFree);
-  if (!bytes) throw std::bad_alloc();
-  return {reinterpret_cast<const char*>(bytes), static_cast<std::size_t>(size)};
+  return written_document(tree);
 }
 
 std::string Verifier::verified_xml(std::string_view document) const {
   const auto tree = parsed_document(document);
+  if (auto covered = covered_by_header_signature(tree, *this)) return std::move(*covered);
   xmlNode* signature = only_signature(xmlDocGetRootElement(tree.get()));
   for (const auto& certificate : certificates_) {
     const auto context = context_to_verify(certificate.get());
