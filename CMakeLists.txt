@@ -49,7 +49,7 @@ settled_library(ledger LINK settled_messages settled_security settled_telemetry)
 settled_library(storage LINK settled_ledger settled_postgres PkgConfig::PQXX settled_migrations)
 settled_library(connectors LINK settled_config settled_formats settled_messages settled_security
                 settled_telemetry CURL::libcurl simdjson::simdjson nlohmann_json::nlohmann_json)
-target_link_libraries(settled_connectors PRIVATE PkgConfig::SSH)
+target_link_libraries(settled_connectors PRIVATE PkgConfig::SSH ${HIREDIS})
 settled_library(delivery LINK settled_connectors)
 target_link_libraries(settled_delivery PRIVATE PkgConfig::NATS)
 settled_library(actors LINK settled_messages settled_delivery settled_telemetry)

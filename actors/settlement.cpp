@@ -581,6 +581,7 @@ void next_step(SettlementSelf self) {
   if (std::exchange(state.untold, false)) self->send(state.intake, AskedOnce{state.settlement->id});
   if (state.unrecorded) return record(self, *state.unrecorded);
   const Status status = state.settlement->status;
+  if (comes_unasked(state.settlement->order)) return inquire(self);
   if (status == Status::FUNDS_LOCKED && state.asked) return wait_for_bank(self);
   // For a payment that may have left before a restart, the bank is asked first (below).
   if (status == Status::EXECUTING && state.asked) return send(self);
@@ -615,7 +616,11 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   state.asked = start == Start::fresh ? !quarantined : !left;
   state.untold = start == Start::recovered && !left;
   // After a restart, the intake sends NextStep when this settlement may ask its bank.
-  if (start == Start::fresh) self->send(self, NextStep{});
+  // A scheme decides after our yes, and its notice wakes this actor.
+  if (start == Start::fresh && comes_unasked(recorded.order))
+    self->delayed_send(self, std::chrono::seconds(2), NextStep{++state.pauses});
+  else if (start == Start::fresh)
+    self->send(self, NextStep{});
   return {
       [=](const AwaitSettlement& request) -> caf::result<SettlementFound> {
         auto& s = self->state;

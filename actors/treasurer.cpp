@@ -66,7 +66,7 @@ class TreasuryRound : BlockingAsker {
     const auto source = settings_.balance_source(account.bank);
     // Its answer does not say which of several accounts it is about.
     if (!source || std::ranges::count_if(outlooks_, is_there) > 1) return;
-    if (auto said = source->balance(account.currency))
+    if (auto said = source->balance(account.bank, account.currency))
       ask<HistoryDone>(settings_.bookkeeper, KeepBalance{account.id, said->minor, std::move(said->answer)});
     else if (said.refusal().code != Errc::currency_mismatch)  // then only a statement can show this account
       trouble_ = and_also(trouble_, said.refusal().detail);

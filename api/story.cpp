@@ -69,6 +69,7 @@ class Narrator {
         text_of(whole_, "asked") != "accepted")
       return "no_answer";
     if (name == "executing" && whole_.member("proof")) return "sent_again";
+    if (name == "executing" && whole_.member("incoming")) return "incoming";
     if (name == "executing" && seen_.member("amount")) return collects ? "collecting" : "reserved";
     if (name == "returned" && text_of(whole_, "code") == advanced_by_house) return "advanced";
     if (name == "break_closed" && seen({"by"}) == runtime_client) return "break_ended";

@@ -51,6 +51,9 @@ struct ServerConfig {
   bool grpc_enabled = true;
   /// Without TLS, gRPC listens on `http_host` only if this is set.
   bool grpc_plain_text = false;
+  /// Where a Mojaloop SDK calls us. It has no TLS, and can credit wallets. 0: closed.
+  std::uint16_t inbound_port = 0;
+  std::string inbound_host = "127.0.0.1";
   /// Then health reports a port that cannot be opened. Otherwise another `settled` may well have it.
   bool grpc_port_is_set = false;
   /// No thread waits for an answer, so two threads serve thousands of connections.

@@ -184,6 +184,8 @@ std::vector<Setting<Config>> make_config_settings() {
       also(number<Config>("server.grpc_port", AT(server.grpc_port), 0, 65535), {"GRPC_PORT"}, "--grpc-port"),
       on_off<Config>("server.grpc_enabled", AT(server.grpc_enabled)),
       on_off<Config>("server.grpc_plain_text", AT(server.grpc_plain_text)),
+      number<Config>("server.inbound_port", AT(server.inbound_port), 0, 65535),
+      text<Config>("server.inbound_host", AT(server.inbound_host), "an IP address of this machine"),
       number<Config>("server.http_threads", AT(server.http_threads), 1, 64),
       path<Config>("server.tls_certificate", AT(server.tls.certificate), "a PEM file | empty: plain HTTP"),
       path<Config>("server.tls_key", AT(server.tls.key), "a PEM file without a passphrase"),

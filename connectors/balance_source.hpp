@@ -15,7 +15,7 @@ class BalanceSource {
  public:
   virtual ~BalanceSource() = default;
   /// Blocks. Refusals: peer_unavailable; currency_mismatch if its account is in another one.
-  virtual Result<OperatorBalance> balance(Currency currency) = 0;
+  virtual Result<OperatorBalance> balance(const std::string& operator_code, Currency currency) = 0;
 };
 
 }  // namespace settled

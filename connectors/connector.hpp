@@ -34,6 +34,7 @@ struct CallRecord {
 
 class StatementSource;  // connectors/statement_source.hpp
 
+class RailFeed;      // connectors/rail_feed.hpp
 struct FileChannel;  // connectors/bank_files/file_connector.hpp
 
 class Connector {
@@ -64,6 +65,8 @@ class Connector {
   virtual BalanceSource* balances() { return nullptr; }
   /// And for the holders of wallets.
   virtual HolderSource* holders() { return nullptr; }
+  /// And for what happens without an order of ours.
+  virtual RailFeed* feed() { return nullptr; }
   /// Null: its bank takes no files. It lives as long as the connector.
   virtual const FileChannel* files() const { return nullptr; }
 };

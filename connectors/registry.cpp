@@ -15,8 +15,9 @@ namespace settled {
 
 const std::vector<ConnectorType>& connector_types() {
   static const std::vector<ConnectorType> all{
-      rest_bank_type(),    on_us_type(),    mojaloop_sdk_type(), mtn_momo_type(), at_money_type(),
-      telecel_cash_type(), iso20022_type(), swift_mt_type(),     ach_file_type(),
+      rest_bank_type(), on_us_type(),        mojaloop_sdk_type(), mtn_momo_type(),
+      at_money_type(),  telecel_cash_type(), iso20022_type(),     swift_mt_type(),
+      ach_file_type(),  statements_type(),
   };
   return all;
 }

@@ -29,6 +29,7 @@ std::string opened_payload(const Settlement& s) {
       .text("amount", format_amount(s.order.amount.minor, s.order.amount.currency))
       .text("currency", s.order.amount.currency.code());
   if (s.order.flow != Flow::between_banks) json.text("kind", to_string(s.order.kind()));
+  if (comes_unasked(s.order)) json.flag("incoming", true);
   if (s.order.parent) json.text("parent", s.order.parent.text());
   if (s.order.payout.id) json.text("payout", s.order.payout.id.text());
   for (const auto& [name, side] : {std::pair("payer", &s.order.payer), {"payee", &s.order.payee}}) {

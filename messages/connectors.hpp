@@ -48,6 +48,7 @@ struct CertifyConnector {
   Caller caller;
   std::string name;
   std::string bank, from_bank, payee, amount, currency;
+  std::string account = {};  // ours, at a bank that takes files
 };
 
 /// runtime/rails/certifier: makes test payments over one connector at a time.

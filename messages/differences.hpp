@@ -27,7 +27,7 @@ struct FundByStatement {
 
 /// Answered with Count: how many were booked.
 struct BookArrivals {
-  std::vector<Arrival> arrivals;
+  std::vector<OwnArrival> arrivals;
 };
 
 /// Closes the breaks whose difference is gone, and then opens new ones. Answered with Count: how many were

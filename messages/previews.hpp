@@ -30,6 +30,7 @@ struct OrderPreview {
   Refusal refusal;
 
   std::vector<Step> route = {};
+  std::string payee = {};  // of one that comes unasked: the name of its wallet
 };
 
 }  // namespace settled

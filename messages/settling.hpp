@@ -8,6 +8,7 @@
 #include "domain/rules/rules.hpp"
 #include "domain/settlements/action.hpp"
 #include "domain/settlements/allowed.hpp"
+#include "domain/settlements/incoming.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
 #include "messages/views.hpp"
@@ -31,6 +32,7 @@ struct NewSettlement {
   /// What `request_digest` would be with this metadata. It may be empty if the metadata has one member at
   /// most.
   std::function<Digest(const std::string& metadata)> digest_with = {};
+  std::shared_ptr<const Arrival> arrival = {};  // if it comes unasked
 };
 
 /// The orders of one request. The API sends them to actors/intake/intake, which answers with one Submission

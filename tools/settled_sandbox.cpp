@@ -67,6 +67,9 @@ int main(int argc, char** argv) {
   add_file("--client-signer", settings.client_signer,
            "the bank demands requests that this certificate's key has signed");
   add_file("--signing-key", settings.signing_key, "the bank signs its answers with this RSA key");
+  add_file("--pgp-client-key", settings.pgp_client_key, "the client's public OpenPGP key");
+  add_file("--pgp-key", settings.pgp_key, "the bank's secret one: files are signed and encrypted")
+      ->needs("--pgp-client-key");
   add_file("--bearer-token", settings.bearer_token_file, "the bank demands the token in this file");
   app.add_flag("--pay-duplicates", settings.pays_duplicates,
                "the bank pays a file each time it comes, and answers no question");

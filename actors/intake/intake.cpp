@@ -74,7 +74,10 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
     order.order.purpose = without_card_numbers(std::move(order.order.purpose));
     order.order.metadata = json_without_card_numbers(std::move(order.order.metadata));
     const bool inside = needs_no_rail(order.order);
-    const auto rail = rail_for(state, order.order);
+    if (order.order.method == Method::SEPA && order.order.payout.has_usual_method)
+      order.order.method = method_within_reach(rules, order.order);
+    const auto rail = order.arrival ? rail_of(state, {.connector = order.arrival->connector})
+                                    : rail_for(state, order.order);
     auto admission =
         state.judge(order.order, state.rules, *state.settings.policy, now, state.settings.zone_offset);
     if (among_banks(order.order) && rail < rules.size() && rules[rail].terms.objection &&

@@ -3,7 +3,9 @@
 // does the rest.
 #pragma once
 #include "connectors/bank_files/file_queue.hpp"
+#include "connectors/bank_files/packing.hpp"
 #include "connectors/transports/file_transport.hpp"
+#include "domain/bank_files/bank_report.hpp"
 #include "formats/payments/payment_format.hpp"
 
 namespace settled {
@@ -23,11 +25,25 @@ struct FileChannel {
   std::string connector, bank, address;
   FileRules rules;
   std::shared_ptr<FileQueue> queue;
-  std::shared_ptr<const PaymentFormat> format;
+  std::shared_ptr<const PaymentFormat> format;  // null: it only reads
   std::shared_ptr<FileTransport> transport;
   /// Each may be empty, and throws SecurityError. `verified` returns what the bank's signature covers.
   std::function<std::string(const std::string&xml)> sign = {}, verified = {};
   std::function<void(const CallRecord&)> on_call = [](const CallRecord&) {};
+  Packing packing = {};
+  /// Like `transport`, for another thread.
+  std::function<std::unique_ptr<FileTransport>()> new_transport = {};
+
+  bool bank_signs() const { return verified || packing.pgp; }
+  /// Signed and packed. Throws SecurityError.
+  PackedFile ready_to_send(const FileHead& head, WrittenFile written) const;
+  struct Content {
+    std::optional<BankReport> report = {};
+    std::string covered = {};  // by an XML signature. If there is one, read nothing else
+    bool is_signed = false;
+  };
+  /// Refuses a wrong signature, and a report that cannot be read.
+  Result<Content> content_of(const UnpackedFile& file) const;
 };
 
 class FileConnector final : public Connector {

@@ -105,7 +105,7 @@ void FileSender::round(const std::shared_ptr<const FileChannel>& channel) {
   store_->speak_for(channel->bank, connectors);
   answer(requests);
 
-  if (!links_.sends_stopped() && writing_.is_due(now)) {
+  if (channel->format && !links_.sends_stopped() && writing_.is_due(now)) {
     writing_.done(now, retry_max);
     attempt("write", cannot_write_, [&] {
       write_due_files();

@@ -73,7 +73,7 @@ class FileSender {
   void attempt(std::string_view operation, std::optional<RailAnswer>& trouble,
                const std::function<void()>& work);
 
-  // courier_out.cpp
+  // file_sender_out.cpp
   void write_due_files();
   /// Returns those that may go into a file now, and takes those out of the queue that never may.
   std::vector<SettlementPtr> sort_out(const std::vector<SettlementPtr>& payments);
@@ -91,13 +91,18 @@ class FileSender {
   void note_doubts(const std::vector<BankFile>& files);
   void move(BankFile& file, BankFile after);
 
-  // courier_in.cpp
+  // file_sender_in.cpp
   void collect();
   struct Seen;
   void take(Seen& seen);
+  /// Records one file with all that follows from it. `size` is that of a file that could not be fetched.
+  BankFile record(UnpackedFile part, std::uint64_t size);
   /// Fills in what the file is, and records what follows from it. True if its bytes are kept by that.
-  bool read(BankFile& file, const std::string& bytes, std::vector<Text>& faults);
-  bool read_report(BankFile& file, const std::string& bytes, const BankReport& report,
+  bool read(BankFile& file, const UnpackedFile& part, std::vector<Text>& faults);
+  bool read_receipt(BankFile& file, const UnpackedFile& part, Receipt receipt);
+  /// Null, unless the report is about what a connector has sent whose bank signs.
+  const FileChannel* signing_sibling_in(const ReportFindings& found);
+  bool read_report(BankFile& file, const std::string& bytes, const FileChannel::Content& content,
                    std::vector<Text>& faults);
 
   const std::unique_ptr<BankFileStore> store_;

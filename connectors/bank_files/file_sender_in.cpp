@@ -3,14 +3,12 @@
 #include "connectors/bank_files/file_sender.hpp"
 #include "domain/beneficiaries/bank_account.hpp"
 #include "domain/bulk/bulk.hpp"
-#include "formats/file_kind.hpp"
-#include "formats/payments/iso_report.hpp"
-#include "formats/payments/iso_xml.hpp"
 #include "formats/statements/statement_file.hpp"
 #include "security/digest.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
+#include "text/catalogue/banks/channels.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/encoding/utf8.hpp"
@@ -18,23 +16,24 @@
 #include <algorithm>
 
 namespace settled {
-namespace {
 
-constexpr std::uint64_t bank_file_bytes_max = 128U << 20U;
-
-/// The names under which a file is still being written.
-bool is_unfinished(const std::string& name) {
-  return name.empty() || name.starts_with('.') || name.find('/') != name.npos || name.ends_with(".part") ||
-         name.ends_with(".tmp") || name.ends_with(".filepart");
+const FileChannel* FileSender::signing_sibling_in(const ReportFindings& found) {
+  for (const auto& sibling : siblings_)
+    for (const BankFileId ours : found.about)
+      if (sibling->bank_signs() && store_->file(ours).connector == sibling->connector) return sibling.get();
+  return nullptr;
 }
 
-}  // namespace
-
-bool FileSender::read_report(BankFile& file, const std::string& bytes, const BankReport& report,
+bool FileSender::read_report(BankFile& file, const std::string& bytes, const FileChannel::Content& content,
                              std::vector<Text>& faults) {
+  const BankReport& report = content.report.value();
   file.format = report.format;
   file.message_id = excerpt(report.message_id);
   auto found = findings_of(report, *store_);
+  if (const FileChannel* sibling = content.is_signed ? nullptr : signing_sibling_in(found)) {
+    file.problem = say_channel("unsigned_for_sibling", sibling->connector);
+    return false;
+  }
   faults = std::move(found.faults);
   if (!found.unknown_references.empty()) store_->note_unknown(found.unknown_references);
   // The ledger comes first: it stops the later tries of a payment before the next file is written.
@@ -50,50 +49,75 @@ bool FileSender::read_report(BankFile& file, const std::string& bytes, const Ban
   return true;
 }
 
-bool FileSender::read(BankFile& file, const std::string& bytes, std::vector<Text>& faults) {
-  const auto kind = kind_of_file(FileBytes(bytes));
-  const bool is_xml = kind && *kind == FileKind::xml, is_signed = is_xml && channel_->verified;
-  std::string covered;
-  try {
-    if (is_signed) covered = xml_declaration + channel_->verified(bytes);
-  } catch (const SecurityError& wrong) {
-    file.problem = wrong.text;
+// It shows at most that a file has arrived. So it ends no payment, and needs no signature.
+bool FileSender::read_receipt(BankFile& file, const UnpackedFile& part, Receipt receipt) {
+  file.format = "receipt";
+  if (receipt == Receipt::negative) {
+    file.problem = say_channel("negative_receipt", excerpt(part.bytes.substr(part.name.size() + 1)));
     return false;
   }
-  const std::string& content = is_signed ? covered : bytes;
-  const auto report = is_xml ? read_bank_report(FileBytes(content)) : std::optional<BankReport>();
-  if (report && *report) return read_report(file, bytes, **report, faults);
+  std::vector<BankFileId> arrived;
+  for (const BankFile& ours : store_->undelivered())
+    if (ours.state == FileState::in_doubt && is_receipt_for(part.name, ours)) arrived.push_back(ours.id);
+  store_->receive(file, part.bytes, arrived, {});
+  if (!arrived.empty()) delivery_.hurry();
+  return true;
+}
+
+bool FileSender::read(BankFile& file, const UnpackedFile& part, std::vector<Text>& faults) {
+  const auto content = channel_->content_of(part);
+  if (content && content->report) return read_report(file, part.bytes, *content, faults);
 
   // Of a bank that signs, a format without a signature waits for two people.
-  const bool is_evidence = is_signed || !channel_->verified;
+  const bool bank_signs = channel_->bank_signs() || std::ranges::any_of(siblings_, &FileChannel::bank_signs);
   const auto imported =
-      report ? links_.import_statement(*channel_, file.name, content, is_evidence) : report.refusal();
+      content ? links_.import_statement(*channel_, file.name,
+                                        content->covered.empty() ? part.bytes : content->covered,
+                                        content->is_signed || !bank_signs)
+              : content.refusal();
   if (!imported) {
     file.problem = note_of(imported.refusal());
     return false;
   }
   file.format = "statement";
   file.statement = *imported;
-  return !is_signed;
+  return content->covered.empty();
+}
+
+BankFile FileSender::record(UnpackedFile part, std::uint64_t size) {
+  const Receipt receipt = part.problem.empty() ? receipt_in(part) : Receipt::none;
+  // Most receipts are empty, and a file is known by its content.
+  if (receipt != Receipt::none) part.bytes.insert(0, part.name + '\n');
+  BankFile file{.id = {links_.ids()},
+                .connector = channel_->connector,
+                .incoming = true,
+                .name = valid_utf8(part.name) && !has_control(part.name) ? part.name : excerpt(part.name),
+                .state = FileState::read,
+                .sha256 = hex_of(sha256(size == 0 ? part.bytes : part.name + ' ' + std::to_string(size))),
+                .size = static_cast<std::int64_t>(size + part.bytes.size()),
+                .problem = part.problem,
+                .created_at = links_.clock()};
+  std::vector<Text> faults;
+  if (file.problem.empty() &&
+      (receipt == Receipt::none ? read(file, part, faults) : read_receipt(file, part, receipt)))
+    part.bytes.clear();
+  if (faults.empty() && !file.problem.empty()) faults = {file.problem};
+
+  if (!file.problem.empty()) file.state = FileState::quarantined;
+  file.id = store_->receive(file, part.bytes, {}, {});
+  links_.announce(*channel_, file, faults);
+  return file;
 }
 
 void FileSender::take(Seen& seen) {
   std::unique_lock turn_at_inbox(*links_.shared_inbox, std::defer_lock);
   if (!siblings_.empty()) turn_at_inbox.lock();
   const RemoteFile& remote = seen.file;
-  BankFile file{
-      .id = {links_.ids()},
-      .connector = channel_->connector,
-      .incoming = true,
-      .name = valid_utf8(remote.name) && !has_control(remote.name) ? remote.name : excerpt(remote.name),
-      .state = FileState::read,
-      .size = static_cast<std::int64_t>(remote.size),
-      .created_at = links_.clock()};
-  const auto mark = base32(file.id.uuid);
   std::string bytes;
+  Text problem;
   try {
     if (remote.size > bank_file_bytes_max)
-      file.problem = say_bank_file("bank_file_too_large", bank_file_bytes_max >> 20U);
+      problem = say_bank_file("bank_file_too_large", bank_file_bytes_max >> 20U);
     else
       bytes = transport().fetch(remote);
   } catch (const TransportFailure& failure) {
@@ -101,28 +125,23 @@ void FileSender::take(Seen& seen) {
     // A sibling has taken it.
     if (!siblings_.empty() && std::ranges::count(transport().list(), remote.name, &RemoteFile::name) == 0)
       return;
-    file.problem = verbatim(failure.what());
+    problem = verbatim(failure.what());
   }
-  const bool fetched = file.problem.empty();
+  const bool fetched = problem.empty();
   if (fetched && !remote.whole && bytes.size() != remote.size) return;  // it has grown meanwhile
-  if (fetched) file.size = static_cast<std::int64_t>(bytes.size());
-  file.sha256 = hex_of(sha256(fetched ? bytes : remote.name + ' ' + std::to_string(remote.size)));
-  std::vector<Text> faults;
-  if (fetched && read(file, bytes, faults)) bytes.clear();
-  if (faults.empty() && !file.problem.empty()) faults = {file.problem};
-
-  if (!file.problem.empty()) file.state = FileState::quarantined;
-  file.id = store_->receive(file, bytes, {}, {});
-  links_.announce(*channel_, file, faults);
+  auto parts = fetched ? channel_->packing.unpacked({remote.name, std::move(bytes)})
+                       : std::vector<UnpackedFile>{{remote.name, "", false, problem}};
+  auto shelf = FileTransport::Shelf::archive;
+  for (UnpackedFile& part : parts)
+    if (record(std::move(part), fetched ? 0 : remote.size).state == FileState::quarantined)
+      shelf = FileTransport::Shelf::quarantine;
   failpoint("before_file_archive");
   try {
-    transport().put_away(
-        remote.name, file.problem.empty() ? FileTransport::Shelf::archive : FileTransport::Shelf::quarantine,
-        mark);
+    transport().put_away(remote.name, shelf, base32(links_.ids()));
     seen = {};
   } catch (const TransportFailure& failure) {
     if (failure.cause != TransportFailure::Cause::file) throw;
-    log_warning("bank_file_not_moved", {{"connector", file.connector}, {"why", failure.what()}});
+    log_warning("bank_file_not_moved", {{"connector", channel_->connector}, {"why", failure.what()}});
     seen.taken = true;
   }
 }
@@ -130,7 +149,7 @@ void FileSender::take(Seen& seen) {
 void FileSender::collect() {
   if (links_.testing()) return;
   auto listed = transport().list();
-  std::erase_if(listed, [](const RemoteFile& one) { return is_unfinished(one.name); });
+  std::erase_if(listed, [](const RemoteFile& one) { return one.is_unfinished(); });
   std::sort(listed.begin(), listed.end(), [](const auto& a, const auto& b) {
     return std::tie(a.changed, a.name) < std::tie(b.changed, b.name);
   });

@@ -28,11 +28,12 @@ BankFile in_state(BankFile file, FileState state) {
 }  // namespace
 
 BankFileStore::NewFile FileSender::new_file(const FileHead& head, BankFileId id, WrittenFile written) const {
-  auto bytes = channel_->sign ? channel_->sign(written.bytes) : std::move(written.bytes);
+  const std::string format = written.format;
+  auto [name, bytes] = channel_->ready_to_send(head, std::move(written));
   BankFile file{.id = id,
                 .connector = channel_->connector,
-                .format = written.format,
-                .name = head.message_id + written.ending,
+                .format = format,
+                .name = std::move(name),
                 .message_id = head.message_id,
                 .sha256 = hex_of(sha256(bytes)),
                 .size = static_cast<std::int64_t>(bytes.size()),

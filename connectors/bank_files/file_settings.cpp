@@ -46,6 +46,8 @@ std::vector<Setting<AccountHolder>> holder_settings() {
       setting::text<H>("holder_name", &H::name, "1–66 characters")
           .needed()
           .means("the house, as the bank knows it"),
+      setting::text<H>("holder_street", &H::street, "up to 33 characters")
+          .means("its street, if the bank demands it"),
       setting::text<H>("holder_town", &H::town, "1–30 characters").needed().means("its town"),
       setting::text<H>("holder_country", &H::country, "two capital letters").needed().means("its country"),
       setting::text<H>("holder_bic", &H::bic, "a BIC").means("its own BIC; needed for pacs and MT"),
@@ -85,6 +87,28 @@ std::vector<Setting<FileRules>> rule_settings() {
   };
 }
 
+FileSettingList packing_settings() {
+  using S = FileBankSettings;
+  return {
+      setting::text<S>("file_name", part_of<&S::packing, &Packing::file_name>,
+                       "such as \"C042_{date}_{short_id}{ending}\"")
+          .means("of our files. It needs {message_id} or {short_id}, and may have {date}, {time}, {format} "
+                 "and {ending}"),
+      setting::on_off<S>("zip", part_of<&S::packing, &Packing::zip>)
+          .means("our files go in a ZIP file each. The bank's are always unpacked"),
+      setting::secret<S>("pgp_key", &S::pgp_key)
+          .means("our secret OpenPGP keys, armoured. The oldest valid one signs. Empty: no OpenPGP"),
+      setting::secret<S>("pgp_passphrase", &S::pgp_passphrase).means("of those keys; empty: none"),
+      setting::secret<S>("pgp_bank_key", &S::pgp_bank_key)
+          .means("the bank's public keys, armoured. Each can read our files, and one must have signed the "
+                 "bank's"),
+      setting::on_off<S>("pgp_armor", part_of<&S::packing, &Packing::armoured>)
+          .means("our encrypted files are text"),
+      setting::text<S>("pgp_ending", part_of<&S::packing, &Packing::pgp_ending>, "such as \".gpg\"")
+          .means("follows their name"),
+  };
+}
+
 }  // namespace
 
 FileSettingList file_settings(const FileSettingList& own) {
@@ -98,14 +122,27 @@ FileSettingList file_settings(const FileSettingList& own) {
   add(of_payouts, &FileBankSettings::payouts);
   add(holder_settings(), &FileBankSettings::holder);
   add(rule_settings(), &FileBankSettings::rules);
+  std::ranges::move(packing_settings(), std::back_inserter(all));
   all.insert(all.end(), own.begin(), own.end());
   return all;
 }
 
-std::vector<std::string> file_problems(const FileBankSettings& settings, const std::string& who,
-                                       Environment environment) {
+FileSettingList reading_settings() {
+  const std::set<std::string> needed{
+      "url",      "inbox",         "archive",      "quarantine",     "user",         "host_key",
+      "ssh_key",  "password",      "bearer_token", "paying_bank",    "poll_every_s", "poll_hours",
+      "calendar", "stable_for_ms", "pgp_key",      "pgp_passphrase", "pgp_bank_key"};
+  auto all = file_settings({});
+  std::erase_if(all, [&](const auto& one) { return !needed.contains(one.name); });
+  std::ranges::find(all, "paying_bank", &Setting<FileBankSettings>::name)->meaning =
+      "the bank whose statements it reads";
+  return all;
+}
+
+std::vector<std::string> reading_problems(const FileBankSettings& settings, const std::string& who,
+                                          Environment environment) {
   const TransportSettings& line = settings.transport;
-  const AccountHolder& holder = settings.holder;
+
   auto wrong = line.is_sftp() ? problems_of_sftp(line) : std::vector{problem_of_bank_url(line.url)};
   const auto unless = [&wrong](bool holds, const char* sentence) {
     if (!holds) wrong.emplace_back(sentence);
@@ -116,13 +153,8 @@ std::vector<std::string> file_problems(const FileBankSettings& settings, const s
          "bearer_token holds a character that a header cannot carry.");
   unless(!settings.payouts.bank.empty(),
          "paying_bank is missing. Write the BIC of the bank that takes the files.");
-  unless(!holder.name.empty() && !cannot_carry("", "", holder.name, 66),
-         "holder_name must be the name of the house, in 1 to 66 Latin characters.");
-  unless(!holder.town.empty() && !cannot_carry("", "", holder.town, 30),
-         "holder_town must be its town, in 1 to 30 Latin characters.");
-  unless(!check_country_code(holder.country), "holder_country must be two capital letters, such as SN.");
-  unless(holder.bic.empty() || bic_from(holder.bic),
-         "holder_bic is not a BIC. Write 8 or 11 capital letters and digits.");
+  unless(settings.pgp_key.empty() == settings.pgp_bank_key.empty(),
+         "pgp_key and pgp_bank_key go together: files are signed and encrypted both ways.");
   unless(within_hours(settings.rules.poll_hours, 0).has_value(),
          "poll_hours is not of the form \"06:00-20:00\".");
   std::erase(wrong, "");
@@ -131,4 +163,31 @@ std::vector<std::string> file_problems(const FileBankSettings& settings, const s
     wrong.push_back(std::move(plain));
   return wrong;
 }
+std::vector<std::string> file_problems(const FileBankSettings& settings, const std::string& who,
+                                       Environment environment) {
+  auto wrong = reading_problems(settings, who, environment);
+  const auto unless = [&](bool holds, const std::string& sentence) {
+    if (!holds) wrong.push_back(who + ": " + sentence);
+  };
+  const AccountHolder& holder = settings.holder;
+  unless(!holder.name.empty() && !cannot_carry("", "", holder.name, 66),
+         "holder_name must be the name of the house, in 1 to 66 Latin characters.");
+  unless(!holder.town.empty() && !cannot_carry("", "", holder.town, 30),
+         "holder_town must be its town, in 1 to 30 Latin characters.");
+  unless(!check_country_code(holder.country), "holder_country must be two capital letters, such as SN.");
+  unless(holder.bic.empty() || bic_from(holder.bic),
+         "holder_bic is not a BIC. Write 8 or 11 capital letters and digits.");
+  unless(!cannot_carry("", "", holder.street, 33), "holder_street may have up to 33 Latin characters.");
+  unless(settings.profile.customer_number.size() <= 35, "customer_number may have up to 35 characters.");
+  unless(settings.profile.customer_scheme.size() <= 4,
+         "customer_scheme must be a code of ISO 20022, such as CUST or BANK.");
+  unless(
+      !settings.header_signature || (!settings.signing_key.empty() && !settings.signing_certificate.empty() &&
+                                     settings.profile.place_for_signature),
+      "header_signature needs signing_key, signing_certificate and signature_inside.");
+  const auto of_name = settings.packing.problem_of_name();
+  unless(of_name.empty(), of_name);
+  return wrong;
+}
+
 }  // namespace settled

@@ -2,6 +2,7 @@
 
 #include "connectors/http_client.hpp"
 #include "domain/rules/rule_records.hpp"
+#include "security/signing/header_signature.hpp"
 #include "security/signing/verifier.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
 
@@ -21,6 +22,11 @@ AccountHolder holder_of(const Own& own) {
 Setting<Own> charges_setting() {
   return setting::on_off<Own>("we_bear_charges", part_of<&Own::profile, &IsoProfile::we_bear_charges>)
       .means("the house pays the charges of all banks on the way (DEBT, OUR); not in SEPA");
+}
+
+Setting<Own> bank_certificate_setting() {
+  return setting::secret<Own>("bank_certificate", &Own::bank_certificate)
+      .means("PEM; one of these must have signed each XML file. Empty: the bank does not sign");
 }
 
 std::vector<std::string> with_bic(const Own& own, const std::string& who, Environment environment) {
@@ -45,19 +51,32 @@ std::shared_ptr<Connector> make_file_connector(const Own& own, std::shared_ptr<c
   if (const auto& name = own.rules.calendar;
       !name.empty() && !find_calendar(rules_from(*context.records()).calendars, name))
     throw WrongSetting("calendar", "there is no calendar " + name + ". settlectl calendar lists them");
-  FileChannel channel{
-      .connector = std::move(context.name),
-      .bank = own.payouts.bank,
-      .address = line.user + ' ' + line.url + ' ' + line.outbox,
-      .rules = own.rules,
-      .queue = std::move(context.queue),
-      .format = std::move(format),
-      .transport = line.is_sftp() ? sftp_transport(line) : https_transport(line, context.http),
-      .on_call = std::move(context.on_call)};
+  const auto new_transport = [line, http = context.http] {
+    return line.is_sftp() ? sftp_transport(line) : https_transport(line, http);
+  };
+  FileChannel channel{.connector = std::move(context.name),
+                      .bank = own.payouts.bank,
+                      .address = line.user + ' ' + line.url + ' ' + line.outbox,
+                      .rules = own.rules,
+                      .queue = std::move(context.queue),
+                      .format = std::move(format),
+                      .transport = new_transport(),
+                      .on_call = std::move(context.on_call),
+                      .packing = own.packing,
+                      .new_transport = new_transport};
+  try {
+    if (!own.pgp_key.empty())
+      channel.packing.pgp.emplace(own.pgp_key.reveal(), own.pgp_passphrase.reveal(),
+                                  own.pgp_bank_key.reveal());
+  } catch (const SecurityError& wrong) {
+    throw WrongSetting("pgp_key", wrong.what());
+  }
   if (!own.signing_key.empty())
     channel.sign = [signer = context.signers->open(own.signing_key.reveal(), own.signing_algorithm),
-                    shown = own.signing_certificate.reveal()](const std::string& xml) {
-      return signer->sign_xml(xml, shown);
+                    shown = own.signing_certificate.reveal(), algorithm = own.signing_algorithm,
+                    in_header = own.header_signature](const std::string& xml) {
+      auto with_three = in_header ? with_header_signature(xml, *signer, algorithm, shown) : std::nullopt;
+      return with_three ? std::move(*with_three) : signer->sign_xml(xml, shown);
     };
   if (!own.bank_certificate.empty())
     channel.verified = [verifier = Verifier(own.bank_certificate.reveal())](const std::string& xml) {
@@ -120,7 +139,8 @@ std::shared_ptr<const PaymentFormat> make_flat(const Own& own, const ConnectorCo
 ConnectorType iso20022_type() {
   const auto settings = file_settings({
       setting::choice<Own>("message", part_of<&Own::profile, &IsoProfile::message>, iso_messages)
-          .means("what a payout becomes. With pacs.008, an order between banks becomes a pacs.009"),
+          .means("what a payout becomes. With pain.001 it takes payouts only. With pacs.008, an order "
+                 "between banks becomes a pacs.009"),
       setting::path<Own>("schema_file", &Own::schema_file, "an XSD")
           .means("the bank's own schema of that message. Each payout is checked against it, and gets its "
                  "namespace"),
@@ -141,8 +161,19 @@ ConnectorType iso20022_type() {
           .means("PEM; the signature shows it. Empty: none"),
       setting::on_off<Own>("signature_inside", part_of<&Own::profile, &IsoProfile::place_for_signature>)
           .means("the signature stands where the schema allows it; false: at the end of the root"),
-      setting::secret<Own>("bank_certificate", &Own::bank_certificate)
-          .means("PEM; one of these must have signed each XML file. Empty: the bank does not sign"),
+      setting::on_off<Own>("header_signature", &Own::header_signature)
+          .means("over SWIFT the signature has three references, as ISO 20022 describes it: header, key and "
+                 "document. false: one, over the envelope"),
+      bank_certificate_setting(),
+      setting::text<Own>("customer_number", part_of<&Own::profile, &IsoProfile::customer_number>,
+                         "up to 35 characters")
+          .means("ours at the bank, for InitgPty of a pain.001"),
+      setting::text<Own>("customer_scheme", part_of<&Own::profile, &IsoProfile::customer_scheme>,
+                         "CUST, BANK, or empty")
+          .means("what the bank calls that number"),
+      setting::on_off<Own>("payrolls_are_salaries",
+                           part_of<&Own::profile, &IsoProfile::payrolls_are_salaries>)
+          .means("each row of a file of payments has the category SALA"),
   });
   const auto problems = [](const Own& own, const std::string& who, Environment environment) {
     return (own.profile.message == IsoMessage::pacs008 ? with_bic : file_problems)(own, who, environment);
@@ -160,10 +191,21 @@ ConnectorType swift_mt_type() {
 }
 
 ConnectorType ach_file_type() {
-  const auto settings = file_settings({setting::text<Own>("layout", &Own::layout, "the name of a record")
-                                           .needed()
-                                           .means("the `file_layout` that describes the bank's file")});
+  const auto settings = file_settings(
+      {setting::text<Own>("layout", &Own::layout, "the name of a record")
+           .needed()
+           .means("the `file_layout` that describes the bank's file. This type takes payouts only")});
   const auto terms = [](const std::any& own) { return file_terms(own_in(own), false, false); };
   return file_type(connector_schema<Own>("ach_file", settings, file_problems), terms, make_flat);
 }
+ConnectorType statements_type() {
+  auto settings = reading_settings();
+  settings.push_back(bank_certificate_setting());
+  auto schema = connector_schema<Own>("statements", settings, reading_problems);
+  schema.banks = {"*"};
+  return file_type(
+      std::move(schema), [](const std::any&) { return RailTerms{.takes_files = true, .only_reads = true}; },
+      [](const Own&, const ConnectorContext&) { return std::shared_ptr<const PaymentFormat>(); });
+}
+
 }  // namespace settled

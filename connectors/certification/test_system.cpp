@@ -8,7 +8,7 @@
 namespace settled {
 TestSystem::TestSystem(std::shared_ptr<HttpClient> http, const std::string& address)
     : http_(std::move(http)), origin_(address.substr(0, address.find('/', address.find("://") + 3))) {
-  is_sandbox_ = executions_of("none").has_value();
+  is_sandbox_ = address.starts_with("http") && executions_of("none").has_value();
 }
 
 JsonValue TestSystem::call(const std::string& path, const std::string& body) const {

@@ -3,6 +3,7 @@
 #include "connectors/failed_call.hpp"
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
 #include "connectors/mojaloop_sdk/transfer_memory.hpp"
+#include "connectors/operators/operator_answer.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "security/hmac.hpp"
@@ -56,15 +57,6 @@ BootClock::duration good_for(const SdkAnswer& said) {
   const auto now = std::chrono::system_clock::now().time_since_epoch();
   // Its clock may differ from ours: the quote has only just come.
   return std::clamp<BootClock::duration>(std::chrono::microseconds(*expires) - now, least, most);
-}
-
-/// The scheme refuses zeros at the end of an amount.
-std::string scheme_amount(const Money& money) {
-  auto text = format_amount(money.minor, money.currency);
-  if (text.find('.') == std::string::npos) return text;
-  text.erase(text.find_last_not_of('0') + 1);
-  if (text.ends_with('.')) text.pop_back();
-  return text;
 }
 
 std::string payee_of(const SettlementOrder& order) {
@@ -278,7 +270,8 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
     RailAnswer answer{
         .code = "3208", .detail = "the hub does not know the transfer " + id, .reached = Reached::bank};
     if (memory.unknown_for(id) < settings.capability.not_found_final_after) return answer;
-    answer.outcome = Outcome::not_found;
+    // The hub announces a transfer only after it has recorded it. So this one was never real.
+    answer.outcome = comes_unasked(settlement.order) ? Outcome::rejected : Outcome::not_found;
     return proven(std::move(answer), settlement.attempts - 1);
   }
 
@@ -364,7 +357,7 @@ std::string MojaloopSdk::encode_order(const Settlement& settlement) {
       .raw("to", payee_of(order))
       .text("amountType", "SEND")
       .text("currency", order.amount.currency.code())
-      .text("amount", scheme_amount(order.amount))
+      .text("amount", shortest_amount(order.amount))
       .text("transactionType", "TRANSFER")
       .text("note", note_of(settlement))
       .done();

@@ -47,6 +47,7 @@ struct MojaloopSdkSettings {
   std::chrono::milliseconds inquiry_max{35'000};
   Capability capability{false, true, std::chrono::milliseconds(90'000)};
   std::function<void(const CallRecord&)> on_call;  // may be empty; called on the client's thread
+  Secret inbound_token = {}, cache_url = {};
 };
 
 class MojaloopSdk final : public Connector, public HolderSource {

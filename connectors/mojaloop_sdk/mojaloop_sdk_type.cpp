@@ -1,6 +1,8 @@
 // What people can set of a mojaloop_sdk, and how it is made of that.
 #include "connectors/bank_url.hpp"
 #include "connectors/mojaloop_sdk/mojaloop_sdk.hpp"
+#include "connectors/mojaloop_sdk/sdk_cache.hpp"
+#include "text/encoding/hex.hpp"
 
 namespace settled {
 namespace {
@@ -31,6 +33,12 @@ std::vector<Setting<MojaloopSdkSettings>> settings() {
                  "payment for people to decide"),
       setting::number<S>("expiry_s", &S::expiry, 1, 3'600, "seconds")
           .means("EXPIRY_SECONDS of the SDK, or more: `not_found_final_after_ms` begins after this time"),
+      setting::secret<S>("inbound_token", &S::inbound_token)
+          .means("lets other houses pay our wallets: the SDK's BACKEND_ENDPOINT is HOST:PORT/TOKEN, with "
+                 "server.inbound_port. Empty: they cannot"),
+      setting::secret<S>("cache_url", &S::cache_url)
+          .means(
+              "CACHE_URL of the SDK. We read there whether an incoming transfer has the amount of its quote"),
   };
 }
 
@@ -41,6 +49,16 @@ std::vector<std::string> problems(const MojaloopSdkSettings& settings, const std
     out.push_back(who + ": " + problem);
   if (auto plain = problem_of_plain_http(settings.base_url, who, environment); !plain.empty())
     out.push_back(std::move(plain));
+  if (const auto& token = settings.inbound_token.reveal();
+      !token.empty() && (token.size() < 32 || percent_encoded(token) != token))
+    out.push_back(who +
+                  ": inbound_token must have 32 or more letters and digits. openssl rand -hex 16 makes one.");
+  if (!settings.cache_url.empty() && !SdkCache::is_url(settings.cache_url.reveal()))
+    out.push_back(who + ": cache_url must be like redis://:PASSWORD@HOST:6379/0.");
+  if (settings.cache_url.empty() && !settings.inbound_token.empty() &&
+      environment != Environment::development)
+    out.push_back(who +
+                  ": inbound_token needs cache_url. Without it, a payer could send less than it has quoted.");
   return out;
 }
 

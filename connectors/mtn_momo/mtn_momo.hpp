@@ -58,7 +58,7 @@ class MtnMomo final : public Connector, public BalanceSource, public HolderSourc
   void send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) override;
   void inquire(const SettlementPtr& settlement, Done done) override;
   BalanceSource* balances() override { return this; }
-  Result<OperatorBalance> balance(Currency currency) override;
+  Result<OperatorBalance> balance(const std::string& operator_code, Currency currency) override;
   HolderSource* holders() override { return this; }
   void ask_holder(const Party& wallet, Told told) override;
 

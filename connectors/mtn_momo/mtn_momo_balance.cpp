@@ -1,23 +1,17 @@
 #include "connectors/mtn_momo/mtn_momo.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/house/books.hpp"
-#include "text/encoding/utf8.hpp"
-
-#include <future>
 
 namespace settled {
 
-Result<OperatorBalance> MtnMomo::balance(Currency currency) {
+Result<OperatorBalance> MtnMomo::balance(const std::string&, Currency currency) {
   OperatorBalance all;
   for (const Product& product : {Product{settings_.disbursement, "/disbursement", disbursement_},
                                  Product{settings_.collection, "/collection", collection_}}) {
     if (!product.keys.given()) continue;
     auto request = request_to(product, product.path + "/v1_0/account/balance");
     request.total_max = settings_.line.inquiry_max;
-    const auto answered = std::make_shared<std::promise<HttpResponse>>();
-    product.client.perform(std::move(request),
-                           [answered](const HttpResponse& got) { answered->set_value(got); });
-    const HttpResponse response = answered->get_future().get();
+    const HttpResponse response = product.client.await(std::move(request));
 
     const auto said = json_value_from(response.body).value_or(JsonValue{});
     if (const auto kept_in = currency_from(text_of(said, "currency")); kept_in && *kept_in != currency)
@@ -26,10 +20,7 @@ Result<OperatorBalance> MtnMomo::balance(Currency currency) {
     const auto minor = parse_signed_amount(text_of(said, "availableBalance"), currency);
     const auto sum = minor ? checked_add(all.minor, *minor) : minor;
     if (response.status != 200 || !sum || text_of(said, "currency") != currency.code()) {
-      const auto how = response.status == 0
-                           ? response.code
-                           : "HTTP " + std::to_string(response.status) + ' ' + excerpt(response.body);
-      return Refusal{Errc::peer_unavailable, "", say_books("no_balance", name(), currency.code(), how)};
+      return no_balance(name(), currency, response);
     }
     all.minor = *sum;
     all.answer += response.body;

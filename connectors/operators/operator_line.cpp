@@ -1,6 +1,7 @@
 #include "connectors/operators/operator_line.hpp"
 
 #include "domain/settlements/kinds.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
@@ -46,7 +47,7 @@ struct Asked {
 void call(const OperatorLine& line, const TokenClient& client, Asked asked, HttpRequest request,
           Connector::Done done, ReadOperator read) {
   request.headers.emplace_back("Accept: application/json");
-  if (request.method == "POST") request.headers.emplace_back("Content-Type: application/json");
+  if (!request.body.empty()) request.headers.emplace_back("Content-Type: application/json");
   client.perform(
       std::move(request), [name = line.name, on_call = line.on_call, asked = std::move(asked),
                            done = std::move(done), read = std::move(read)](const HttpResponse& response) {
@@ -69,7 +70,7 @@ void call(const OperatorLine& line, const TokenClient& client, Asked asked, Http
 void send_to_operator(const OperatorLine& line, const TokenClient& client, const Settlement& settlement,
                       int attempt, std::int64_t not_after, HttpRequest request, Connector::Done done,
                       ReadOperator read) {
-  request.method = "POST";
+  if (!request.changes()) request.method = "POST";
   request.total_max = line.send_max;
   request.handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after));
   call(line, client,
@@ -95,6 +96,16 @@ RailAnswer not_understood(const HttpResponse& response, std::string_view what) {
   return {.code = "http_" + status,
           .detail = "the operator answered HTTP " + status + ' ' + std::string(what),
           .reached = Reached::perhaps};
+}
+
+std::string failure_in_words(const HttpResponse& response) {
+  return response.status == 0 ? response.code
+                              : "HTTP " + std::to_string(response.status) + ' ' + excerpt(response.body);
+}
+
+Refusal no_balance(std::string_view connector, Currency currency, const HttpResponse& response) {
+  return {Errc::peer_unavailable, "",
+          say_books("no_balance", connector, currency.code(), failure_in_words(response))};
 }
 
 PhoneNumber wallet_of(const SettlementOrder& order) { return outer_party(order).phone; }

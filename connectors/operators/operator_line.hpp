@@ -48,6 +48,10 @@ RailAnswer operator_says(Outcome outcome, std::string code = {}, std::string det
 /// Nothing that we understand came from the operator. `what` follows "HTTP 503".
 RailAnswer not_understood(const HttpResponse& response, std::string_view what = "without a verdict");
 
+/// "HTTP 503 …", or why there is no answer.
+std::string failure_in_words(const HttpResponse& response);
+Refusal no_balance(std::string_view connector, Currency currency, const HttpResponse& response);
+
 /// The wallet that the payment is about.
 PhoneNumber wallet_of(const SettlementOrder& order);
 

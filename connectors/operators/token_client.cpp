@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <future>
 #include <mutex>
 #include <utility>
 #include <vector>
@@ -121,7 +122,17 @@ struct TokenClient::State : std::enable_shared_from_this<State> {
 TokenClient::TokenClient(HttpClient& client, TokenSettings settings)
     : state_(std::make_shared<State>(client, std::move(settings))) {}
 
+HttpResponse TokenClient::await(HttpRequest request) const {
+  const auto answered = std::make_shared<std::promise<HttpResponse>>();
+  perform(std::move(request), [answered](const HttpResponse& got) { answered->set_value(got); });
+  return answered->get_future().get();
+}
+
 void TokenClient::perform(HttpRequest request, HttpClient::Done done) const {
+  if (const std::string& token = state_->settings.fixed; !token.empty()) {
+    request.headers.push_back("Authorization: Bearer " + token);
+    return state_->client.perform(std::move(request), std::move(done));
+  }
   state_->perform(std::make_shared<const HttpRequest>(std::move(request)), std::nullopt, std::move(done));
 }
 }  // namespace settled

@@ -26,6 +26,8 @@ struct TokenSettings {
   std::function<bool(const HttpResponse&)> refuses_token = [](const HttpResponse& answer) {
     return answer.status == 401;
   };
+  /// A token that does not end. Then the functions above are not used.
+  std::string fixed = {};
 };
 
 class TokenClient {
@@ -36,6 +38,8 @@ class TokenClient {
   /// Performs the request with a token. If the token is refused, it gets a new one and performs the same
   /// request once more. Without a token nothing of the request leaves: the response is `not_sent`.
   void perform(HttpRequest request, HttpClient::Done done) const;
+  /// The same, for a thread that may block.
+  HttpResponse await(HttpRequest request) const;
 
  private:
   struct State;

@@ -30,6 +30,12 @@ struct RemoteFile {
   std::string name;
   std::uint64_t size = 0, changed = 0;
   bool whole = false;  // false: it may still grow
+
+  /// By its name, it is still being written.
+  bool is_unfinished() const {
+    return name.empty() || name.starts_with('.') || name.find('/') != name.npos || name.ends_with(".part") ||
+           name.ends_with(".tmp") || name.ends_with(".filepart");
+  }
   friend bool operator==(const RemoteFile&, const RemoteFile&) = default;
 };
 

@@ -68,6 +68,21 @@ std::string address_of(std::string host) {
   return address.data();
 }
 
+/// Keyboard-interactive. A second question is for a code or a new password, which only a person has.
+int answer_prompts(ssh_session ssh, const Secret& password) {
+  int result = ssh_userauth_kbdint(ssh, nullptr, nullptr);
+  for (int questions = 0; result == SSH_AUTH_INFO; result = ssh_userauth_kbdint(ssh, nullptr, nullptr)) {
+    const int prompts = ssh_userauth_kbdint_getnprompts(ssh);
+    questions += prompts;
+    if (questions > 1)
+      throw TransportFailure(
+          Cause::us, "login_refused",
+          "the bank asks for more than our password. It may have expired; a second factor cannot be given");
+    if (prompts == 1) ssh_userauth_kbdint_setanswer(ssh, 0, password.reveal().c_str());
+  }
+  return result;
+}
+
 TransportFailure other_host_key(const std::string& shown, const SshKey& pinned) {
   return {Cause::us, "host_key_changed",
           "the host key has changed: it shows " + shown + ", and host_key is " + fingerprint_of(pinned) +
@@ -142,8 +157,13 @@ void SshSession::connect(const TransportSettings& settings) {
   set(SSH_OPTIONS_HOSTKEYS,
       type == SSH_KEYTYPE_RSA ? "rsa-sha2-512,rsa-sha2-256" : ssh_key_type_to_char(type));
   if (ssh_connect(ssh_.get()) != SSH_OK) {
-    if (std::string_view(ssh_get_error(ssh_.get())).find("host key algo") != std::string_view::npos)
+    if (const std::string_view why = ssh_get_error(ssh_.get()); why.find("host key algo") != why.npos) {
+      if (type == SSH_KEYTYPE_RSA && why.find("ssh-rsa") != why.npos)
+        throw TransportFailure(Cause::us, "host_key_too_old",
+                               "the bank offers its RSA host key only as ssh-rsa, which signs with SHA-1. "
+                               "Ask it to enable rsa-sha2-256, for which the same key will do");
       throw other_host_key("no key of that type", pinned);
+    }
     fail("no connection to " + settings.url);
   }
   ssh_key of_host = nullptr;
@@ -157,8 +177,15 @@ void SshSession::log_in(const TransportSettings& settings) const {
   int result = SSH_AUTH_DENIED;
   if (!settings.ssh_key.empty())
     result = ssh_userauth_publickey(ssh_.get(), nullptr, private_key_in(settings.ssh_key).get());
-  if (result != SSH_AUTH_SUCCESS && !settings.password.empty())
-    result = ssh_userauth_password(ssh_.get(), nullptr, settings.password.reveal().c_str());
+  else
+    result = ssh_userauth_none(ssh_.get(), nullptr);
+  // One try, because banks lock a login after a few.
+  if (result != SSH_AUTH_SUCCESS && !settings.password.empty()) {
+    const auto offered = static_cast<unsigned>(ssh_userauth_list(ssh_.get(), nullptr));
+    result = (offered & SSH_AUTH_METHOD_PASSWORD) == 0 && (offered & SSH_AUTH_METHOD_INTERACTIVE) != 0
+                 ? answer_prompts(ssh_.get(), settings.password)
+                 : ssh_userauth_password(ssh_.get(), nullptr, settings.password.reveal().c_str());
+  }
   if (result == SSH_AUTH_DENIED || result == SSH_AUTH_PARTIAL)
     throw TransportFailure(
         Cause::us, "login_refused",

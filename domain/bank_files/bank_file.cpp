@@ -2,6 +2,7 @@
 
 #include "domain/payouts/bank_reasons.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
+#include "text/catalogue/banks/channels.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/words.hpp"
 
@@ -27,13 +28,15 @@ std::optional<FiledStatus> filed_status_from(std::string_view text) {
 }
 
 bool waits_for_people(std::string_view status) {
-  return status == frozen_status || status == "PATC" || status == "RVCM" || status == refused_above;
+  return status == frozen_status || status == "PATC" || status == "RVCM" || status == refused_above ||
+         status == refused_by_network;
 }
 
 Text doubt_in_words(std::string_view code) {
   if (code == frozen_status) return say_bank_file("doubt_frozen");
   if (code == "PATC") return say_bank_file("doubt_unsigned");
   if (code == "RVCM") return say_bank_file("doubt_other_payee");
+  if (code == refused_by_network) return say_channel("doubt_nak");
   if (code == refused_above) return say_bank_file("doubt_not_listed");
   return say_bank_file("doubt_duplicate", reason_in_words(code));
 }

@@ -56,6 +56,8 @@ constexpr bool has_verdict(FiledStatus status) {
 inline constexpr const char* frozen_status = "BLCK";
 /// No status of a bank: it has refused the file, and names only other payments.
 inline constexpr const char* refused_above = "RJCT_ABOVE";
+/// It proves nothing, because the bank may repair the message and send it.
+inline constexpr const char* refused_by_network = "NAK";
 /// With this status, a payment neither goes on nor ends by itself.
 bool waits_for_people(std::string_view status);
 /// Why a payment is `doubted`, by its code.

@@ -1,5 +1,6 @@
 #include "domain/beneficiaries/bank_account.hpp"
 
+#include "text/catalogue/banks/channels.hpp"
 #include "text/catalogue/beneficiaries.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
@@ -43,6 +44,8 @@ constexpr auto iban_sizes = std::to_array<IbanSize>({
 bool is_among(std::string_view country, std::string_view countries) {
   return country.size() == 2 && countries.find(country) != std::string_view::npos;
 }
+
+bool in_cemac(std::string_view country) { return is_among(country, "CF CG CM GA GQ TD"); }
 
 bool is_capital(char c) { return c >= 'A' && c <= 'Z'; }
 
@@ -100,7 +103,7 @@ bool in_sepa(std::string_view country) {
 }
 
 bool is_local(std::string_view currency, std::string_view country) {
-  if (currency == "XAF") return is_among(country, "CF CG CM GA GQ TD");
+  if (currency == "XAF") return in_cemac(country);
   return currency == "XOF" ? in_uemoa(country) : currency.starts_with(country);
 }
 
@@ -126,6 +129,7 @@ Result<Iban> iban_from(std::string_view written) {
   if (iban_remainder(number) != 1) return wrong_number(say_beneficiary("iban_check_digits", number));
   if (in_uemoa(country) && is_rib(national) && !has_right_key(national))
     return wrong_number(say_beneficiary("rib_key", national));
+  if (auto wrong = check_cemac_number(country, national)) return std::move(*wrong);
   return Iban{std::move(number)};
 }
 
@@ -141,4 +145,13 @@ std::optional<Refusal> check_country(std::string_view country, std::string_view 
   return Refusal{Errc::invalid_value, "", say_beneficiary("account_of_other_country", bic, country),
                  say_beneficiary("bic_of_that_country")};
 }
+std::optional<Refusal> check_cemac_number(std::string_view country, std::string_view number) {
+  // A number without the codes of its bank and branch has no key that we could check.
+  constexpr std::size_t whole = 23, nearly_whole = 20;
+  if (!in_cemac(country) || !all_digits(number) || number.size() < nearly_whole) return std::nullopt;
+  if (number.size() != whole) return wrong_number(say_channel("cemac_length", number, number.size()));
+  if (!has_right_key(number)) return wrong_number(say_beneficiary("rib_key", number));
+  return std::nullopt;
+}
+
 }  // namespace settled

@@ -35,4 +35,7 @@ Result<Iban> iban_from(std::string_view written);
 
 /// Refuses a bank that keeps no accounts of this country. REQUIRES: `bic` is one.
 std::optional<Refusal> check_country(std::string_view country, std::string_view bic);
+/// Refuses what is meant as a whole account number of CEMAC, and has a wrong length or key.
+std::optional<Refusal> check_cemac_number(std::string_view country, std::string_view number);
+
 }  // namespace settled

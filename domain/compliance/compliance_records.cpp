@@ -81,6 +81,13 @@ const RecordType freeze_type{.name = "freeze",
                              .widens = [](const Record& change, const Records&) { return change.removed(); },
                              .is_a_limit = true,
                              .changed_at = "/api/v1/freezes"};
+const RecordType lost_request_type{
+    .name = "lost_request",
+    .purpose = "a refund or netting that was booked before a freeze, and lost in a restore",
+    .check = [](const RecordCheck&) {},  // its name says all
+    .changed_with = Scope::compliance_write,
+    .two_people = true,
+    .at_once = true};
 const RecordType customer_terms_type{.name = "customer_terms",
                                      .purpose = "a change of a customer that two people decide",
                                      .check = made_by_its_route,

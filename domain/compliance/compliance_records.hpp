@@ -9,7 +9,8 @@
 
 namespace settled {
 
-extern const RecordType screening_list_type, namesake_type, freeze_type, customer_terms_type;
+extern const RecordType screening_list_type, namesake_type, freeze_type, lost_request_type,
+    customer_terms_type;
 bool is_of_compliance(std::string_view kind);
 /// For Records::in_force. These records hold at once, also on a node whose clock is behind.
 inline constexpr Micros at_any_time = std::numeric_limits<Micros>::max();

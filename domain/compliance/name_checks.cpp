@@ -31,13 +31,17 @@ bool is_same_holder(const NameWords& named, const NameWords& holder) {
 }
 }  // namespace
 
+bool is_its_holder(const std::string& named, const std::string& holder) {
+  return named == holder || is_same_holder(name_words(named), name_words(holder));
+}
+
 void NameChecks::count(std::int64_t row, const std::string& name, const std::string& operator_code,
                        const Holder& holder) {
   if (name.empty()) {
     ++unnamed;
   } else if (holder.name.empty()) {
     ++(holder.said == Holder::Said::cannot_tell ? cannot_tell : not_told)[operator_code];
-  } else if (name == holder.name || is_same_holder(name_words(name), name_words(holder.name))) {
+  } else if (is_its_holder(name, holder.name)) {
     ++same;
   } else {
     ++other;

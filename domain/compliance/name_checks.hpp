@@ -16,6 +16,8 @@ struct Holder {
   std::string name = {};
 };
 
+bool is_its_holder(const std::string& named, const std::string& holder);
+
 /// The holders' names are not kept, so that a payroll is no way to look people up.
 struct NameChecks {
   std::int64_t same = 0, other = 0;

@@ -27,7 +27,7 @@ constexpr std::string_view to_string(ConnectorSource source) {
 struct SecretInUse {
   std::string setting, reference;
   Micros made_at = 0;  // 0: not known
-  Micros ends_at = 0;  // 0: it is no certificate
+  Micros ends_at = 0;  // 0: it does not end
   bool operator==(const SecretInUse&) const = default;
 };
 
@@ -38,6 +38,7 @@ struct ConnectorSetup {
   int priority = 0;
   std::string settings = "{}";  // JSON, as a record takes them
   std::vector<SecretInUse> secrets = {};
-  Text trouble = {};  // why its newest settings or secrets are not in use
+  Text trouble = {};                      // why its newest settings or secrets are not in use
+  std::vector<std::string> carries = {};  // carried_by
 };
 }  // namespace settled

@@ -25,7 +25,7 @@ Settlement no_payment() {
 
 void hide_numbers(RailAnswer& answer, const SettlementOrder& order) {
   answer.detail = without_card_numbers(std::move(answer.detail));
-  if (const PartyId& party = order.payee.id) {
+  if (const PartyId& party = order.payee.id ? order.payee.id : order.payer.id) {
     const auto masked = party.masked().substr(to_string(party.type).size() + 1);
     for (std::size_t at = 0; (at = answer.detail.find(party.id, at)) != std::string::npos;
          at += masked.size())

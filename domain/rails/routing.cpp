@@ -1,6 +1,7 @@
 #include "domain/rails/routing.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/beneficiaries/bank_account.hpp"
 #include "domain/settlements/kinds.hpp"
 
 #include <algorithm>
@@ -13,8 +14,8 @@ bool serves(const RailRule& rail, const SettlementOrder& order) {
   };
   return std::ranges::any_of(rail.banks,
                              [&](const std::string& b) { return b == "*" || one_bank(b, other); }) &&
-         (!rail.on_us || order.flow == Flow::between_banks) && allows(rail.methods, order.method) &&
-         allows(rail.terms.flows, order.flow);
+         !rail.terms.only_reads && (!rail.on_us || order.flow == Flow::between_banks) &&
+         allows(rail.methods, order.method) && allows(rail.terms.flows, order.flow);
 }
 
 bool may_carry(const RailRule& rail, const SettlementOrder& order) {
@@ -22,8 +23,30 @@ bool may_carry(const RailRule& rail, const SettlementOrder& order) {
   const bool in = collects(order);
   const auto& wished = outer_party(order).bank;
   return rail.open && rail.wallets && (in ? rail.collects : rail.pays) &&
-         (!order.payee.id || rail.any_party) &&
+         (!outer_party(order).id || rail.any_party) &&
          (wished.empty() || std::find(rail.banks.begin(), rail.banks.end(), wished) != rail.banks.end());
+}
+
+std::vector<std::string> carried_by(const RailRule& rail) {
+  if (rail.terms.only_reads) return {};
+  if (rail.wallets) return {"wallets"};
+  std::vector<std::string> all;
+  if (rail.terms.flows.empty() || std::ranges::count(rail.terms.flows, Flow::between_banks) > 0)
+    all.emplace_back("settlements");
+  if (!rail.terms.payouts.bank.empty()) all.emplace_back("payouts");
+  return all;
+}
+
+Method method_within_reach(const std::vector<RailRule>& rails, SettlementOrder order) {
+  const auto has_rail = [&](Method method) {
+    order.method = method;
+    return std::ranges::any_of(rails, [&](const RailRule& rail) {
+      return may_carry(rail, order) && serves(rail, order) &&
+             (method != Method::SEPA || !rail.terms.takes_files ||
+              in_sepa(rail.terms.payouts.bank.substr(4, 2)));
+    });
+  };
+  return !has_rail(Method::SEPA) && has_rail(Method::SWIFT) ? Method::SWIFT : Method::SEPA;
 }
 
 bool stand_in_for_each_other(const RailRule& a, const RailRule& b) {

@@ -24,6 +24,7 @@ struct RailTerms {
   bool takes_files = false, recalls = false;
   /// Why its format or its scheme cannot carry an order. Any thread may ask. May be empty.
   std::function<std::optional<Refusal>(const SettlementOrder&)> objection = {};
+  bool only_reads = false;  // statements and reports: it carries no payment
 };
 
 struct RailRule {
@@ -55,6 +56,12 @@ bool stand_in_for_each_other(const RailRule& a, const RailRule& b);
 
 /// True if the order's bank, method and flow are among those of the rail.
 bool serves(const RailRule& rail, const SettlementOrder& order);
+
+/// What it carries: "settlements" between banks, "payouts" to bank accounts, "wallets".
+std::vector<std::string> carried_by(const RailRule& rail);
+
+/// A payout in euros goes by SWIFT if none of our banks that could carry it is in SEPA.
+Method method_within_reach(const std::vector<RailRule>& rails, SettlementOrder order);
 
 /// Could this rail take a payment over operators, or a payout? The ledger chooses among those that can.
 bool may_carry(const RailRule& rail, const SettlementOrder& order);

@@ -27,8 +27,8 @@ std::vector<const LeftItem*> lines_of_arrival(const OwnTransfer& transfer, const
   return named.empty() && is_plain ? equal : named;
 }
 
-std::vector<Arrival> arrivals_in(const Leftovers& left) {
-  std::vector<Arrival> all;
+std::vector<OwnArrival> arrivals_in(const Leftovers& left) {
+  std::vector<OwnArrival> all;
   for (const OwnTransfer& transfer : left.awaited) {
     auto lines = lines_of_arrival(transfer, left);
     std::erase_if(lines, [&](const LeftItem* line) {

@@ -141,7 +141,7 @@ struct IncomingMoney {
 };
 
 /// A line shows that an own transfer has reached its account.
-struct Arrival {
+struct OwnArrival {
   SettlementId transfer;
   std::int64_t line = 0;
   bool has_our_reference = false;
@@ -149,7 +149,7 @@ struct Arrival {
 /// The lines that may be the arrival of this transfer: those with its reference, or else the only one with
 /// its amount.
 std::vector<const LeftItem*> lines_of_arrival(const OwnTransfer& transfer, const Leftovers& left);
-std::vector<Arrival> arrivals_in(const Leftovers& left);
+std::vector<OwnArrival> arrivals_in(const Leftovers& left);
 
 struct StatementBreak {
   const char* kind = nullptr;
@@ -167,7 +167,7 @@ struct Consequences {
   std::vector<PaidAtBank> paid;
   /// Each is among the breaks as well, in case no rule lets it be funded.
   std::vector<IncomingMoney> incoming;
-  std::vector<Arrival> arrivals;  // the same
+  std::vector<OwnArrival> arrivals;  // the same
   std::vector<StatementBreak> breaks;
   std::vector<SettlementId> to_settle;  // the ledger books what follows from their facts
 };

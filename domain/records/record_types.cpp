@@ -69,6 +69,7 @@ std::span<const RecordType> record_types() {
                               screening_list_type,
                               namesake_type,
                               freeze_type,
+                              lost_request_type,
                               customer_terms_type};
   return all;
 }

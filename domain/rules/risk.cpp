@@ -129,17 +129,18 @@ std::uint64_t asker_of(std::string_view owner) { return std::hash<std::string_vi
 
 RiskPayment as_counted(RiskPayment payment, const Settlement& s) {
   payment.id = s.id;
-  if (needs_approval(s.order) ? s.status == Status::COMPLETED : s.locked_at != 0) payment.asker = 0;
+  if (fills_a_float(s.order) ? s.status == Status::COMPLETED : s.locked_at != 0) payment.asker = 0;
   return payment;
 }
 
 RiskPayment risk_payment(const SettlementOrder& order, Micros at, PhoneNumber owner) {
-  RiskPayment payment{.at = at,
-                      .payer = order.payer.phone,
-                      .payee = order.payee.id ? PhoneNumber(order.payee.id.number()) : order.payee.phone,
-                      .device = device_in(order.metadata),
-                      .amount = order.amount,
-                      .asker = asker_of(order.owner)};
+  RiskPayment payment{
+      .at = at,
+      .payer = collects(order) && order.payer.id ? PhoneNumber(order.payer.id.number()) : order.payer.phone,
+      .payee = order.payee.id ? PhoneNumber(order.payee.id.number()) : order.payee.phone,
+      .device = device_in(order.metadata),
+      .amount = order.amount,
+      .asker = asker_of(order.owner)};
   if (order.payer.account) payment.payer = owner;
   return payment;
 }

@@ -77,7 +77,7 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
       return std::nullopt;
     case ActionKind::compensate:
       // These have a refund instead, unless their operator says that it has moved no money.
-      if (stays_inside(s.order) ||
+      if (stays_inside(s.order) || s.order.flow == Flow::not_credited ||
           ((collects(s.order) || s.order.flow == Flow::repayment) && !after.may_be_unpaid))
         return Refusal{Errc::illegal_transition, input::subject,
                        say_decision("not_for_kind", id, to_string(s.order.kind())),

@@ -34,6 +34,8 @@ enum class Flow : std::uint8_t {
   refund_reversal,      // gives it back to the payee, who has approved it after we gave it up
   own_transfer,         // from one account of the house at a bank to another (domain/books/own_transfer.hpp)
   own_outside,          // the same, but people have made it at the bank
+  from_another_house,   // another house pays one of our wallets, over a payment scheme
+  not_credited,         // the same, but no wallet may have the money: it is in suspense
 };
 
 /// What the API and the events call a settlement. Several flows share one kind.
@@ -82,6 +84,8 @@ struct FlowRow {
   bool review_outlasts_window = false;
   /// It is a part of a payout: clients know the whole, and one that has failed can be replayed.
   bool is_slice = false;
+  /// Its payer has begun it at another house. We send nothing, and only ask how it has ended.
+  bool comes_unasked = false;
   /// The flow of the settlement that its end opens.
   std::optional<Flow> if_paid = {}, if_unpaid = {};
   /// In place of `if_paid`, if it was paid after we gave it up. Its client knows it as failed, and may have
@@ -211,6 +215,17 @@ inline constexpr auto flow_rows = std::array{
             .name = "own_outside",
             .kind = OrderKind::own_transfer,
             .carrier = Carrier::people},
+    FlowRow{.flow = Flow::from_another_house,
+            .name = "from_another_house",
+            .kind = OrderKind::collection,
+            .carrier = Carrier::operators,
+            .comes_unasked = true},
+    FlowRow{.flow = Flow::not_credited,
+            .name = "not_credited",
+            .kind = OrderKind::collection,
+            .carrier = Carrier::operators,
+            .comes_unasked = true},
+
 };
 
 constexpr const FlowRow& row_of(Flow flow) { return flow_rows.at(static_cast<std::size_t>(flow)); }

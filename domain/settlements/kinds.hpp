@@ -56,8 +56,18 @@ inline bool out_of_transit(const SettlementOrder& order) {
 inline std::int64_t gross_amount(const Settlement& s) {
   return s.order.amount.minor + (out_of_transit(s.order) ? s.fee : 0);
 }
+inline bool comes_unasked(const SettlementOrder& order) { return row_of(order.flow).comes_unasked; }
+inline bool fills_a_float(const SettlementOrder& order) { return collects(order) && at_operators(order); }
+/// It brings money from outside to the account that it names.
+inline bool comes_to_a_wallet(const SettlementOrder& order) {
+  return order.flow == Flow::collection || order.flow == Flow::from_another_house;
+}
 /// A customer has to approve it at an operator.
-inline bool needs_approval(const SettlementOrder& order) { return collects(order) && at_operators(order); }
+inline bool needs_approval(const SettlementOrder& order) {
+  return fills_a_float(order) && !comes_unasked(order);
+}
+/// It takes money from transit on to the payee.
+inline bool is_second_leg(const Settlement& s) { return out_of_transit(s.order) && !reverses(s.order); }
 /// Its end may open another settlement.
 inline bool has_successors(const SettlementOrder& order) {
   const FlowRow& row = row_of(order.flow);

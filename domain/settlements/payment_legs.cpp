@@ -50,7 +50,7 @@ PaymentOutcome payment_outcome(Legs legs) { return outcome_in_state(payment_stat
 const Settlement& refundable_leg(Legs legs) {
   const auto paid = std::ranges::find_if(legs, [](const Settlement& leg) {
     return leg.status == Status::COMPLETED &&
-           (leg.order.flow == Flow::collection || leg.order.flow == Flow::operator_payout);
+           (comes_to_a_wallet(leg.order) || leg.order.flow == Flow::operator_payout);
   });
   return paid == legs.end() ? legs.front() : *paid;
 }

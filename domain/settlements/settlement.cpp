@@ -1,6 +1,7 @@
 #include "domain/settlements/settlement.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/orders.hpp"
 
 #include <algorithm>
@@ -98,4 +99,9 @@ const std::shared_ptr<const Settlement>& SettlementPtr::empty() {
   static const auto none = std::make_shared<const Settlement>();
   return none;
 }
+std::string in_metadata(const SettlementOrder& order, std::string_view member) {
+  if (order.metadata.find(member) == std::string::npos) return {};
+  return text_of(json_value_from(order.metadata).value_or(JsonValue{}), member);
+}
+
 }  // namespace settled

@@ -37,6 +37,7 @@ struct PayoutTerms {
   std::int64_t amount = 0;           // of all slices that were cut together with this one
   std::string address = {};          // of the beneficiary: PostalAddress::stored
   std::string clearing_number = {};  // of the beneficiary's bank; may be empty
+  bool has_usual_method = false;     // only of a new order: its client has named none
 };
 
 enum class OwnType : std::uint8_t { transfer, sweep, refill };
@@ -87,6 +88,8 @@ struct SettlementOrder {
 
 /// Checks what the form of a single field cannot show. Errors: same_bank.
 std::optional<Refusal> check_order(const SettlementOrder& order);
+/// Empty if its metadata has no such text.
+std::string in_metadata(const SettlementOrder& order, std::string_view member);
 /// True if the text is a real calendar day in the form YYYY-MM-DD.
 bool valid_date(std::string_view text);
 

@@ -63,7 +63,7 @@ SettlementId first_try_of(const Settlement& s) {
 }
 
 bool has_tries(const SettlementOrder& order) {
-  return !needs_approval(order) && !out_of_transit(order) && !gives_back(order);
+  return !fills_a_float(order) && !out_of_transit(order) && !gives_back(order);
 }
 
 std::vector<Try> rivals_of(const Try& one, std::vector<Try> all) {

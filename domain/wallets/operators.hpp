@@ -25,6 +25,9 @@ struct Operator {
   /// Its daily pause, in minutes after midnight UTC. Equal: it works day and night.
   int cut_off = 0, opens = 0;
 };
+/// The instant payments of all UEMOA. They reach aliases, and no phone numbers.
+inline constexpr const char* pi_spi_code = "PISPI-WA";
+
 /// True from its cut-off until it opens again.
 bool after_cut_off(const Operator& one, Micros now);
 

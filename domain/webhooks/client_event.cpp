@@ -63,6 +63,10 @@ std::string client_event_type(const SettlementEnd& end) {
   if (row_of(end.flow).kind == OrderKind::own_transfer) return {};
   const auto family = family_of(row_of(end.flow));
   const bool paid = end.kind == "settlement.completed";
+  // No client has asked for it, so only a credit is news.
+  if (row_of(end.flow).comes_unasked && end.kind != "settlement.compensated" &&
+      (!paid || end.flow == Flow::not_credited))
+    return {};
   if (end.kind == "settlement.return_undone")
     return family + (end.all_back || end.some_back || end.some_unpaid ? ".partial" : ".succeeded");
   if (end.kind == "settlement.compensated") return family + ".reversed";

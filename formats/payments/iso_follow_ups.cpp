@@ -1,4 +1,5 @@
 // pacs.028 asks about payments. camt.055 recalls one of a pain.001, and camt.056 one of a pacs.
+#include "domain/reconciliation/open_items.hpp"
 #include "formats/payments/iso_format.hpp"
 #include "formats/payments/iso_xml.hpp"
 
@@ -10,6 +11,8 @@ void add_original_file(const IsoElement& parent, const BankFile& file) {
 }
 
 void add_original_ids(const IsoElement& parent, const BankFile& file, const Settlement& s) {
+  if (file.format.starts_with("pacs"))
+    parent.text("OrgnlInstrId", s.reference.substr(0, short_reference_size));
   parent.text("OrgnlEndToEndId", s.reference);
   if (file.format.starts_with("pacs"))
     parent.text("OrgnlTxId", s.reference).text("OrgnlUETR", uetr_of(s.reference));
@@ -52,15 +55,22 @@ WrittenFile IsoFormat::recall(const FileHead& head, const BankFile& about, const
     underlying = underlying.add("OrgnlPmtInfAndCxl").text("OrgnlPmtInfId", about.message_id);
     add_original_file(underlying, about);
   }
-  // The case has our reference, because the answer may name nothing else.
-  const auto recalled = underlying.add("TxInf").text("CxlId", head.message_id);
-  add_us(recalled.add("Case").text("Id", payment.reference).add("Cretr"));
+  // The case has our reference, because the answer may name nothing else. CBPR+ allows 16 characters for both
+  // ids.
+  const auto id_size = as_a_bank ? short_reference_size : payment.reference.size();
+  const auto recalled = underlying.add("TxInf").text(
+      "CxlId", head.message_id.substr(head.message_id.size() - std::min(id_size, head.message_id.size())));
+  add_us(recalled.add("Case").text("Id", payment.reference.substr(0, id_size)).add("Cretr"));
   if (as_a_bank) add_original_file(recalled, about);
   add_original_ids(recalled, about, payment);
   recalled.amount(as_a_bank ? "OrgnlIntrBkSttlmAmt" : "OrgnlInstdAmt", payment.order.amount)
       .text(as_a_bank ? "OrgnlIntrBkSttlmDt" : "OrgnlReqdExctnDt/Dt",
-            execution_date(payment, about.created_at))
-      .text("CxlRsnInf/Rsn/Cd", code);
+            execution_date(payment, about.created_at));
+  // CBPR+ has no code for a wrong account.
+  const bool in_words = code == "AC03" && as_a_bank && payment.order.method == Method::SWIFT;
+  recalled.add("CxlRsnInf")
+      .text("Rsn/Cd", in_words ? "NARR" : code)
+      .text("AddtlInf", in_words ? "AC03 WRONG CREDITOR ACCOUNT NUMBER" : "");
   return finished(document, message, name, head, payment.order);
 }
 }  // namespace settled

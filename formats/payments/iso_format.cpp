@@ -8,6 +8,8 @@
 #include "text/catalogue/banks/bank_files.hpp"
 #include "text/encoding/utf8.hpp"
 
+#include <algorithm>
+
 namespace settled {
 namespace {
 
@@ -17,13 +19,14 @@ void add_account(const IsoElement& account, const PartyId& number) {
   account.text(number.type == IdType::IBAN ? "Id/IBAN" : "Id/Othr/Id", number.id);
 }
 
-void add_payment_type(const IsoElement& parent, const SettlementOrder& order) {
-  if (order.method != Method::SEPA && order.priority == Priority::NORMAL) return;
+void add_payment_type(const IsoElement& parent, const SettlementOrder& order, bool is_salary) {
+  if (order.method != Method::SEPA && order.priority == Priority::NORMAL && !is_salary) return;
   parent.add("PmtTpInf")
       .text("InstrPrty", order.priority == Priority::NORMAL ? "" : "HIGH")
       .text("SvcLvl/Cd", order.method == Method::SEPA         ? "SEPA"
                          : order.priority == Priority::URGENT ? "URGP"
-                                                              : "");
+                                                              : "")
+      .text("CtgyPurp/Cd", is_salary ? "SALA" : "");
 }
 
 /// SWIFT takes no number without its system. SEPA takes the IBAN alone.
@@ -70,8 +73,22 @@ IsoElement IsoFormat::add_agent(const IsoElement& parent, std::string_view role,
       .text(profile_.message == IsoMessage::pain001_03 ? "BIC" : "BICFI", bic);
 }
 
+bool IsoFormat::is_salary(const SettlementOrder& order) const {
+  return is_slice(order) &&
+         ((order.job && profile_.payrolls_are_salaries) || in_metadata(order, "category_purpose") == "SALA");
+}
+
+void IsoFormat::add_true_payer(const IsoElement& parent, const SettlementOrder& order) const {
+  const auto name = carried(order, order.payer.name, sepa_name_max), id = true_payer_of(order);
+  if (name.empty() && id.empty()) return;
+  const auto party = parent.add("UltmtDbtr").text("Nm", name);
+  const bool is_business = !order.owner.empty() || order.job;
+  if (!id.empty())
+    party.add(is_business ? "Id/OrgId/Othr" : "Id/PrvtId/Othr").text("Id", id).text("SchmeNm/Cd", "CUST");
+}
+
 void IsoFormat::add_debtor(const IsoElement& parent, const SettlementOrder& order) const {
-  add_party(parent.add("Dbtr"), order, holder_.name, {.town = holder_.town, .country = holder_.country});
+  add_party(parent.add("Dbtr"), order, holder_.name, holder_.address());
   add_account(parent.add("DbtrAcct"), order.payer.id);
   add_agent(parent, "DbtrAgt", between_banks() ? holder_.bic : holder_.bank);
 }
@@ -94,12 +111,17 @@ void IsoFormat::write_pain(const IsoElement& message, const FileHead& head,
   const bool old = profile_.message == IsoMessage::pain001_03;
   const auto count = std::to_string(payments.size()),
              sum = format_amount(total_of(payments), all.amount.currency);
-  message.add("GrpHdr")
-      .text("MsgId", head.message_id)
-      .text("CreDtTm", iso_time(head.at))
-      .text("NbOfTxs", count)
-      .text("CtrlSum", sum)
-      .text("InitgPty/Nm", carried(all, holder_.name, sepa_name_max));
+  const auto initiator = message.add("GrpHdr")
+                             .text("MsgId", head.message_id)
+                             .text("CreDtTm", iso_time(head.at))
+                             .text("NbOfTxs", count)
+                             .text("CtrlSum", sum)
+                             .add("InitgPty")
+                             .text("Nm", carried(all, holder_.name, sepa_name_max));
+  if (!profile_.customer_number.empty())
+    initiator.add("Id/OrgId/Othr")
+        .text("Id", profile_.customer_number)
+        .text("SchmeNm/Cd", profile_.customer_scheme);
 
   // Each payment is booked by itself, so that the statement has its reference.
   const auto batch = message.add("PmtInf");
@@ -108,7 +130,10 @@ void IsoFormat::write_pain(const IsoElement& message, const FileHead& head,
       .text("BtchBookg", "false")
       .text("NbOfTxs", count)
       .text("CtrlSum", sum);
-  add_payment_type(batch, all);
+  // The type stands with the batch or with each payment, never with both.
+  const bool has_one_type = std::ranges::all_of(
+      payments, [&](const Settlement& s) { return is_salary(s.order) == is_salary(all); });
+  if (has_one_type) add_payment_type(batch, all, is_salary(all));
   batch.text(old ? "ReqdExctnDt" : "ReqdExctnDt/Dt", execution_date(payments.front(), head.at));
   add_debtor(batch, all);
   batch.text("ChrgBr", charge_bearer(all));
@@ -117,8 +142,9 @@ void IsoFormat::write_pain(const IsoElement& message, const FileHead& head,
     transfer.add("PmtId")
         .text("EndToEndId", s.reference)
         .text("UETR", !old && all.method == Method::SWIFT ? uetr_of(s.reference) : "");
-    transfer.amount("Amt/InstdAmt", s.order.amount)
-        .text("UltmtDbtr/Nm", carried(all, s.order.payer.name, sepa_name_max));
+    if (!has_one_type) add_payment_type(transfer, all, is_salary(s.order));
+    transfer.amount("Amt/InstdAmt", s.order.amount);
+    add_true_payer(transfer, s.order);
     add_creditor(transfer, s.order);
     transfer.text("RmtInf/Ustrd", carried(all, s.order.purpose, iso_text_max));
   }
@@ -146,14 +172,14 @@ void IsoFormat::write_pacs(const IsoElement& message, const FileHead& head,
         .text("EndToEndId", s.reference)
         .text("TxId", s.reference)
         .text("UETR", uetr_of(s.reference));
-    add_payment_type(transfer, all);
+    add_payment_type(transfer, all, is_salary(s.order));
     transfer.amount("IntrBkSttlmAmt", s.order.amount)
         .text("IntrBkSttlmDt", swift ? day : "")
         .text("ChrgBr", pays_beneficiary(all) ? charge_bearer(all) : "");
     add_agent(transfer, "InstgAgt", holder_.bic);
     add_agent(transfer, "InstdAgt", holder_.bank);
     if (pays_beneficiary(all)) {
-      transfer.text("UltmtDbtr/Nm", carried(all, s.order.payer.name, sepa_name_max));
+      add_true_payer(transfer, s.order);
       add_debtor(transfer, all);
       add_creditor(transfer, s.order);
     } else {

@@ -29,6 +29,8 @@ struct IsoProfile {
   /// Leaves an empty element where the schema allows a signature: AppHdr/Sgntr, or SplmtryData/Envlp.
   bool place_for_signature = false;
   std::optional<XmlSchema> schema = {};  // the bank's own, of `message`
+  std::string customer_number = {}, customer_scheme = "CUST";
+  bool payrolls_are_salaries = false;
 };
 
 class IsoFormat final : public PaymentFormat, public FollowUps {
@@ -68,6 +70,8 @@ class IsoFormat final : public PaymentFormat, public FollowUps {
                  const PostalAddress& address) const;
   /// Returns its FinInstnId.
   IsoElement add_agent(const IsoElement& parent, std::string_view role, const std::string& bic) const;
+  bool is_salary(const SettlementOrder& order) const;
+  void add_true_payer(const IsoElement& parent, const SettlementOrder& order) const;
   void add_debtor(const IsoElement& parent, const SettlementOrder& order) const;
   void add_creditor(const IsoElement& parent, const SettlementOrder& order) const;
 

@@ -1,5 +1,6 @@
 #include "formats/payments/iso_report.hpp"
 
+#include "domain/reconciliation/open_items.hpp"
 #include "formats/xml_stream.hpp"
 #include "pugixml.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
@@ -57,6 +58,25 @@ ReportedStatus status_at(const pugi::xml_node& parent, Paths paths) {
   return said;
 }
 
+/// The id of an MT is its field 20, which names one payment and not its file.
+void name_payments_of_mt(BankReport& report) {
+  const auto is_field_20 = [](const std::string& id) {
+    return id.size() == short_reference_size && id.starts_with("ST");
+  };
+  std::erase_if(report.groups, [&](const ReportedGroup& group) {
+    if (!is_field_20(group.message_id)) return false;
+    const auto line = std::ranges::find(report.payments, group.message_id, &ReportedPayment::message_id);
+    if (line == report.payments.end())
+      report.payments.push_back({.message_id = group.message_id, .said = group.said});
+    else if (line->said.status.empty() ||
+             (line->said.status == group.said.status && line->said.reasons.empty()))
+      line->said = group.said;
+    return true;
+  });
+  for (ReportedPayment& line : report.payments)
+    if (is_field_20(line.message_id)) line.transaction = std::exchange(line.message_id, "");
+}
+
 class ReportReader {
  public:
   explicit ReportReader(Pieces text)
@@ -66,6 +86,7 @@ class ReportReader {
     while (!is_statement_ && xml_.read_on()) {
     }
     if (!is_statement_ && xml_.refusal()) return *xml_.refusal();
+    name_payments_of_mt(report_);
     return report_.format.empty() || is_statement_ ? std::nullopt : std::optional(std::move(report_));
   }
 
@@ -131,6 +152,9 @@ class ReportReader {
     if (form.kind != BankReport::Kind::recall_answer) return;
     if (report_.payments.empty())
       report_.payments.push_back({.end_to_end = text_at(message, {"RslvdCase/Id"})});
+    if (ReportedPayment& only = report_.payments.front();
+        report_.payments.size() == 1 && only.transaction.empty())
+      only.transaction = text_at(message, {"RslvdCase/Id"});
     for (ReportedPayment& payment : report_.payments)
       if (payment.said.status.empty()) payment.said.status = text_at(message, {"Sts/Conf"});
   }

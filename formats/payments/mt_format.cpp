@@ -113,14 +113,23 @@ class MtFormat final : public PaymentFormat {
       field("23B", "CRED");
       field("32A", day + mt_amount(order.amount));
       field("33B", mt_amount(order.amount));
-      field("50F",
-            mt_party(order.payer.id.id, holder_.name, {.town = holder_.town, .country = holder_.country}));
+      field("50F", mt_party(order.payer.id.id, holder_.name, holder_.address()));
       field("53B", '/' + in_basic_latin(order.payer.id.id).text);
       const auto [option, bank] = mt_payees_bank(order);
       field(option, bank);
-      field("59F", mt_party(order.payee.id.id, order.payee.name, PostalAddress::from(order.payout.address)));
-      field("70", "/ROC/" + s.reference + in_lines(order.purpose, ""));
+      // Option F demands a country.
+      if (const auto address = PostalAddress::from(order.payout.address); address.town.empty())
+        field("59", '/' + in_basic_latin(order.payee.id.id).text + in_lines(order.payee.name, ""));
+      else
+        field("59F", mt_party(order.payee.id.id, order.payee.name, address));
+      // Field 70 has four lines. A person at the bank must read field 72, so it is the second choice.
+      const auto purpose = in_lines(order.purpose, ""), payer = true_payer_of(order),
+                 name = in_basic_latin(order.payer.name).text.substr(0, numbered_line);
+      const auto payer_lines = payer.empty() ? "" : "\r\n/ULTD/" + payer + in_lines(name, "");
+      const bool fits = std::ranges::count(purpose + payer_lines, '\n') < 4;
+      field("70", "/ROC/" + s.reference + purpose + (fits ? payer_lines : ""));
       field("71A", we_bear_charges_ ? "OUR" : "SHA");
+      if (!fits) field("72", "/REC/ULTIMATE DEBTOR" + in_lines(payer, "//") + in_lines(name, "//"));
     } else {
       field("21", reference);
       field("32A", day + mt_amount(order.amount));

@@ -17,6 +17,9 @@ struct AccountHolder {
   std::string name = {}, town = {}, country = {};
   std::string bic = {};   // its own; may be empty
   std::string bank = {};  // that keeps its accounts
+  std::string street = {};
+
+  PostalAddress address() const { return {.street = street, .town = town, .country = country}; }
 };
 
 struct FileHead {
@@ -76,5 +79,7 @@ std::optional<Refusal> cannot_carry(std::string_view scheme, const char* field, 
 std::optional<Refusal> loses_clearing_number(std::string_view format, const SettlementOrder& order);
 /// The payment's value date, or the day of the file if that is later.
 std::string execution_date(const Settlement& payment, Micros written_at);
+/// The id of the account for which the house pays, in letters and digits. Empty: it pays for itself.
+std::string true_payer_of(const SettlementOrder& order);
 std::int64_t total_of(std::span<const SettlementPtr> payments);
 }  // namespace settled

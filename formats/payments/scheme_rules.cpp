@@ -5,6 +5,7 @@
 #include "formats/payments/basic_latin.hpp"
 #include "formats/payments/payment_format.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
+#include "text/catalogue/banks/channels.hpp"
 
 #include <algorithm>
 
@@ -21,6 +22,9 @@ std::optional<Refusal> against_sepa(const SettlementOrder& order, const AccountH
     return refuse("/beneficiary/iban", say_bank_file("sepa_needs_iban"));
   if (order.payer.id.type != IdType::IBAN)
     return refuse("/method", say_bank_file("sepa_from_iban", holder.bank));
+  if (!in_sepa(order.payer.id.id.substr(0, 2)))
+    return Refusal{Errc::invalid_value, "/method", say_channel("sepa_from_outside", holder.bank),
+                   say_channel("swift_with_address")};
   return std::nullopt;
 }
 
@@ -76,6 +80,10 @@ std::optional<Refusal> loses_clearing_number(std::string_view format, const Sett
 
 std::string execution_date(const Settlement& payment, Micros written_at) {
   return std::max(payment.value_date, rfc3339(written_at).substr(0, 10));
+}
+
+std::string true_payer_of(const SettlementOrder& order) {
+  return is_slice(order) && order.payer.account ? base32(order.payer.account.uuid) : "";
 }
 
 std::int64_t total_of(std::span<const SettlementPtr> payments) {

@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
+#include "domain/wallets/operators.hpp"
 #include "domain/written/written_phone.hpp"
 #include "http/json/body.hpp"
 #include "text/card_numbers.hpp"
@@ -10,6 +11,7 @@
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/incoming.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
@@ -56,6 +58,18 @@ std::string read_operator(Body& in, std::string_view name) {
   in.refuse(name, Errc::invalid_value, say_payment("not_an_operator_code", excerpt(*text)),
             say_payment("operator_code_form"));
   return {};
+}
+
+/// In place of the number that `number` names.
+PartyId read_alias(Body& in, std::string_view name, std::string_view number) {
+  const auto text =
+      in.line(name, false, 1, 128, {"An alias of PI-SPI, in place of the number. Not in a transfer."});
+  if (!text) return {};
+  auto alias = party_id_from(IdType::ALIAS, *text);
+  if (!alias) in.refuse(name, alias.refusal());
+  if (in.given(number))
+    in.refuse(number, Errc::invalid_value, say_incoming("alias_or_number"), say_decision("leave_it_out"));
+  return alias ? *alias : PartyId{};
 }
 
 /// The name of the field that has the payee's number.
@@ -152,14 +166,23 @@ SettlementOrder payment_body(Body& in, const NumberPlans& plans) {
   SettlementOrder order;
   if (type) order.flow = type->flow;
   order.amount = in.money();
+  if (takes_part(in, "payer_alias", type, &Type::account) &&
+      takes_part(in, "payer_alias", type, &Type::payer))
+    order.payer.id = read_alias(in, "payer_alias", "payer_msisdn");
   if (takes_part(in, "payer_msisdn", type, &Type::payer))
-    order.payer.phone = in.phone("payer_msisdn", type != nullptr, plans);
+    order.payer.phone = in.phone("payer_msisdn", type && !order.payer.id, plans);
   const auto payee = payee_field(in);
-  if (takes_part(in, payee, type, &Type::payee)) order.payee.phone = in.phone(payee, type != nullptr, plans);
+  if (takes_part(in, "payee_alias", type, &Type::account) &&
+      takes_part(in, "payee_alias", type, &Type::payee))
+    order.payee.id = read_alias(in, "payee_alias", payee);
+  if (takes_part(in, payee, type, &Type::payee))
+    order.payee.phone = in.phone(payee, type && !order.payee.id, plans);
   if (takes_part(in, "payer_operator", type, &Type::payer))
     order.payer.bank = read_operator(in, "payer_operator");
   if (takes_part(in, "payee_operator", type, &Type::payee))
     order.payee.bank = read_operator(in, "payee_operator");
+  // At another scheme the same alias may be another person.
+  if (Party& outer = outer_party(order); outer.id && outer.bank.empty()) outer.bank = pi_spi_code;
   if (takes_part(in, "account", type, &Type::account))
     (collects(order) ? order.payee : order.payer).account = read_account(in, type != nullptr);
   if (order.payer.phone && order.payer.phone == order.payee.phone)

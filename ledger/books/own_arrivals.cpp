@@ -17,7 +17,7 @@ std::string arrival_value(const OwnTransfer& transfer) {
       .done();
 }
 
-Arrival seen_by_people(const Settlement& s) { return {s.id, 0, !needs_no_rail(s.order)}; }
+OwnArrival seen_by_people(const Settlement& s) { return {s.id, 0, !needs_no_rail(s.order)}; }
 }  // namespace
 
 const std::string& OwnTransfers::reference_of(const Settlement& s, bool ours) {
@@ -38,7 +38,7 @@ std::optional<Refusal> OwnTransfers::cannot_arrive(const OwnTransfer& transfer) 
   return too_much_for(to, s.order.amount);
 }
 
-void OwnTransfers::book_arrival(const OwnTransfer& transfer, const Arrival& shown, LedgerBatch& batch) {
+void OwnTransfers::book_arrival(const OwnTransfer& transfer, const OwnArrival& shown, LedgerBatch& batch) {
   const Settlement& s = transfer.settlement;
   // Matching finds the line by the beginning of the key. An id at its end would make it a booking of that
   // payment.

@@ -39,7 +39,7 @@ class OwnTransfers {
   static const std::string& reference_of(const Settlement& s, bool ours);
   std::optional<Refusal> cannot_arrive(const OwnTransfer& transfer) const;
   // REQUIRES: `cannot_arrive` has no objection.
-  void book_arrival(const OwnTransfer& transfer, const Arrival& shown, LedgerBatch& batch);
+  void book_arrival(const OwnTransfer& transfer, const OwnArrival& shown, LedgerBatch& batch);
   RecordsFound confirm_arrival(const ConfirmArrival& request, const OwnTransfer& transfer,
                                LedgerBatch& batch);
   RecordsFound approve_arrival(const DecideRecord& request, const OwnTransfer& transfer, LedgerBatch& batch);

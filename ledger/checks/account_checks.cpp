@@ -50,8 +50,6 @@ bool on_us(const LedgerCore& core, const Settlement& s) {
          !debit_normal(core.accounts().at(s.credit_account).kind);
 }
 
-bool is_second_leg(const Settlement& s) { return out_of_transit(s.order) && !reverses(s.order); }
-
 std::optional<Refusal> too_much_for(const AccountRow& account, const Money& amount) {
   const auto balance = checked_add(account.balance, amount.minor);
   if (balance && *balance <= largest_balance) return std::nullopt;

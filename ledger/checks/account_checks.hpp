@@ -11,8 +11,7 @@ Result<AccountId> nostro_at(const LedgerCore& core, const std::string& bank, std
                             const Money& wanted);
 /// Payer and payee have their accounts here, so no bank takes part.
 bool on_us(const LedgerCore& core, const Settlement& s);
-/// It takes money from transit on to the payee.
-bool is_second_leg(const Settlement& s);
+
 /// Refuses an amount that would make the account's balance too large.
 std::optional<Refusal> too_much_for(const AccountRow& account, const Money& amount);
 /// Refuses an order of which an account was closed while it waited.

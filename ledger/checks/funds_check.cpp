@@ -34,7 +34,7 @@ std::int64_t FundsCheck::left_for_payout(const AccountRow& treasury, const Settl
 
 void FundsCheck::count_share(const Settlement& s, int sign) {
   if (s.order.owner.empty() || !(at_operators(s.order) || from_treasury(s.order))) return;
-  shares_.use(s.order.owner, needs_approval(s.order) ? s.debit_account : s.credit_account,
+  shares_.use(s.order.owner, fills_a_float(s.order) ? s.debit_account : s.credit_account,
               sign * s.order.amount.minor, settings_.clock());
 }
 

@@ -39,9 +39,11 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
 }
 
 std::optional<Refusal> RiskCheck::barred_row(const Settlement& s, std::int64_t before) const {
+  if (auto refusal = screener_.before_the_freezes()) return refusal;
   if (auto refusal = screener_.barred_party(s)) return refusal;
   if (!core_.accounts().find(s.debit_account)) return std::nullopt;
-  if (auto refusal = screener_.frozen({s.debit_account, must_add(before, s.order.amount.minor)}))
+  if (auto refusal = screener_.frozen({s.debit_account, must_add(before, s.order.amount.minor)});
+      refusal && !screener_.is_being_restored())
     return refusal;
   if (auto refusal = funds_.beyond_senders_tier(s, before)) return refusal;
   return s.credit_account ? funds_.beyond_receivers_tier(s, "") : std::nullopt;

@@ -68,7 +68,7 @@ PaymentRoute RouteChooser::route_over(const WalletRail& rail, const Operator& on
                    .after_cut_off = pauses,
                    .success = rail.success,
                    .answer_ms = rail.answer_ms};
-  const auto number = order.payee.id ? std::optional(0) : fit(one, outer_party(order).phone);
+  const auto number = outer_party(order).id ? std::optional(0) : fit(one, outer_party(order).phone);
   way.number = number.value_or(0);
   way.cost = cost_of(one, std::min(amount.minor, largest_balance));
   for (const AccountId id : core_.nostros(one.code, amount.currency))
@@ -89,7 +89,7 @@ PaymentRoute RouteChooser::route_over(const WalletRail& rail, const Operator& on
     way.excluded = "cannot_collect";
   else if (!collects(order) && !rail.pays)
     way.excluded = "cannot_pay";
-  else if (order.payee.id && !rail.any_party)
+  else if (outer_party(order).id && !rail.any_party)
     way.excluded = "id_type";
   else if (suspended(rules_, one.code))
     way.excluded = "suspended";

@@ -192,9 +192,15 @@ Text Screener::held_because(const Settlement& s, std::string_view approved) cons
   return all;
 }
 
-std::optional<Refusal> Screener::frozen(const Posting& posting) const {
-  if (posting.amount > 0 && customers_.lacks_freezes()) return not_before_the_freezes();
-  return customers_.frozen(posting);
+std::optional<Refusal> Screener::before_the_freezes() const {
+  return customers_.lacks_freezes() ? std::optional(not_before_the_freezes()) : std::nullopt;
+}
+
+std::optional<Refusal> Screener::unless_lost(const std::string& what, const std::string& identity) const {
+  const auto code = what + '-' + hex_of(sha256(identity)).substr(0, 16);
+  if (records_.in_force(lost_request_type.name, code, at_any_time)) return std::nullopt;
+  return Refusal{Errc::account_unavailable, "", say_compliance("only_if_lost", code),
+                 say_compliance("same_key_later")};
 }
 
 std::optional<Refusal> Screener::barred_party(const Settlement& s) const {

@@ -35,7 +35,13 @@ class Screener {
   /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen. After a restore a
   /// frozen one is held instead, because it may have been paid before its freeze.
   std::optional<Refusal> barred_party(const Settlement& s) const;
-  std::optional<Refusal> frozen(const Posting& posting) const;
+  std::optional<Refusal> frozen(const Posting& posting) const { return customers_.frozen(posting); }
+  bool is_being_restored() const { return customers_.is_being_restored(); }
+  /// Lost orders depend on one another, so none is taken until all can be.
+  std::optional<Refusal> before_the_freezes() const;
+  /// For a request that cannot wait for a review, while `is_being_restored`: two people must have recorded it
+  /// as lost. They read `what`; `identity` tells it from each other request.
+  std::optional<Refusal> unless_lost(const std::string& what, const std::string& identity) const;
   /// An order that is only tried, with the accounts that it names.
   Settlement with_known_accounts(const SettlementOrder& order) const;
 

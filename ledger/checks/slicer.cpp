@@ -60,6 +60,9 @@ std::optional<Refusal> Slicer::find_bank(SettlementOrder& order) const {
   if (auto wrong = bic.empty() ? std::nullopt : check_country(country, bic))
     return about_field(field, std::move(*wrong));
 
+  if (auto wrong = check_cemac_number(country, order.payee.id.id))
+    return about_field("/beneficiary/account_number", std::move(*wrong));
+
   if (const BankDirectory* directory = directory_of(country); directory || bic.empty()) {
     const auto listed = directory ? directory->bank_of(code) : BankDirectory(country).bank_of(code);
     if (bic.empty() && !listed)

@@ -3,6 +3,7 @@
 #include "domain/input.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/rules/funding.hpp"
+#include "text/catalogue/house/incoming.hpp"
 #include "text/catalogue/orders.hpp"
 
 #include <algorithm>
@@ -112,13 +113,28 @@ std::optional<Refusal> BatchView::funded_before(AccountId account, const std::st
   if (reference.empty()) return std::nullopt;
   JournalId journal;
   for (const FundingRow& row : batch_.rows.fundings)
-    if (row.account == account && same_reference(row.reference, reference)) journal = row.journal;
+    if ((!account || row.account == account) && same_reference(row.reference, reference))
+      journal = row.journal;
   if (!journal)
     if (const auto known = store_.find_funding(account, reference)) journal = known->journal;
-  if (!journal) return std::nullopt;
+  if (!journal) return arrived_before(reference);
   return Refusal{Errc::reference_exists, input::reference,
                  say_order("reference_exists", account.text(), reference, journal.text()),
                  say_order("another_reference")};
+}
+
+std::optional<Refusal> BatchView::arrived_before(const std::string& reference) {
+  const auto key = incoming_key(reference);
+  SettlementPtr arrived;
+  const std::string_view wanted = key;
+  for (const KnownSettlement& known : store_.find_keys(std::string(runtime_client), {&wanted, 1}))
+    arrived = known.settlement;
+  each_pending([&](const RequestBatch& pending) {
+    if (const OpenedRow* row = pending.opened_under({runtime_client, key})) arrived = row->settlement;
+  });
+  if (!arrived->id || ended_unpaid(arrived)) return std::nullopt;
+  return Refusal{Errc::already_resolved, input::reference,
+                 say_incoming("arrived_as", reference, arrived->id.text()), say_incoming("close_its_break")};
 }
 
 }  // namespace settled

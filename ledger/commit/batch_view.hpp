@@ -32,6 +32,8 @@ class BatchView {
   WasTold was_told(SettlementId id);
   /// Refuses a funding whose reference the account has already: the same money would count twice.
   std::optional<Refusal> funded_before(AccountId account, const std::string& reference);
+  /// Refuses a funding whose reference is that of a payment from another house.
+  std::optional<Refusal> arrived_before(const std::string& reference);
   /// As this batch leaves it: another refund of the same request may have changed it.
   SettlementPtr as_changed(const SettlementPtr& settlement) const;
   /// A settlement takes one step in a batch, because its row is written once. The database must also have its

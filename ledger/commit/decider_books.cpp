@@ -81,7 +81,7 @@ std::optional<RecordsFound> Decider::confirm_arrival(const ConfirmArrival& reque
 std::optional<Count> Decider::book_arrivals(const BookArrivals& request) {
   if (!own_books_are_stored()) return std::nullopt;
   Count booked;
-  for (const Arrival& arrival : request.arrivals)
+  for (const OwnArrival& arrival : request.arrivals)
     if (const auto transfer = arriving(arrival.transfer)) {
       book_.own.book_arrival(*transfer, arrival, batch_.rows);
       ++booked.value;

@@ -154,7 +154,7 @@ class LedgerStore {
   /// Only a rule against fraud asks. One statement for any number of pairs.
   virtual std::vector<RiskPair> find_new_pairs(std::span<const RiskPair> /*pairs*/) { return {}; }
   virtual std::optional<KnownFunding> find_funding(const std::string& caller, const std::string& key) = 0;
-  /// The funding of this account with the same reference (domain/rules/funding.hpp).
+  /// The funding of this account, or without one of any, with the same reference (domain/rules/funding.hpp).
   virtual std::optional<KnownFunding> find_funding(AccountId account, const std::string& reference) = 0;
   virtual std::optional<KnownNetting> find_netting(const std::string& caller, const std::string& key) = 0;
   /// Those of these obligations that a netting has settled: the same id between the same banks.

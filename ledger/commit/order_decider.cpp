@@ -193,6 +193,10 @@ Submission OrderDecider::open(const Caller& caller, const OpenSettlements::Item&
   if (const SettlementOrder& order = item.order.order; is_own_transfer(order))
     if (auto refusal = funded_before(order.payee.account, order.obligation_id))
       return {.refusal = std::move(*refusal)};
+  // The same for any account. The feed's reader then compares the amounts.
+  if (const auto& arrival = item.order.arrival; arrival && arrival->is_final && arrival->objection.empty())
+    if (auto refusal = funded_before(AccountId{}, item.order.order.obligation_id))
+      return {.refusal = std::move(*refusal)};
   const auto place = batch_.rows.opened.size();
   auto result =
       mutant("no_unique_idempotency") ? record(caller, item, original) : open_try(caller, item, original);

@@ -201,6 +201,11 @@ RecordsFound ComplianceOperations::change_record(const ChangeRecord& request, Le
   if (const Freeze freeze = freeze_from({.value = request.value});
       !request.value.empty() && !(freeze.is_of_all() && request.caller.client == runtime_client))
     if (auto refusal = cannot_freeze(freeze)) return {{}, {std::move(*refusal)}};
+  // Without it, the lost orders of a frozen account would be refused.
+  if (const Record* first = freeze_of_all(records_.records());
+      first && request.value.empty() && request.name.starts_with(restore_freeze_prefix) &&
+      !request.name.ends_with("_inside") && (freeze_from(*first).both_ways || settings_.quarantined()))
+    return {{}, {{Errc::invalid_value, input::subject, say_compliance("lift_it_last", request.name)}}};
   return following([&] { return records_.change(request, settings_.clock(), core_, batch); }, batch);
 }
 

@@ -38,6 +38,9 @@ Objection plan(const PlanFacts& facts, Draft& draft) {
       return plan_operator_reversal(facts, draft);
     case Flow::payout_slice:
       return plan_payout_slice(facts, draft);
+    case Flow::from_another_house:
+    case Flow::not_credited:
+      return plan_from_another_house(facts, draft);
     case Flow::own_transfer:
     case Flow::own_outside:
       return plan_own_transfer(facts, draft);

@@ -51,6 +51,7 @@ Objection plan_bank_payout(const PlanFacts& facts, Draft& draft);
 Objection plan_bank_reversal(const PlanFacts& facts, Draft& draft);
 Objection plan_transfer(const PlanFacts& facts, Draft& draft);
 Objection plan_refund(const PlanFacts& facts, Draft& draft);
+Objection plan_from_another_house(const PlanFacts& facts, Draft& draft);
 Objection plan_to_another_house(const PlanFacts& facts, Draft& draft);
 Objection plan_collection(const PlanFacts& facts, Draft& draft);
 Objection plan_late_collection(const PlanFacts& facts, Draft& draft);

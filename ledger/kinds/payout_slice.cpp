@@ -46,6 +46,8 @@ Objection plan_payout_slice(const PlanFacts& facts, Draft& draft) {
   order.payout.id = dead.id ? dead.order.payout.id : PayoutId{s.id.uuid};
   order.payout.amount = order.amount.minor;
   order.payer.name = facts.core.accounts().whole(facts.core.accounts().at(s.debit_account)).name;
+  if (const Customer* customer = facts.funds.customers().of_wallet(s.debit_account))
+    order.payer.name = customer->name;
   auto slices = facts.slicer.cut(order, order.job ? 1 : slices_max);
   if (!slices) {
     // A file pauses for both kinds of shortage.

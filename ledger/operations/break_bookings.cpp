@@ -1,5 +1,6 @@
 // The booking that ends a break about money.
 #include "domain/records/decisions.hpp"
+#include "domain/settlements/incoming.hpp"
 #include "ledger/operations/break_operations.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
@@ -7,6 +8,7 @@
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/incoming.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
@@ -37,6 +39,31 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_transit(Settl
   if (auto why = screener_.held_because(elsewhere); !why.empty())
     return Refusal{Errc::blocked_party, input::book_to, std::move(why)};
   found.other = to->id;
+  return found;
+}
+
+Result<BreakOperations::Difference> BreakOperations::difference_not_credited(const Settlement& s,
+                                                                             const std::string& book_to,
+                                                                             const BreakFacts& known) const {
+  if (open_.opened_after(s.id)->id || s.refunded != 0)
+    return Refusal{Errc::illegal_transition, input::subject, say_incoming("is_going_back", s.id.text()),
+                   say_control("after_its_outcome")};
+  const AccountRow* to = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
+  if (!to || !(of_a_customer(to->kind) || to->id == s.debit_account) ||
+      to->currency != s.order.amount.currency || to->status != AccountStatus::open)
+    return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),
+                   say_incoming("wallet_or_position", s.order.amount.currency.code())};
+  Settlement credit = s;
+  credit.credit_account = to->id;
+  credit.order.metadata.clear();
+  if (auto refusal = to->id == s.debit_account ? std::nullopt : steps_.cannot_credit(credit))
+    return about_field(input::book_to, std::move(*refusal));
+  if (auto refusal = known.funded_before(to->id, s.bank_reference);
+      refusal && refusal->code == Errc::reference_exists)
+    return about_field(input::book_to, std::move(*refusal));
+  Difference found{.posting = {s.credit_account, s.order.amount.minor}, .other = to->id};
+  if (to->id == s.debit_account)
+    found = {.posting = {to->id, -s.order.amount.minor}, .other = s.credit_account};
   return found;
 }
 
@@ -136,6 +163,8 @@ Result<BreakOperations::Difference> BreakOperations::difference_of(const OpenBre
       return difference_of_statement(open, book_to, known);
     if (open.kind == Breaks::stuck_in_transit)
       return difference_in_transit(open.subject.settlement(), book_to);
+    if (open.kind == Breaks::not_credited)
+      return difference_not_credited(known.payment.settlement, book_to, known);
     if (open.kind == Breaks::not_arrived)
       return difference_of_lost_transfer(book_to, known.payment.settlement);
     if (is_about_a_report(open)) return difference_of_report(book_to, known.payment);
@@ -206,6 +235,8 @@ void BreakOperations::close_with(const OpenBreak& open, const Difference& differ
     facts_.adjust({s->debit_account, difference.fee}, s->fee_account, adjustment_key("fee", s->id), batch);
   if (known.closed) return give_to_owner(open, difference, known.payment, batch);
   if (open.kind == Breaks::not_arrived) batch.own_transfer_ends.push_back({s->id, {}, settings_.clock()});
+  if (open.kind == Breaks::not_credited)
+    core_.count_turnover({difference.other, -difference.posting.amount}, settings_.clock(), batch);
   if (difference.leg) {
     steps_.end_waiting(open_.at(difference.leg),
                        {Errc::booked_elsewhere, "", say_control("booked_elsewhere", reason)}, batch);
@@ -253,7 +284,7 @@ ActionAnswered BreakOperations::close_break(const CloseBreak& request, LedgerBat
     return {.refusal = {Errc::missing_field, input::book_to, say_reconciliation("loss_has_no_bearer"),
                         say_reconciliation("name_the_bearer")}};
   if (known.closed || is_about_a_report(*open) || open->kind == Breaks::not_arrived ||
-      open->subject.kind == BreakSubject::Kind::statement ||
+      open->kind == Breaks::not_credited || open->subject.kind == BreakSubject::Kind::statement ||
       (settings_.two_people && Breaks::about_money(open->kind)) ||
       (settings_.by_effect() && difference->posting.account)) {
     auto asked =

@@ -62,7 +62,7 @@ SettlementPtr BreakOperations::compare_late_answer(BreakId id, PastPayment& past
   const Settlement& s = settlement;
   const auto& answer = attempt.answer;
   const Micros now = settings_.clock();
-  if (answer.outcome == Outcome::completed && s.status == Status::ROLLED_BACK && needs_approval(s.order))
+  if (answer.outcome == Outcome::completed && s.status == Status::ROLLED_BACK && fills_a_float(s.order))
     return steps_.send_back_late_money(settlement, attempt, batch);
   const auto words = s.reference + " (bank reference " +
                      (answer.bank_reference.empty() ? "unknown" : answer.bank_reference) + ")";

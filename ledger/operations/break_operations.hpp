@@ -137,6 +137,8 @@ class BreakOperations {
 
   Result<Difference> difference_of(const OpenBreak& open, const std::string& book_to,
                                    const BreakFacts& known) const;
+  Result<Difference> difference_not_credited(const Settlement& s, const std::string& book_to,
+                                             const BreakFacts& known) const;
   Result<Difference> difference_in_transit(SettlementId first, const std::string& book_to) const;
   Result<Difference> difference_of_statement(const OpenBreak& open, const std::string& book_to,
                                              const BreakFacts& known) const;

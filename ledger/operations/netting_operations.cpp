@@ -9,6 +9,7 @@
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/windows.hpp"
+#include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
@@ -106,6 +107,16 @@ NettingWindowFound NettingOperations::netting_window(const NettingWindow& window
   return {.obligations = obligations_of(orders), .means = means().means, .refusal = {}};
 }
 
+std::optional<Refusal> NettingOperations::unless_lost(const BookNetting& request, Refusal refusal) const {
+  if (!screener_.is_being_restored()) return refusal;
+  std::int64_t gross = 0;
+  for (const Obligation& one : request.obligations)
+    if (const auto sum = checked_add(gross, one.amount.minor)) gross = *sum;
+  return screener_.unless_lost(
+      "netting-" + std::to_string(gross),
+      hex_of(request.request_digest) + request.caller.client + ' ' + request.idempotency_key);
+}
+
 // The rules that an order has to pass when it comes in.
 std::optional<Refusal> NettingOperations::barred(const BookNetting& request) const {
   if (request.by_window) return std::nullopt;  // its orders have passed them
@@ -120,8 +131,10 @@ std::optional<Refusal> NettingOperations::barred(const BookNetting& request) con
                        say_order("active_bank")};
       if (auto why = screener_.held_because({.order = {.payer = {.bank = *bank}, .amount = o.amount}});
           !why.empty())
-        return Refusal{Errc::blocked_party, field, say_decision("blocked_bank", *bank, why),
-                       say_decision("unblocked_bank")};
+        if (auto refusal =
+                unless_lost(request, {Errc::blocked_party, field, say_decision("blocked_bank", *bank, why),
+                                      say_decision("unblocked_bank")}))
+          return refusal;
     }
   }
   return std::nullopt;
@@ -148,7 +161,9 @@ std::map<Currency, std::int64_t> NettingOperations::netted_on_behalf(const Calle
   return sums;
 }
 
-std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan, bool by_window) const {
+std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan,
+                                                         const BookNetting& request) const {
+  const bool by_window = request.by_window;
   const std::string field = by_window ? input::window : input::obligations;
   for (const DryRunLine& line : plan.lines) {
     const auto* own = core_.accounts().vostro(line.participant, line.currency);
@@ -170,9 +185,10 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan, boo
     // What it owes counts in full: a debt that is set off is paid.
     for (const auto amount : {position.out.sum, -position.in.sum})
       if (screener_.frozen({a.id, amount}))
-        return Refusal{Errc::account_unavailable, field,
-                       say_compliance("vostro_frozen", position.participant),
-                       say_compliance("netting_without_it")};
+        if (auto refusal = unless_lost(request, {Errc::account_unavailable, field,
+                                                 say_compliance("vostro_frozen", position.participant),
+                                                 say_compliance("netting_without_it")}))
+          return refusal;
     // By window each order has its own entries, all credits before all debits.
     const auto highest = checked_add(a.balance, by_window ? position.in.sum : position.net);
     if (!highest || *highest > largest_balance)
@@ -184,6 +200,7 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan, boo
 
 NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetting& request,
                                               LedgerBatch& batch) {
+  if (auto refusal = screener_.before_the_freezes()) return {.refusal = std::move(*refusal)};
   std::vector<Settlement> orders;
   if (request.by_window) {
     orders = waiting_in(request.window, batch);
@@ -197,7 +214,7 @@ NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetti
     if (request.by_window) refusal.field = input::window;
     return {.refusal = std::move(refusal)};
   }
-  if (auto refusal = why_infeasible(*plan, request.by_window)) return {.refusal = std::move(*refusal)};
+  if (auto refusal = why_infeasible(*plan, request)) return {.refusal = std::move(*refusal)};
   std::string whose;
   const auto on_behalf = netted_on_behalf(request.caller, *plan, orders, whose);
   for (const auto& [currency, sum] : on_behalf)

@@ -31,12 +31,14 @@ class NettingOperations {
  private:
   /// REQUIRES: the bank has a vostro in this currency.
   const AccountRow& vostro_of(std::string_view bank, Currency currency) const;
+  /// A list or a freeze refuses it. After a restore, it may have been booked before them.
+  std::optional<Refusal> unless_lost(const BookNetting& request, Refusal refusal) const;
   std::optional<Refusal> barred(const BookNetting& request) const;
   /// What the netting takes from participants' vostros, by currency.
   std::map<Currency, std::int64_t> netted_on_behalf(const Caller& caller, const DryRun& plan,
                                                     const std::vector<Settlement>& orders,
                                                     std::string& whose) const;
-  std::optional<Refusal> why_infeasible(const DryRun& plan, bool by_window) const;
+  std::optional<Refusal> why_infeasible(const DryRun& plan, const BookNetting& request) const;
   /// The oldest first. Without orders that `batch` opens, because their clients have no answer yet.
   std::vector<Settlement> waiting_in(const NettingWindow& window, const LedgerBatch& batch) const;
   std::vector<SettlementPtr> settle_netted(JournalId journal, std::vector<Settlement> orders, Micros at,

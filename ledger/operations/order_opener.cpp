@@ -95,25 +95,34 @@ void OrderOpener::screen_further_banks(const Draft& whole, Checked& found) const
   }
 }
 
+std::optional<Refusal> OrderOpener::screen(const Caller& caller, const Settlement& s, Checked& found) const {
+  if (auto refusal = screener_.before_the_freezes()) return refusal;
+  if (auto refusal = screener_.barred_party(s)) return refusal;
+  const bool restores = screener_.is_being_restored();
+  if (!restores && !screener_.has_lists()) return std::nullopt;
+  auto why = screener_.held_because(s, found.admission.waiting_detail.in(Lang::en));
+  // A lost refund that an operator has paid must be booked again.
+  if (why.empty() || !gives_back(s.order) || (restores && at_operators(s.order))) {
+    found.hold(std::move(why));
+    return std::nullopt;
+  }
+  if (restores)
+    return screener_.unless_lost(s.order.parent.text() + '-' + std::to_string(s.order.amount.minor),
+                                 s.reference);
+  if (caller.participant.empty())
+    return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};
+  return settings_.controls >= 2
+             ? account_is_unavailable(true)
+             : Refusal{Errc::blocked_party, input::subject, say_compliance("cannot_pay_now")};
+}
+
 std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& draft, Checked& found) {
   Settlement& s = draft.s;
   Admission& admission = found.admission;
   if (admission.refusal.code != Errc::ok) return admission.refusal;
   if (auto refusal = revoked_meanwhile(facts_.records.records(), caller)) return refusal;
 
-  if (auto refusal = screener_.barred_party(s)) return refusal;
-  if (const bool restores = funds_.customers().is_being_restored(); restores || screener_.has_lists()) {
-    auto why = screener_.held_because(s, admission.waiting_detail.in(Lang::en));
-    // A lost refund that an operator has paid must be booked again.
-    if (gives_back(s.order) && !why.empty() && !(restores && at_operators(s.order))) {
-      if (caller.participant.empty())
-        return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};
-      return settings_.controls >= 2
-                 ? account_is_unavailable(true)
-                 : Refusal{Errc::blocked_party, input::subject, say_compliance("cannot_pay_now")};
-    }
-    found.hold(std::move(why));
-  }
+  if (auto refusal = screen(caller, s, found)) return refusal;
   if (is_own_transfer(s.order)) {
     if (auto refusal = own_.cannot_open(s)) return refusal;
     found.hold(own_.held_because(caller, s));
@@ -218,12 +227,14 @@ void OrderOpener::count(const Caller& caller, const Settlement& s, const Money& 
 Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
                              const SettlementPtr& original) {
   Settlement s = new_settlement(caller.client, item, settings_.clock());
+  if (item.order.arrival) return open_incoming(std::move(s), item, batch);
   Draft draft{s, original, item.on_us, item.full_rails};
   Checked found{item.admission};
   auto refusal = check_accounts(item, draft);
   if (!refusal) check_past(draft, found.admission);
   if (!refusal) screen_further_banks(draft, found);
   if (!refusal) refusal = check_controls(caller, draft, found);
+  if (!refusal && original->order.flow == Flow::not_credited) refusal = check_return(draft, found);
   if (!refusal) refusal = check_funds(s, item.on_us, found);
   if (refusal) return {.refusal = std::move(*refusal)};
 
@@ -256,6 +267,7 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
 
 OrderPreview OrderOpener::preview(const SettlementOrder& order) const {
   Settlement s{.order = order, .created_at = settings_.clock()};
+  if (comes_unasked(order)) return preview_incoming(std::move(s));
   Draft draft{s};
   if (auto refusal = check_accounts({}, draft)) return {.refusal = std::move(*refusal)};
   OrderPreview found;

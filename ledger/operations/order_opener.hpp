@@ -60,6 +60,7 @@ class OrderOpener {
   /// Screening, daily sums and the rules against fraud: each may hold the order for two people, who
   /// then read all reasons.
   std::optional<Refusal> check_controls(const Caller& caller, Draft& draft, Checked& found);
+  std::optional<Refusal> screen(const Caller& caller, const Settlement& s, Checked& found) const;
   std::optional<Refusal> check_own_rule(const Caller& caller, Settlement& s, Checked& found) const;
   std::optional<Refusal> check_funds(const Settlement& s, bool on_us, Checked& found);
   /// Holds what may have been paid before a restore, and a payout to an account that a bank has refused.
@@ -67,6 +68,12 @@ class OrderOpener {
   /// `check_controls` sees the bank of a payout's first slice. A blocked one among the others holds all
   /// slices, too.
   void screen_further_banks(const Draft& whole, Checked& found) const;
+
+  // Money that comes unasked (incoming_payments.cpp).
+  Submission open_incoming(Settlement s, const OpenSettlements::Item& item, LedgerBatch& batch);
+  /// Without an amount, it only looks for the wallet.
+  OrderPreview preview_incoming(Settlement s) const;
+  std::optional<Refusal> check_return(const Draft& refund, Checked& found) const;
 
   /// Records an order in its first state.
   SettlementPtr record(Settlement s, std::string key, const Digest& digest, LedgerBatch& batch);

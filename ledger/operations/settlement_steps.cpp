@@ -172,6 +172,10 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
   set_failure_detail(s, step.failure_detail);
   if (s.status == Status::COMPLETED) {
     core_.end_hold(s, HoldEnd::posted, batch);
+    if (comes_unasked(s.order)) place_arrival(s, batch);
+    if (s.order.flow == Flow::repayment)
+      end_break(Breaks::not_credited, s.order.parent.uuid, std::string(runtime_client),
+                "the money has gone back", batch);
     core_.post(postings(s), s.id.uuid, now, batch);
     count_turnover(s, now, batch);
     if (is_recalled_refund(s)) {
@@ -180,18 +184,18 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
     } else {
       count_repayment(s, batch);
     }
-    if (needs_approval(s.order)) {
+    if (fills_a_float(s.order)) {
       risk_.agreed(s);
       funds_.count_share(s, -1);
     }
   } else {
-    if (!needs_approval(s.order)) funds_.count_share(s, -1);
+    if (!fills_a_float(s.order)) funds_.count_share(s, -1);
     core_.end_hold(s, step.path.back() == Event::expire ? HoldEnd::expired : HoldEnd::released, batch);
   }
 }
 
 void SettlementSteps::count_turnover(const Settlement& s, Micros at, LedgerBatch& batch) {
-  if (!is_spending(s.order) && s.order.flow != Flow::collection) return;
+  if (!is_spending(s.order) && !comes_to_a_wallet(s.order)) return;
   core_.count_turnover({s.debit_account, s.order.amount.minor}, at, batch);
   core_.count_turnover({s.credit_account, -s.order.amount.minor}, at, batch);
 }
@@ -214,7 +218,7 @@ void SettlementSteps::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch
   s.attempts = 1;
   if (!(s.order.parent && mutant("successor_without_hold"))) core_.hold(s, batch);
   transit_.holds(s.id, s.credit_account);
-  if (!needs_approval(s.order)) funds_.count_share(s, 1);
+  if (!fills_a_float(s.order)) funds_.count_share(s, 1);
 }
 
 void SettlementSteps::send_or_queue_slice(Settlement& s, LedgerBatch& batch) {

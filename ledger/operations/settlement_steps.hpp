@@ -89,12 +89,22 @@ class SettlementSteps {
   /// Counts a payment that is made for the ceilings of its wallets.
   void count_turnover(const Settlement& s, Micros at, LedgerBatch& batch);
 
+  // Money that comes unasked (incoming_payments.cpp).
+
+  /// Why its wallet may not have it now.
+  std::optional<Refusal> cannot_credit(const Settlement& s) const;
+  /// Lets it go to suspense in place of its wallet.
+  void turn_to_suspense(Settlement& s, const Text& why, LedgerBatch& batch);
+  bool waits_in_suspense(SettlementId id) const { return breaks_.find(Breaks::not_credited, id) != nullptr; }
+
  private:
   /// Before money that a bank did not take back is sent to it again.
   static constexpr Micros first_reversal_pause = 5'000'000;
 
   /// Ends the hold, and posts the entries if the bank has paid.
   void finish(Settlement& s, const AdvanceSettlement& step, Micros at, LedgerBatch& batch);
+  /// The money is here. Whatever has changed since our yes decides who gets it.
+  void place_arrival(Settlement& s, LedgerBatch& batch);
   void open_contradiction(const Settlement& s, const RailAnswer& answer, LedgerBatch& batch);
   /// Ends each request about a list that has nothing left to decide.
   void end_lists_without_doubt(LedgerBatch& batch);

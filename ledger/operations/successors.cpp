@@ -155,7 +155,7 @@ SettlementPtr SettlementSteps::send_back_late_money(const SettlementPtr& ended, 
                   .done());
   const SettlementPtr row(std::move(paid));
   batch.changed.push_back({row, ended->status});
-  batch.paid_too_late.push_back({row->id, row->order.flow, row->credit_account});
+  batch.redirected.push_back(row);
   for (const char* kind : {Breaks::late_success, Breaks::no_verdict})
     end_break(kind, row->id.uuid, std::string(runtime_client), "the money goes back to the customer", batch);
   if (const OperatorAction* pending = actions_.of(row->id)) actions_.supersede(*pending, now, core_, batch);

@@ -104,6 +104,7 @@ std::string TwoPeople::shown_text(const OperatorAction& a, const Settlement& s) 
 }
 
 bool TwoPeople::can_be_recalled(const Settlement& s) const {
+  if (at_operators(s.order) && !can_come_back(s)) return false;
   const auto rails = settings_.rails();
   const auto own = std::ranges::find(*rails, s.connector, &RailRule::connector);
   // Until the next start, a removed connector leaves a closed rule without terms.
@@ -376,7 +377,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
                                     LedgerBatch& batch) {
   const SettlementPtr settlement = past.settlement;
   const Settlement& s = settlement;
-  if (needs_approval(s.order)) {  // its client knows it as failed, so the money goes back to the customer
+  if (fills_a_float(s.order)) {  // its client knows it as failed, so the money goes back to the customer
     record_approval(a, approver, batch);
     steps_.send_back_late_money(settlement, {.answer = {.bank_reference = a.bank_reference}}, batch);
     return {.action = std::move(a), .settlement = batch.changed.back().settlement};

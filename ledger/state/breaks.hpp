@@ -30,8 +30,9 @@ class Breaks {
   static constexpr const char* faulty_file = "faulty_file";  // a bank's file, or a line of it, cannot be used
   static constexpr const char* bank_notice = "bank_notice";  // it has frozen a payment, or refused our recall
   static constexpr const char* payer_owes = "payer_owes";  // a loss in suspense, since another try came back
-  static constexpr const char* not_arrived = "not_arrived";  // an own transfer is overdue
-  static constexpr std::array<std::string_view, 20> kinds{unknown_outcome,
+  static constexpr const char* not_arrived = "not_arrived";    // an own transfer is overdue
+  static constexpr const char* not_credited = "not_credited";  // money of another house waits in suspense
+  static constexpr std::array<std::string_view, 21> kinds{unknown_outcome,
                                                           late_success,
                                                           late_refusal,
                                                           failure_ahead,
@@ -50,11 +51,12 @@ class Breaks {
                                                           difference::unexplained,
                                                           bank_notice,
                                                           payer_owes,
-                                                          not_arrived};
+                                                          not_arrived,
+                                                          not_credited};
   /// True if closing it decides who has the money, or who bears a loss.
   static bool about_money(std::string_view kind) {
     return kind == late_success || kind == late_refusal || kind == stuck_in_transit || kind == no_verdict ||
-           kind == difference::returned || kind == payer_owes || kind == not_arrived;
+           kind == difference::returned || kind == payer_owes || kind == not_arrived || kind == not_credited;
   }
 
   /// A loss at a bank that no payment explains. It may be a credit that the bank has taken back, of which a

@@ -160,12 +160,6 @@ struct BookedLateRow {
   Micros at = 0;
 };
 
-/// A customer paid a collection after we had given it up. The money is in the transit account, and goes back.
-struct PaidTooLateRow {
-  SettlementId settlement;
-  Flow flow = Flow::late_collection;
-  AccountId credit_account;
-};
 /// A repayment was paid: its collection counts it as refunded.
 struct RepaidRow {
   SettlementId collection;
@@ -218,9 +212,10 @@ struct LedgerBatch {
   std::vector<CompensationRow> compensations;
   std::vector<std::variant<OpenBreakRow, ClosedBreakRow>> breaks;  // in the order of the decisions
   std::vector<NettingRow> nettings;
-  std::vector<NettedRow> netted;              // among `changed` as well
-  std::vector<BookedLateRow> booked_late;     // among `changed` as well
-  std::vector<PaidTooLateRow> paid_too_late;  // among `changed` as well
+  std::vector<NettedRow> netted;           // among `changed` as well
+  std::vector<BookedLateRow> booked_late;  // among `changed` as well
+  /// Collections whose money has gone to transit or suspense, in place of the account that they named.
+  std::vector<SettlementPtr> redirected;
   std::vector<RepaidRow> repaid;
   std::vector<SettlementPtr> returned;  // with what has come back; their journals are among `fundings`
   std::vector<FactRow> facts;

@@ -5,10 +5,6 @@
 #include <algorithm>
 
 namespace settled {
-namespace {
-/// The wallet's owner has asked for it. A transfer counts for its receiver only when it is paid.
-bool comes_to_a_wallet(const SettlementOrder& order) { return order.flow == Flow::collection; }
-}  // namespace
 
 std::vector<SettlementPtr> OpenOrders::oldest_first() const {
   std::vector<SettlementPtr> all;

@@ -46,6 +46,7 @@ void start_concerns(PartContext& context) {
       std::vector<Concern> all;
       add_proposals(*context.records.get(), all);
       add_screening_concerns(context, all);
+      std::ranges::copy(*context.feed_concerns.get(), std::back_inserter(all));
       if (context.believed.has_jumped())
         all.push_back(
             {ConcernKind::clock, "jump",

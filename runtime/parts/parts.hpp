@@ -28,6 +28,8 @@ void start_supervisor(PartContext& context);
 void start_connector_manager(PartContext& context);
 void start_exchange_log(PartContext& context);
 void start_certifier(PartContext& context);
+void start_feeds(PartContext& context);
+void open_inbound_port(PartContext& context);
 void start_payout_reader(PartContext& context);
 void start_webhooks(PartContext& context);
 void start_nats(PartContext& context);
@@ -62,6 +64,8 @@ inline constexpr std::array parts_of_owner{migrate_books,
                                            start_connector_manager,
                                            start_exchange_log,
                                            start_certifier,
+                                           start_feeds,
+                                           open_inbound_port,
                                            start_payout_reader,
                                            start_webhooks,
                                            start_nats,

@@ -8,6 +8,7 @@
 #include "runtime/time_zone.hpp"
 #include "telemetry/log.hpp"
 
+#include <caf/event_based_actor.hpp>
 #include <caf/scoped_actor.hpp>
 
 namespace settled {
@@ -103,6 +104,15 @@ void let_in_flight_end(PartContext& context) {
     if (left > 0) std::this_thread::sleep_for(20ms);
   }
 }
+
+void screen_name(PartContext& context, const std::string& name,
+                 const std::function<void(std::optional<bool>)>& tell) {
+  context.supervision.system().spawn([=, ledger = context.actors.ledger](caf::event_based_actor* self) {
+    self->request(ledger, std::chrono::seconds(2), ReadHits{.name = {name}})
+        .then([=](const HitsFound& found) { tell(std::ranges::any_of(found.hits, &PartyHit::holds)); },
+              [=](const caf::error&) { tell(std::nullopt); });
+  });
+}
 }  // namespace
 
 void start_rails(PartContext& context) {
@@ -125,7 +135,8 @@ void start_rails(PartContext& context) {
       ConnectorManagerSettings{
           .factory = {context.config, context.process.signers, context.connectors.http_client, on_call,
                       own_callback_url(context), std::bind_front(queue_of, std::ref(context)),
-                      [&context] { return context.records.get(); }},
+                      [&context] { return context.records.get(); },
+                      std::bind_front(screen_name, std::ref(context))},
           .registry = context.connectors.registry,
           .health = context.connectors.health,
           .database = context.database_url,

@@ -1,12 +1,15 @@
 #include "runtime/rails/certifier.hpp"
 
 #include "connectors/certification/certification.hpp"
+#include "connectors/certification/file_certification.hpp"
 #include "domain/bank.hpp"
+#include "domain/payouts/beneficiary.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/written/written_amount.hpp"
 #include "domain/written/written_phone.hpp"
 #include "storage/connectors/connector_registry.hpp"
-#include "text/catalogue/banks/bank_files.hpp"
+#include "text/catalogue/banks/channels.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/decisions.hpp"
 
@@ -18,11 +21,12 @@ std::optional<Refusal> why_not_certified(const CertifierSettings& settings, cons
                                          const RailPtr& rail) {
   if (!rail || rail->removed)
     return Refusal{Errc::not_found, "path:name", say_decision("no_such_connector", name)};
-  if (!rail->connector)
+  if (!rail->connector || rail->rule.terms.only_reads)
     return Refusal{Errc::illegal_transition, "path:name", say_connector("nothing_to_certify", name)};
-  if (rail->capability.takes_files)
-    return Refusal{Errc::illegal_transition, "path:name", say_bank_file("not_certifiable", name)};
-  if (rail->config.status != ConnectorStatus::testing && rail->setup.source != ConnectorSource::sandbox)
+
+  // The file sender of an active connector would take the answers.
+  if (rail->config.status != ConnectorStatus::testing &&
+      (rail->setup.source != ConnectorSource::sandbox || rail->capability.takes_files))
     return Refusal{Errc::connector_in_use, "path:name", say_connector("not_for_testing", name),
                    say_connector("a_test_connector")};
   if (settings.real_money && was_live(settings.database, rail->address))
@@ -39,6 +43,27 @@ PhoneNumber invented_number(const Operator& one) {
   for (const char digit : std::string_view("1234567812"))
     if (const auto phone = phone_from(digits += digit)) return *phone;
   return {};
+}
+
+Result<SettlementOrder> as_test_payout(SettlementOrder order, const CertifyConnector& request,
+                                       const RailRule& rule, bool at_sandbox) {
+  if (!at_sandbox && (request.account.empty() || request.payee.empty()))
+    return Refusal{Errc::missing_field, "/account", say_channel("test_accounts")};
+  if (const auto bic = bic_from(order.payee.bank); !bic) return about_field("/bank", bic.refusal());
+  const auto payee = bank_account_from(request.payee.empty() ? "00123456789" : request.payee),
+             ours = bank_account_from(request.account);
+  if (!payee) return about_field("/payee", payee.refusal());
+  if (!ours && !request.account.empty()) return about_field("/account", ours.refusal());
+  const auto number =
+      ours ? request.account
+           : "SBX-" + rule.terms.payouts.bank + '-' + std::string(order.amount.currency.code());
+  order.flow = Flow::payout_slice;
+  order.purpose = "Test";
+  order.payer = {.id = ours && ours->type == IdType::IBAN ? *ours : PartyId{IdType::ACCOUNT_ID, number}};
+  order.payee = {.bank = order.payee.bank, .id = *payee, .name = "Bénéficiaire d'essai"};
+  order.payout.address = PostalAddress{.town = "Test", .country = country_of_account(order)}.stored();
+  if (auto objection = rule.terms.objection(order)) return std::move(*objection);
+  return order;
 }
 
 Result<SettlementOrder> test_order(const CertifyConnector& request, const RailRule& rule,
@@ -62,14 +87,16 @@ Result<SettlementOrder> test_order(const CertifyConnector& request, const RailRu
     order.payer.bank = request.from_bank.empty() ? "TESTCIA0" : request.from_bank;
     order.payee.bank = bank;
     if (!rule.methods.empty()) order.method = rule.methods.front();
-    return order;
+    return rule.terms.takes_files ? as_test_payout(order, request, rule, at_sandbox) : order;
   }
   order.flow = rule.pays ? Flow::disbursement : Flow::collection;
   Party& wallet = outer_party(order);
   wallet = {bank, request.payee.empty() && at_sandbox && its != operators.end()
                       ? invented_number(*its)
                       : any_phone_from(request.payee)};
-  if (!wallet.phone)
+  if (rule.any_party && !wallet.phone)
+    wallet.id = {IdType::ALIAS, request.payee.empty() && at_sandbox ? "test-alias" : request.payee};
+  if (!wallet.phone && !wallet.id)
     return Refusal{Errc::invalid_value, "/payee", say_connector("no_test_payee", bank),
                    verbatim("+233241234567")};
   return order;
@@ -82,7 +109,13 @@ ConnectorDocument run_certification(const CertifierSettings& settings, const Cer
   const auto order = test_order(request, rail->rule, settings.operators(), far_end.is_sandbox());
   if (!order) return {.refusal = order.refusal()};
 
-  auto [passed, json] = certify({*rail->connector, far_end, *order, settings.ids, settings.keep_going});
+  const CertificationPlan plan{*rail->connector, far_end, *order, settings.ids, settings.keep_going};
+  auto earlier = json_value_from(last_certification(settings.database, request.name)).value_or(JsonValue{});
+  if (text_of(earlier, "version") != std::to_string(rail->setup.version) ||
+      text_of(earlier, "address") != rail->address ||
+      text_of(earlier, "amount") != format_amount(order->amount.minor, order->amount.currency))
+    earlier = {};
+  auto [passed, json] = rail->connector->files() ? certify_files(plan, earlier) : certify(plan);
   json.text("connector", request.name)
       .text("type", rail->config.type)
       .number("version", rail->setup.version)

@@ -3,7 +3,9 @@
 #include "config/connectors/connector_json.hpp"
 #include "connectors/bank_files/file_connector.hpp"
 #include "connectors/registry.hpp"
+#include "security/pgp_channel.hpp"
 #include "security/tls.hpp"
+#include "text/catalogue/banks/channels.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/json/json_value.hpp"
 
@@ -113,6 +115,10 @@ ConnectorFactory::Secrets take_secrets(MadeRail& made) {
         made.rail.setup.secrets.emplace_back(SecretInUse{name, secret->reference(), secret->made_at()});
     try {
       if (!secret->valid_at(wall_time())) throw SecurityError(say_connector("secret_too_old"));
+      if (name.starts_with("pgp_") && name.ends_with("_key"))
+        shown.ends_at = end_of_pgp_keys(secret->reveal());
+      if (shown.ends_at != 0 && shown.ends_at <= wall_time())
+        throw SecurityError(say_channel("pgp_key_has_ended", rfc3339(shown.ends_at)));
       if (!name.ends_with("_certificate")) continue;
       const auto certificate = deciding_certificate(made.rail.config, *secret);
       shown.ends_at = certificate.ends_at;
@@ -163,6 +169,7 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
   rail.setup.priority = c.priority;
   rail.address = address_of(c);
   rail.rule = rule_of(c, rail.setup.source);
+  rail.setup.carries = carried_by(rail.rule);
   rail.capability = type.capability;
   if (!type.make) return made;
 
@@ -182,7 +189,8 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
                rail.setup.source == ConnectorSource::sandbox ? factory.sandbox_callback_url : nullptr,
            .signers = &factory.signers,
            .queue = type.capability.takes_files ? factory.queue_of(c.name) : nullptr,
-           .records = factory.records});
+           .records = factory.records,
+           .screen = factory.screen});
   } catch (const WrongSetting& wrong) {
     made.problems.push_back({Errc::invalid_value, "/settings/" + wrong.setting, wrong.text});
   } catch (const SecurityError& wrong) {
@@ -193,7 +201,7 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
     rail.connector = std::make_shared<UnusableConnector>(c.name, rail.capability,
                                                          made.problems.front().detail.in(Lang::en));
   rail.capability = rail.connector->capability();
-  if (const FileChannel* files = rail.connector->files())
+  if (const FileChannel* files = rail.connector->files(); files && files->format)
     rail.rule.terms.objection = std::bind_front(&PaymentFormat::objection, files->format);
   return made;
 }

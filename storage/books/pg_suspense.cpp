@@ -21,6 +21,17 @@ constexpr const char* is_on_a_statement = R"(exists (
                 where s.account_id = r.account_id and f.standing = 'evidence' and s.last_day >= least(j.at::date,
                   (select max(last_day) from bank_statements where account_id = r.account_id and stage = 'compared')))))";
 
+SuspenseFound::Item item_of(const pqxx::row& row, const char* amount, const char* since) {
+  return {{uuid_in(row["id"])},
+          {number_in(row[amount]), *currency_from(row["currency"].c_str())},
+          row["kind"].c_str(),
+          row["detail"].c_str(),
+          row["bank"].c_str(),
+          row["reference"].c_str(),
+          {uuid_in(row["settlement_id"])},
+          micros_from(row[since].c_str())};
+}
+
 /// Returns and compensations take money of a payment out of suspense, and leave its breaks as they are.
 void limit_by_facts(pqxx::transaction_base& tx, std::vector<SuspenseFound::Item>& items,
                     const std::vector<OpenBreak>& breaks) {
@@ -66,15 +77,7 @@ SuspenseFound read_suspense_items(pqxx::transaction_base& tx) {
   for (const auto& row : tx.exec(fmt::format(
            "select * from breaks where (in_suspense > 0 or in_suspense < 0) and {} order by closed_at",
            is_still_in_suspense))) {
-    const auto& item = items.emplace_back(
-        SuspenseFound::Item{{uuid_in(row["id"])},
-                            {number_in(row["in_suspense"]), *currency_from(row["currency"].c_str())},
-                            row["kind"].c_str(),
-                            row["detail"].c_str(),
-                            row["bank"].c_str(),
-                            row["reference"].c_str(),
-                            {uuid_in(row["settlement_id"])},
-                            micros_from(row["closed_at"].c_str())});
+    const auto& item = items.emplace_back(item_of(row, "in_suspense", "closed_at"));
     breaks.push_back({item.id,
                       item.kind,
                       {.kind = BreakSubject::Kind::statement,
@@ -83,6 +86,9 @@ SuspenseFound read_suspense_items(pqxx::transaction_base& tx) {
                                       .payment = item.payment}}});
   }
   limit_by_facts(tx, items, breaks);
+  for (const auto& row :
+       tx.exec("select * from breaks where state = 'open' and kind = 'not_credited' order by id"))
+    items.push_back(item_of(row, "amount", "opened_at"));
   for (const auto& row : tx.exec_params(
            "select currency, balance from accounts where kind = 'suspense' and floor = $1", no_floor)) {
     Money rest{number_in(row[1]), *currency_from(row[0].c_str())};
@@ -96,7 +102,9 @@ SuspenseFound read_suspense_items(pqxx::transaction_base& tx) {
 
 Total read_unclaimed(pqxx::transaction_base& tx, Currency currency, Micros before) {
   const auto query = fmt::format(R"(
-    select sum(posting) from breaks where currency = $1 and posting > 0 and settlement_id is null and closed_at < {0}
+    select coalesce(sum(posting), 0) + (select coalesce(sum(amount), 0) from breaks where kind = 'not_credited' and currency = $1
+                                          and opened_at < {0} and (state = 'open' or closed_at >= {0}))
+    from breaks where currency = $1 and posting > 0 and settlement_id is null and closed_at < {0}
       and (in_suspense > 0 and {1} or cleared_at >= {0}))",
                                  moment(before), is_still_in_suspense);
   return total_from(tx.exec_params1(query, std::string(currency.code()))[0].c_str());

@@ -7,6 +7,15 @@
 namespace settled {
 namespace {
 constexpr SqlCheck fact_audits[] = {
+    {"not credited", R"(
+      select 'set:' || s.id, 'an open break, a refund or a booking: one of them', ways || ' of them'
+      from settlement_transactions s,
+           lateral (select (select count(*) from breaks where settlement_id = s.id and kind = 'not_credited' and state = 'open')
+                         + (select count(*) from journal_entries where caller = 'settled' and idem_key = 'not_credited of ' || type_id('set', s.id))
+                         + (s.refunded > 0)::int as ways) counted
+      where s.kind = 'collection' and s.status = 'COMPLETED' and ways <> 1
+        and s.credit_account in (select id from accounts where kind = 'suspense'))"},
+
     {"return", R"(
       select 'set:' || s.id, 'returns of ' || coalesce(f.total, 0) || ' to the payer of a payment',
              s.returned || ' returned, ' || s.status::text || case when s.compensated_by is null then '' else ', compensated' end

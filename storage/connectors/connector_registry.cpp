@@ -81,4 +81,11 @@ void keep_certification(const DatabaseUrl& database, const std::string& connecto
   pqxx::nontransaction(*db).exec_params0(
       "insert into connector_certifications(connector, report) values ($1, $2)", connector, report);
 }
+std::string last_certification(const DatabaseUrl& database, const std::string& connector) {
+  const auto db = pg_connect(database);
+  const auto rows = pqxx::nontransaction(*db).exec_params(
+      "select report from connector_certifications where connector = $1 order by at desc limit 1", connector);
+  return rows.empty() ? "" : rows[0][0].c_str();
+}
+
 }  // namespace settled

@@ -33,4 +33,6 @@ std::vector<RegisteredConnector> registered_connectors(const DatabaseUrl& databa
 bool was_live(const DatabaseUrl& database, const std::string& address);
 
 void keep_certification(const DatabaseUrl& database, const std::string& connector, const std::string& report);
+/// Empty: there is none.
+std::string last_certification(const DatabaseUrl& database, const std::string& connector);
 }  // namespace settled

@@ -27,6 +27,10 @@ constexpr const char* first_of_chain = R"(
     select s.id, s.parent from up join settlement_transactions s on s.id = up.parent)
   select id from up where parent is null)";
 
+/// In the words of the index `payments`.
+const std::string begins_a_payment = R"(parent is null and payout is null and
+  (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null or kind = 'collection' and flow <> 'bank_collection'))";
+
 std::optional<Uuid> first_leg(pqxx::transaction_base& tx, SettlementId id) {
   const auto rows = tx.exec_params(first_of_chain, to_string(id.uuid));
   return rows.empty() ? std::nullopt : uuid_from(rows[0][0].c_str());
@@ -86,8 +90,7 @@ std::vector<PaymentView> payments_before(pqxx::transaction_base& tx, const ListP
     terms.add(Searched::account, or_null(q.account.uuid).value_or(""));
     terms.add(Searched::owner, q.only_owner);
   }
-  const auto wanted = R"(
-      parent is null and payout is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
+  const auto wanted = begins_a_payment + R"(
         and ($1::uuid is null or id < $1::uuid)
         and ($2::bigint = 0 or payer_msisdn = $2::bigint) and ($3::bigint = 0 or payee_msisdn = $3::bigint)
         and ($4::bigint = 0 or $4::bigint in (payer_msisdn, payee_msisdn))
@@ -187,7 +190,8 @@ RoutesFound read_routes(pqxx::transaction_base& tx, const ReadRoutes& q) {
     rows = tx.exec_params(R"(
       select s.id, e.payload
       from (select id from settlement_transactions
-            where parent is null and payout is null and (payer_msisdn is not null or payee_msisdn is not null or payee_party is not null)
+            where )" + begins_a_payment +
+                              R"(
             order by id desc limit $1) s
       join events e on e.subject = s.id and e.kind = $2
       order by s.id desc)",

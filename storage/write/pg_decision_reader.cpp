@@ -202,8 +202,9 @@ std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId a
                                          const std::string& reference) {
   for (const auto& row :
        tx.exec_params("select id, reference from journal_entries "
-                      "where account_id = $1 and letters_of(reference) = letters_of($2) and reference <> ''",
-                      to_string(account.uuid), reference))
+                      "where ($1::uuid is null or account_id = $1) and letters_of(reference) = "
+                      "letters_of($2) and reference <> ''",
+                      account ? std::optional(to_string(account.uuid)) : std::nullopt, reference))
     if (same_reference(row[1].c_str(), reference))
       return KnownFunding{.journal = {known(uuid_from(row[0].c_str()), "a recorded id is a uuid")}};
   return std::nullopt;

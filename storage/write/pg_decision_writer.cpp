@@ -86,12 +86,14 @@ void post_ended_hold(pqxx::transaction_base& tx, const BookedLateRow& b) {
 }
 
 /// Changes columns that `change_settlements` leaves out.
-void send_back(pqxx::transaction_base& tx, const PaidTooLateRow& row) {
+void redirect(pqxx::transaction_base& tx, const Settlement& s) {
   const auto changed = tx.exec_params(
-      "update settlement_transactions set credit_account = $2, flow = $3, own_account = null, fee = 0, "
+      "update settlement_transactions set credit_account = $2, flow = $3, owner = $4, metadata = $5, "
+      "own_account = null, fee = 0, "
       "payee_pays_fee = false, fee_account = null where id = $1 and status = 'COMPLETED'",
-      to_string(row.settlement.uuid), to_string(row.credit_account.uuid), std::string(to_string(row.flow)));
-  ensure(changed.affected_rows() == 1, "what was paid too late is completed");
+      to_string(s.id.uuid), to_string(s.credit_account.uuid), std::string(to_string(s.order.flow)),
+      s.order.owner, s.order.metadata);
+  ensure(changed.affected_rows() == 1, "what is redirected is completed");
 }
 
 void count_repayment(pqxx::transaction_base& tx, const RepaidRow& row) {
@@ -202,7 +204,7 @@ void insert_record(pqxx::transaction_base& tx, const Record& r) {
 
 bool has_decisions(const LedgerBatch& b) {
   return !(b.ended_actions.empty() && b.new_actions.empty() && b.compensations.empty() && b.breaks.empty() &&
-           b.booked_late.empty() && b.paid_too_late.empty() && b.repaid.empty() && b.returned.empty() &&
+           b.booked_late.empty() && b.redirected.empty() && b.repaid.empty() && b.returned.empty() &&
            b.nettings.empty() && b.netted.empty() && b.records.empty() && b.incidents.empty() &&
            b.daily_sums.empty() && b.facts.empty() && b.stopped.empty() && b.refused_slices.empty() &&
            b.out_of_suspense.empty() && b.own_transfers.empty() && b.own_transfer_ends.empty() &&
@@ -215,7 +217,7 @@ void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
   for (const CompensationRow& c : batch.compensations) insert_compensation(tx, c);
   for (const auto& change : batch.breaks) std::visit([&](const auto& row) { write_break(tx, row); }, change);
   for (const BookedLateRow& b : batch.booked_late) post_ended_hold(tx, b);
-  for (const PaidTooLateRow& row : batch.paid_too_late) send_back(tx, row);
+  for (const Settlement& s : batch.redirected) redirect(tx, s);
   for (const RepaidRow& row : batch.repaid) count_repayment(tx, row);
   for (const SettlementPtr& s : batch.returned) note_return(tx, s);
   for (const FactRow& row : batch.facts) insert_fact(tx, row.settlement, row.fact);

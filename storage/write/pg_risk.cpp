@@ -37,7 +37,7 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
     select s.created_at, s.flow, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
            case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end,
            greatest(s.amount, s.payout_amount), s.currency,
-           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party
+           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party, s.payer_party
     from settlement_transactions s left join accounts own on own.id = s.own_account
     where s.id > ')" +
          to_string(since) +
@@ -64,6 +64,7 @@ RiskPayment risk_payment_from(std::span<const PgText> row) {
   const AccountId own{uuid_from(text(9)).value_or(Uuid{})};
   const Settlement s{.id = {uuid_from(text(11)).value()},
                      .order = {.payer = {.phone = inside ? recorded_phone(text(2)) : phone(4),
+                                         .id = recorded_party_id(text(16)),
                                          .account = comes_in ? AccountId{} : own},
                                .payee = {.phone = inside ? recorded_phone(text(3)) : phone(5),
                                          .id = recorded_party_id(text(15))},

@@ -1,4 +1,6 @@
 // What we write for banks, and how we read their status reports.
+#include "domain/beneficiaries/bank_account.hpp"
+#include "domain/rails/routing.hpp"
 #include "formats/payments/iso_format.hpp"
 #include "formats/payments/iso_report.hpp"
 #include "tests/shared_files.hpp"
@@ -38,7 +40,7 @@ void validate(const WrittenFile& file, std::set<std::string>& seen) {
   for (const auto& [root, message] :
        {std::pair<std::string, std::string>("Document", file.format), {"AppHdr", "head.001.001.02"}}) {
     const auto from = file.bytes.find('<' + root), to = file.bytes.rfind(root) + root.size() + 1;
-    if (from == std::string::npos || message.starts_with("camt.055")) continue;
+    if (from == std::string::npos) continue;
     BOOST_TEST(schema_of(message).fault_in(file.bytes.substr(from, to - from)) == "", file.bytes);
     seen.insert(message);
   }
@@ -76,8 +78,11 @@ BOOST_AUTO_TEST_CASE(each_message_is_valid_by_its_official_schema, *tests::needs
   for (const IsoMessage message : iso_messages)
     for (const Method method : {Method::SEPA, Method::SWIFT, Method::LOCAL_ACH})
       for (const Priority priority : {Priority::NORMAL, Priority::URGENT}) {
-        const IsoFormat format(house, {.message = message, .any_characters = true});
+        const IsoFormat format(house,
+                               {.message = message, .any_characters = true, .customer_number = "C042"});
         Settlement s = slice(method, priority);
+        s.order.payer.account = {{{1}}};
+        s.order.metadata = R"({"category_purpose":"SALA"})";
         if (message == IsoMessage::pacs008 && priority == Priority::URGENT)
           s.order.flow = Flow::between_banks;
         const std::vector<SettlementPtr> payments(format.goes_alone(s.order) ? 1 : 2, s);
@@ -184,6 +189,52 @@ BOOST_AUTO_TEST_CASE(each_sample_report_is_read_as_its_summary_says,
     BOOST_TEST((report.groups.size() == groups && report.payments.size() == payments));
   }
   BOOST_TEST(reports >= 6);
+}
+
+BOOST_AUTO_TEST_CASE(a_recall_over_swift_keeps_the_rules_of_cbpr_plus) {
+  const IsoFormat format(house, {.message = IsoMessage::pacs008});
+  const auto file = format.recall({"SF0123456789ABCDEFGHJKMNPQRS", head.at},
+                                  {.format = "pacs.008.001.08", .message_id = "SF1", .created_at = head.at},
+                                  slice(Method::SWIFT), "AC03");
+  for (const char* part :
+       {"<CxlId>ABCDEFGHJKMNPQRS</CxlId>", "<Case><Id>ST0123456789ABCD</Id>",
+        "<Rsn><Cd>NARR</Cd></Rsn><AddtlInf>AC03 ", "<OrgnlInstrId>ST0123456789ABCD</OrgnlInstrId>"})
+    BOOST_TEST(file.bytes.find(part) != std::string::npos, part);
+}
+
+BOOST_AUTO_TEST_CASE(a_file_names_the_true_payer_our_customer_number_and_salaries) {
+  Settlement salary = slice(Method::LOCAL_ACH);
+  salary.order.payer.account = {{{1}}};
+  salary.order.metadata = R"({"category_purpose":"SALA"})";
+  const std::vector<SettlementPtr> mixed{salary, slice(Method::LOCAL_ACH)};
+  for (const IsoMessage message : iso_messages) {
+    const auto file = *IsoFormat(house, {.message = message, .customer_number = "C042"}).write(head, mixed);
+    const auto has = [&](const std::string& part) { return file.bytes.find(part) != std::string::npos; };
+    BOOST_TEST(
+        has("<UltmtDbtr><Nm>Cacao du Bandama</Nm><Id><PrvtId><Othr><Id>" + true_payer_of(salary.order)));
+    BOOST_TEST(has("<OrgId><Othr><Id>C042</Id>") == (message != IsoMessage::pacs008));
+    BOOST_TEST(has("</PmtId><PmtTpInf><CtgyPurp><Cd>SALA</Cd>"));
+    BOOST_TEST(file.bytes.find("SALA") == file.bytes.rfind("SALA"));
+  }
+  BOOST_TEST(mt_format(house, false)
+                 ->write(head, mixed)
+                 ->bytes.find("/ULTD/" + true_payer_of(salary.order) + "\r\nCacao") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(euros_from_dakar_go_by_swift) {
+  Settlement s = slice(Method::SEPA);
+  s.order.payer.id.id = "SN08SN0100152000048500003035";
+  BOOST_TEST(objected(IsoFormat(house, {}), s) == "/method");
+  std::vector<RailRule> rails{{.banks = {"*"}, .terms = {.payouts = {"DAKRSNDA"}, .takes_files = true}}};
+  BOOST_TEST(to_string(method_within_reach(rails, s.order)) == "SWIFT");
+  rails.push_back({.banks = {"*"}, .terms = {.payouts = {"PARIFRPP"}, .takes_files = true}});
+  BOOST_TEST(to_string(method_within_reach(rails, s.order)) == "SEPA");
+}
+
+BOOST_AUTO_TEST_CASE(an_account_number_of_cemac_needs_its_length_and_its_key) {
+  BOOST_TEST(!check_cemac_number("CM", "10002000300277976315008"));
+  BOOST_TEST(check_cemac_number("CM", "10002000300277976415008").has_value());
+  BOOST_TEST(check_cemac_number("CM", "1000200030027797631508").has_value());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -57,3 +57,19 @@ is_quarantined() { # name, why; reads the file
 }
 
 bank_sends_statement() { curl -sf "$(url_of FILASNDA)/sandbox/files/statements?account=SBX-FILASNDA-XOF${1:+&format=$1}" -d ''; } # format
+
+run_sshd() {
+  rm -f sshd.log
+  "$SETTLED_SOURCE/tests/peers/openssh/sshd.sh" ssh "$ssh_port" ${sshd_option:+"-o$sshd_option"} 2>>sshd.log &
+  sshd=$!
+  children+=("$sshd")
+  eventually grep listening sshd.log
+}
+sftp_bank() { # more settings
+  ssh_port=$(free_port)
+  mkdir -p FILASNDA/files/{outbox,inbox,archive,quarantine}
+  run_sshd
+  at=sftp://127.0.0.1:$ssh_port$PWD/FILASNDA/files add_file_bank FILASNDA "user=$(id -un)" ssh_key=file:ssh/user_key \
+    "host_key=$(cut -d' ' -f1,2 ssh/host_key.pub)" stable_for_ms="${stable:-0}" "$@"
+}
+rsa_pair() { openssl req -x509 -newkey rsa:2048 -nodes -subj "/CN=$1" -keyout "$1.key" -out "$1.pem" 2>/dev/null; }

@@ -379,4 +379,32 @@ BOOST_AUTO_TEST_CASE(a_customer_is_made_anonymous_only_after_the_retention) {
 BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_SUITE_END()
 
+BOOST_AUTO_TEST_CASE(money_of_another_house_goes_to_suspense_if_its_wallet_is_barred_after_our_yes) {
+  const auto offered = [&](PhoneNumber to) {
+    const OpenSettlements::Item item{.id = {id()},
+                                     .order = {.idempotency_key = to_string(id()),
+                                               .order = {.payer = {.bank = "SCHEME", .phone = ama},
+                                                         .payee = {.phone = to},
+                                                         .amount = {100, ghs},
+                                                         .flow = Flow::from_another_house},
+                                               .arrival = std::make_shared<Arrival>(Arrival{"scheme"})}};
+    auto answer = book.orders.open("settled", item, batch);
+    commit();
+    return answer;
+  };
+  const auto in_time = taken(offered(first_number)), frozen = taken(offered(first_number)),
+             full = taken(offered(second_number)), listed = taken(offered(of_shop));
+  ends(in_time, true);
+  freeze(Freeze{.account = first, .both_ways = true});
+  BOOST_TEST(!goes(offered(first_number)));
+  ends(frozen, true);
+  set("wallet_limits", "GHS-1", R"({"balance_max":"61"})");
+  ends(full, true);
+  list(ama.text());
+  ends(listed, true);
+  BOOST_TEST(balance(first) == 3'100);
+  BOOST_TEST(house_balance(AccountKind::suspense) == 300);
+  BOOST_TEST(book.breaks().count(Breaks::not_credited) == 3U);
+}
+
 }  // namespace settled

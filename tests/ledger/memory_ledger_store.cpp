@@ -484,7 +484,8 @@ class MemoryLedgerStore final : public LedgerStore {
   std::optional<KnownFunding> find_funding(AccountId account, const std::string& reference) override {
     settings_.on_read();
     for (const auto& [key, row] : books_.fundings)
-      if (row.account == account && same_reference(row.reference, reference) && !reference.empty())
+      if ((!account || row.account == account) && same_reference(row.reference, reference) &&
+          !reference.empty())
         return KnownFunding{row.request_digest, row.journal};
     return std::nullopt;
   }

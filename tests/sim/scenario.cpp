@@ -318,6 +318,11 @@ void Scenario::plan_orders() {
       if (chance.per_mille(300)) std::swap(order.order.payer, order.order.payee);
     }
     if (chance.per_mille(250)) order.order = payment(order.order);
+    if (order.order.flow == Flow::collection && chance.per_mille(400)) {
+      order.order.flow = Flow::from_another_house;
+      order.order.payer.bank = "MTN-CI";
+      order.arrival = std::make_shared<Arrival>(Arrival{"wallets", chance.per_mille(500)});
+    }
     if (chance.per_mille(weather_.queued)) order.order.insufficient_funds = Otherwise::queue;
     wishes.push_back(clients_->wish("alice", order));
     // The same key again: with the same order, with another order, or from another client.

@@ -1,5 +1,7 @@
 #include "tests/sim/sim_bank.hpp"
 
+#include "domain/settlements/kinds.hpp"
+
 #include <limits>
 
 namespace settled::tests {
@@ -72,6 +74,7 @@ void SimBank::send(const SettlementPtr& order, int attempt, std::int64_t, Done d
   if (world_.now() < record.doubtful_until)
     verdict_.fail("sent on a doubt: " + order->reference + " leaves again while its send " +
                   std::to_string(record.sends) + " may still be executed");
+  if (comes_unasked(order->order)) verdict_.fail("sent what came unasked: " + order->reference);
   record.doubtful_until = for_ever;
   if (settings_.knows_accepted(order->id)) verdict_.fail("sent again after 'accepted': " + order->reference);
   if (record.sends == 0 && world_.chance().per_mille(trouble.poisoned))
@@ -165,6 +168,9 @@ RailAnswer SimBank::answer_of(const Record& record) const {
 }
 
 void SimBank::inquire(const SettlementPtr& order, Done done) {
+  // The hub has such a transfer before we hear of it.
+  if (comes_unasked(order->order) && !records_.contains(order->reference))
+    arrive(order, world_.chance().per_mille(200), world_.chance().per_mille(300));
   auto& chance = world_.chance();
   const bool lost = trouble.down || chance.per_mille(trouble.inquiry_lost);
   const bool slow = chance.per_mille(trouble.slow);

@@ -5,6 +5,7 @@
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
 #include "text/catalogue/banks/bank_reasons.hpp"
+#include "text/catalogue/banks/channels.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/catalogue/banks/proof.hpp"
@@ -23,6 +24,7 @@
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/incoming.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/jobs.hpp"
 #include "text/catalogue/levels.hpp"
@@ -54,7 +56,8 @@ std::span<const std::span<const Phrase>> catalogues() {
        payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
        webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
        sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue,
-       job_catalogue,     story_catalogue,     books_catalogue,       compliance_catalogue});
+       job_catalogue,     story_catalogue,     books_catalogue,       compliance_catalogue,
+       channel_catalogue, incoming_catalogue});
   return all;
 }
 

@@ -18,6 +18,7 @@ inline constexpr auto story_catalogue = std::to_array<Phrase>({
     {"story_break_noted", "{by}: {text}", "{by} : {text}"},
     {"story_break_opened", "A break was opened for people to look at.", "Un écart a été ouvert pour examen."},
     {"story_cancelled", "Cancelled. It was not paid.", "Annulé. Il n'a pas été payé."},
+    {"story_incoming", "Another house sends {sum}.", "Un autre établissement envoie {sum}."},
     {"story_collecting", "We ask the payer for {sum}.", "Nous demandons {sum} au payeur."},
     {"story_compensated", "The money was given back in our books.", "L'argent a été rendu dans nos comptes."},
     {"story_confirming", "The bank has the order. It has not paid yet.",

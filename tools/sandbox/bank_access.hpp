@@ -1,5 +1,6 @@
 // Who may call the sandbox's bank, and how the bank signs its answers (docs/reference/connectors.md).
 #pragma once
+#include "security/pgp_channel.hpp"
 #include "security/signing/verifier.hpp"
 #include "tools/sandbox/http_server.hpp"
 
@@ -16,7 +17,8 @@ struct BankAccess {
   std::string bearer_token = {};  // empty: none is demanded
   /// Requests are signed with the client's private key, and need no HMAC. Null: they are not.
   std::shared_ptr<const Verifier> client = {};
-  std::shared_ptr<Signer> signer = {};  // null: answers are not signed
+  std::shared_ptr<Signer> signer = {};         // null: answers are not signed
+  std::shared_ptr<const PgpChannel> pgp = {};  // of files; null: they are plain
 };
 
 /// The code with which a request is refused; empty: its signature is right.

@@ -1,5 +1,6 @@
 // The operators of wallets that the sandbox plays, each behind a path of its own: /mtn (MTN MoMo), /at (AT
-// Money) and /telecel (Telecel Cash). They share the log, the accounts and the fault scripts with the bank.
+// Money), /telecel (Telecel Cash), /pawapay and /pi-spi. They share the log, the accounts and the fault
+// scripts with the bank.
 #pragma once
 #include "tools/sandbox/teller.hpp"
 
@@ -20,10 +21,12 @@ struct OperatorAccess {
   std::chrono::seconds token_lasts{3'600};
 };
 
-// REQUIRES, for all three: `server`, `bank` and `faults` live as long as the server runs.
+// REQUIRES, for each: `server`, `bank` and `faults` live as long as the server runs.
 void add_mtn_routes(HttpServer& server, Bank& bank, FaultBook& faults, const OperatorAccess& access);
 void add_at_routes(HttpServer& server, Bank& bank, FaultBook& faults, const OperatorAccess& access);
 void add_telecel_routes(HttpServer& server, Bank& bank, FaultBook& faults, const OperatorAccess& access);
+void add_pawapay_routes(HttpServer& server, Bank& bank, FaultBook& faults, const OperatorAccess& access);
+void add_pi_spi_routes(HttpServer& server, Bank& bank, FaultBook& faults, const OperatorAccess& access);
 
 /// The body of MTN's call-back, which is also that of its answer to a question.
 std::string momo_json(const Payment& payment);

@@ -49,6 +49,9 @@ BankAccess access_to_bank(const Settings& settings) {
   if (!settings.signing_key.empty())
     access.signer =
         Signers({}, true).open(read_secret_file(settings.signing_key).value, SignatureAlgorithm::rsa_sha256);
+  if (!settings.pgp_key.empty())
+    access.pgp = std::make_shared<PgpChannel>(read_secret_file(settings.pgp_key).value, "",
+                                              read_secret_file(settings.pgp_client_key).value);
   return access;
 }
 }  // namespace
@@ -71,6 +74,8 @@ Server::Server(Settings settings)
   add_mtn_routes(http_, bank_, faults_, access);
   add_at_routes(http_, bank_, faults_, access);
   add_telecel_routes(http_, bank_, faults_, access);
+  add_pawapay_routes(http_, bank_, faults_, access);
+  add_pi_spi_routes(http_, bank_, faults_, access);
   const auto over_scheme = add_mojaloop_routes(http_, faults_);
   http_.route("GET", "/sandbox/executions/{id}", [this, over_scheme](const Request& r) {
     return Answer{200,

@@ -32,6 +32,7 @@ struct Settings {
   std::string client_signer = {};  // the certificate whose key signs the requests
   std::string signing_key = {};    // an RSA key that signs the bank's answers
   std::string bearer_token_file = {};
+  std::string pgp_key = {}, pgp_client_key = {};
   bool pays_duplicates = false;  // of files
 };
 

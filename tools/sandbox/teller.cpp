@@ -31,6 +31,13 @@ Answer Teller::send(const Order& order, const Treatment& usual, const ShowVerdic
   });
 }
 
+Answer Teller::send_now(const Order& order, const Treatment& usual, const ShowVerdict& show) const {
+  const auto decision = faults_.decide(Operation::SEND, order.other_bank(), order.reference);
+  auto answer =
+      decision.fault ? send_with(*decision.fault, order, usual, show) : show(bank_.submit(order, usual));
+  return server_.after(delay_ + decision.delay, [answer = std::move(answer)] { return answer; });
+}
+
 Answer Teller::send_with(const Fault& fault, const Order& order, const Treatment& usual,
                          const ShowVerdict& show) const {
   switch (fault.kind) {

@@ -27,6 +27,8 @@ class Teller {
   /// `usual` is what happens to the payment without a fault. REQUIRES: this object lives until the answer is
   /// made.
   Answer send(const Order& order, const Treatment& usual, const ShowVerdict& show) const;
+  /// The same, but only the answer is delayed.
+  Answer send_now(const Order& order, const Treatment& usual, const ShowVerdict& show) const;
   /// `asked` is a reference, or an id of the bank.
   Answer inquire(const std::string& asked, bool by_id, const ShowPayment& show) const;
 

@@ -86,7 +86,8 @@ void add_certify(CLI::App& connector, Line& line) {
   c->add_option("--bank", o->payment["bank"],
                 "The payee's bank or operator (default: the connector's first)");
   c->add_option("--from-bank", o->payment["from_bank"], "The payer's bank");
-  c->add_option("--payee", o->payment["payee"], "A test number of the operator");
+  c->add_option("--payee", o->payment["payee"], "A test number, alias or account");
+  c->add_option("--account", o->payment["account"], "Our account, at a bank that takes files");
   c->add_option("--amount", o->payment["amount"], "Of each of the six payments (default: 100)");
   c->add_option("--currency", o->payment["currency"]);
   c->add_flag("--last", o->last, "Show the last report, and send nothing");

@@ -4,6 +4,7 @@
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/connectors/connector_commands.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/banks/channels.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>
@@ -29,6 +30,8 @@ int print_connectors(const Context& context, const std::vector<json>& all) {
             {"type", "type"},
             {say_connector("head_banks"),
              [&](const json& c) { return setting_text(c.at("banks").empty() ? json("*") : c.at("banks")); }},
+            {say_channel("head_carries"),
+             [&](const json& c) { return setting_text(c.value("carries", json::array())); }},
             {say_connector("head_status"), "status"},
             {right(say_connector("head_priority")), "priority"},
             {heading("col_state"), "state"},

@@ -35,8 +35,9 @@ int exit_code_of_payment(const json& payment) {
 }
 
 std::string party(const json& payment, const char* phone) {
-  if (std::string_view(phone) == "payee_msisdn" && payment.contains("payee_id"))
-    return text(payment, "payee_id");
+  if (const char* id = std::string_view(phone) == "payee_msisdn" ? "payee_id" : "payer_id";
+      payment.contains(id))
+    return text(payment, id);
   const auto number = text(payment, phone), account = text(payment, "account");
   return !number.empty() ? number : account.empty() ? "-" : in_own(say_payment("ctl_our_account", account));
 }
@@ -92,7 +93,8 @@ int show(const Context& context, const PaymentFlags& o) {
   ApiClient client(context);
   const auto path = "/api/v1/payments/" + percent_encoded(o.id);
   const auto payment = fetch(client, path);
-  const auto routing = fetch(client, path + "/routing");
+  const auto routing = text(payment, "type") == "receive" ? json{{"choices", json::array()}}
+                                                          : fetch(client, path + "/routing");
   if (context.json) {
     auto all = payment;
     all["routing"] = routing.at("choices");
@@ -147,6 +149,12 @@ int pay(const Context& context, const PaymentFlags& o, const char* type) {
                                     {"payer_operator", &o.payer_operator},
                                     {"payee_operator", &o.payee_operator}})
     if (!value->empty()) body[name] = *value;
+  constexpr std::string_view mark = "alias:";
+  for (const auto& [side, value] : {std::pair<std::string, std::string>("payer", o.from), {"payee", o.to}})
+    if (value.starts_with(mark)) {
+      body.erase(side + "_msisdn");
+      body[side + "_alias"] = value.substr(mark.size());
+    }
   return submit_payment(context, o, "/api/v1/payments/initiate", body);
 }
 
@@ -224,11 +232,13 @@ void add_payments(CLI::App& app, Line& line) {
   p->require_subcommand(1);
   auto* collect = add_way_to_pay(*p, line, o, "collect", "collect", "A customer pays to an account here",
                                  "  settlectl payment collect 50 GHS +233241234567 --account acc_01j9…\n");
-  collect->add_option("FROM", o->from, "The customer's phone number with its country code")->required();
+  collect->add_option("FROM", o->from, "The customer's phone number with its country code, or alias:ALIAS")
+      ->required();
   collect->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
   auto* disburse = add_way_to_pay(*p, line, o, "disburse", "disburse", "An account here pays a customer",
                                   "  settlectl payment disburse 50 GHS +233201234567 --account acc_01j9…\n");
-  disburse->add_option("TO", o->to, "The customer's phone number with its country code")->required();
+  disburse->add_option("TO", o->to, "The customer's phone number with its country code, or alias:ALIAS")
+      ->required();
   disburse->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
   auto* send =
       add_way_to_pay(*p, line, o, "send", "transfer", "One customer pays another one, over their operators",

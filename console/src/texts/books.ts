@@ -16,6 +16,12 @@ export const bookTexts = {
   record_journal_entry: ["Journal entry", "Écriture"],
   record_chart: ["Chart of accounts", "Plan comptable"],
   record_closing: ["Closing", "Clôture"],
+  break_not_credited: ["Money of another house is in suspense", "Des fonds d'un autre établissement sont en attente"],
+  advice_not_credited: [
+    "Its payment says why. Close the break to a wallet, refund the payment, or leave the break open to hold the money.",
+    "Son paiement dit pourquoi. Fermez l'écart vers un portefeuille, remboursez le paiement, ou laissez-le ouvert pour retenir les fonds.",
+  ],
+  close_not_credited: ["{sum} go from suspense to this account.", "{sum} passent du compte d'attente à ce compte."],
   break_not_arrived: ["An own transfer has not arrived", "Un virement interne n'est pas arrivé"],
   advice_not_arrived: [
     "Import the statement of the account that should get it, or ask the bank. Close the break only if the money is lost.",

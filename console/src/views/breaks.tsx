@@ -248,6 +248,7 @@ const places: Record<string, Place[]> = {
   late_refusal: ["suspense", "nothing"],
   stuck_in_transit: ["suspense", "account"],
   not_arrived: ["suspense"],
+  not_credited: ["account"],
   no_verdict: [],
   payer_owes: [],
 };
@@ -270,6 +271,7 @@ function effectsOfClosing({ kind, amount = "", currency = "", booking, subject }
         t(where === "nothing" ? "close_stays_open" : "close_other_booking", { sum })
       ),
     ];
+  if (kind === "not_credited") return [<span class="act">{t("close_not_credited", { sum })}</span>];
   if (kind === "stuck_in_transit" || kind === "not_arrived")
     return [<span class="act">{t(where === "account" ? "close_transit_account" : "close_transit_suspense", { sum })}</span>];
   if ((kind === "late_refusal" || kind === "late_success") && where === "suspense")
@@ -282,7 +284,7 @@ function Close({ row, close, done }: ChangeProps) {
   const choices = placesFor(row);
   const [where, setWhere] = useState<Place>(choices?.[0] ?? "suspense");
   const [account, setAccount] = useState<Account>();
-  const twoPeople = row.booking || row.subject === "statement" || (choices && session.value?.production);
+  const twoPeople = row.booking || row.kind === "not_credited" || row.subject === "statement" || (choices && session.value?.production);
   const bookTo = where === "account" ? account?.id : where;
   return (
     <Dialog

@@ -11,6 +11,8 @@ void setup_rows(Shape out, const ConnectorSetup& setup, Lang lang) {
   out.number("version", setup.version, {"Of the record that it runs with; 0: it has none."});
   out.text("status", to_string(setup.status), {.one_of = "active|draining|testing"});
   out.number("priority", setup.priority);
+  out.texts("carries", setup.carries,
+            {"Of settlements (between banks), payouts and wallets. None: it only reads."});
   out.text_or_null("trouble", setup.trouble.in(lang), {"Why its newest settings or secrets are not in use."});
   out.json("settings", setup.settings, {"As PUT takes them."});
   out.list("secrets", setup.secrets, [&](const SecretInUse& secret) {

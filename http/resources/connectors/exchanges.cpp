@@ -60,9 +60,10 @@ CertifyConnector test_payment_body(Body& in, const Caller& caller, const std::st
           connector,
           given("bank", "The payee's bank or operator. Left out: the connector's first."),
           in.bic("from_bank", false),
-          given("payee", "A test number of the operator. Only the sandbox needs none."),
+          given("payee", "A test number, alias or account. Only the sandbox needs none."),
           given("amount", "Left out: 100."),
-          given("currency", nullptr)};
+          given("currency", nullptr),
+          given("account", "Our account at a bank that takes files. Only the sandbox needs none.")};
 }
 
 Task certify_connector(Call& call) {
@@ -84,7 +85,7 @@ Resource exchange_resource() {
 "Certification": {"type": "object", "required": ["passed", "truth", "cases", "capabilities", "connector", "type", "version", "address", "amount", "currency", "by", "at"], "properties": {
   "passed": {"type": "boolean"}, "truth": {"enum": ["sandbox", "answers"], "description": "Who has counted the executions: the sandbox, or we from the bank's answers."},
   "cases": {"type": "array", "items": {"type": "object", "required": ["name", "result", "sent"], "properties": {
-    "name": {"enum": ["payment", "refusal", "duplicate", "lost_answer", "not_found", "late_effect"]}, "result": {"enum": ["passed", "failed", "skipped"]},
+    "name": {"enum": ["payment", "refusal", "duplicate", "lost_answer", "not_found", "late_effect", "batch", "recall"]}, "result": {"enum": ["passed", "failed", "skipped"]},
     "sent": {"type": "array", "items": {"type": "object", "required": ["call", "outcome", "code", "times"], "properties": {
       "call": {"type": "string"}, "outcome": {"type": "string"}, "code": {"type": "string"}, "times": {"type": "integer"}}}},
     "reference": {"type": "string"}, "believed": {"enum": ["paid", "not_paid", "in_doubt"]},

@@ -14,15 +14,21 @@ constexpr std::string_view payments_path = "/api/v1/payments/";
 /// What the client said, which never changes.
 void payment_terms_rows(Shape out, const Settlement& first) {
   const SettlementOrder& order = first.order;
-  out.text("type", payment_type(order), {.one_of = "collect|disburse|transfer|refund"});
+  out.text("type", payment_type(order), {.one_of = "collect|disburse|transfer|refund|receive"});
   out.money(order.amount);
   out.id_or_null("payer_msisdn", order.payer.phone);
   out.id_or_null("payee_msisdn", order.payee.phone);
   if (const Shape part = out.only_if(static_cast<bool>(order.payee.id))) {
     part.text("payee_id_type", to_string(order.payee.id.type),
-              {"Only if a file has named the payee by another id than a number."});
+              {"Only if the payee has another id than a number."});
     part.text("payee_id", order.payee.id.id);
   }
+  if (const Shape part = out.only_if(static_cast<bool>(order.payer.id))) {
+    part.text("payer_id_type", to_string(order.payer.id.type), {"The same for the payer."});
+    part.text("payer_id", order.payer.id.id);
+  }
+  if (const Shape part = out.only_if(comes_unasked(order)))
+    part.text_or_null("payer_name", order.payer.name, {"Only of the type receive."});
   out.text_or_null("reference", order.obligation_id);
   out.text_or_null("description", order.purpose);
   out.json("metadata", order.metadata);
@@ -112,6 +118,7 @@ void refunded_and_legs_rows(Shape out, const PaymentView& payment, Lang lang) {
 std::string_view payment_type(const SettlementOrder& order) {
   if (order.flow == Flow::disbursement || order.flow == Flow::to_another_house) return "disburse";
   if (gives_back(order)) return "refund";
+  if (comes_unasked(order)) return "receive";
   return order.flow == Flow::operator_collection ? "transfer" : "collect";
 }
 
@@ -161,7 +168,7 @@ void refund_receipt_shape(Shape out, SettlementId payment, const Settlement& ref
   out.text("refund_of", payment.text());
   out.text("status", "INITIATED", {.as = "PaymentState"});
   out.money(order.amount);
-  out.text("payee_msisdn", order.payee.phone.text());
+  out.text("payee_msisdn", order.payee.phone ? order.payee.phone.text() : "");
   out.text_or_null("reason", order.purpose);
   out.text_or_null("waiting", holds_nothing(refund.opened_as) ? waits_for(refund, lang) : "");
   out.time("created_at", refund.created_at);

@@ -73,7 +73,7 @@ Task note_break(Call& call) {
 Resource break_resource() {
   return {.schemas = R"json({
 "Break": {"type": "object", "required": ["id", "kind", "state", "settlement", "detail", "opened_at"], "properties": {
-  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead", "contradiction", "stuck_in_transit", "no_verdict", "notice_conflict", "unknown_to_us", "not_at_bank", "amount_differs", "paid_twice", "returned", "bank_charge", "opening_differs", "unexplained", "bank_notice", "payer_owes", "not_arrived"]}, "state": {"enum": ["open", "closed"]},
+  "id": {"type": "string"}, "kind": {"type": "string", "examples": ["unknown_outcome", "late_success", "late_refusal", "failure_ahead", "contradiction", "stuck_in_transit", "no_verdict", "notice_conflict", "unknown_to_us", "not_at_bank", "amount_differs", "paid_twice", "returned", "bank_charge", "opening_differs", "unexplained", "bank_notice", "payer_owes", "not_arrived", "not_credited"]}, "state": {"enum": ["open", "closed"]},
   "subject": {"enum": ["settlement", "hub_notice", "statement", "bank_file"], "description": "What the break is about."},
   "settlement": {"type": ["string", "null"]}, "detail": {"type": "string"}, "opened_at": {"$ref": "#/components/schemas/Time"},
   "reference": {"type": "string", "description": "Ours towards the bank."}, "connector": {"type": "string"}, "bank": {"type": "string"},

@@ -89,6 +89,7 @@ SettlementOrder payout_body(Body& in) {
       in, "method", order,
       {.says = "Left out: by the currency and the account's country.", .one_of = payout_methods});
   if (!has_method && in.error_count() == 0) order.method = usual_method(order);
+  order.payout.has_usual_method = !has_method;
   read_own_data(in, order);
   order.allow_repeat =
       in.flag("again", {"Pay it although an open or paid payout has the same account, reference, amount and "

@@ -1,21 +1,6 @@
 # shellcheck shell=bash
 # A bank of files behind OpenSSH. Other programs read what we write. The drill's row F70 has the kills.
 
-run_sshd() {
-  rm -f sshd.log
-  "$SETTLED_SOURCE/tests/peers/openssh/sshd.sh" ssh "$ssh_port" 2>>sshd.log &
-  sshd=$!
-  children+=("$sshd")
-  eventually grep listening sshd.log
-}
-sftp_bank() { # more settings
-  ssh_port=$(free_port)
-  mkdir -p FILASNDA/files/{outbox,inbox,archive,quarantine}
-  run_sshd
-  at=sftp://127.0.0.1:$ssh_port$PWD/FILASNDA/files add_file_bank FILASNDA "user=$(id -un)" ssh_key=file:ssh/user_key \
-    "host_key=$(cut -d' ' -f1,2 ssh/host_key.pub)" stable_for_ms="${stable:-0}" "$@"
-}
-rsa_pair() { openssl req -x509 -newkey rsa:2048 -nodes -subj "/CN=$1" -keyout "$1.key" -out "$1.pem" 2>/dev/null; }
 
 test_other_programs_read_and_verify_a_signed_sepa_file() {
   start_development

@@ -126,6 +126,9 @@ class Compliance(Case):
 
     def test_after_a_restore_nothing_leaves_and_two_people_book_what_a_frozen_account_had_paid(self):
         wallet = self.house.wallet(500, owner="shop")
+        paid = self.shop.transfer(self.shop.wallet, wallet, 30).ok()["id"]
+        vostros = [self.house.account(100, kind="vostro", bank=bank) for bank in ("LOSTCIAB", "LOSTSNDA")]
+        owed = {"obligation_id": "O-1", "from_bank": "LOSTCIAB", "to_bank": "LOSTSNDA", "amount": "60", "currency": "XOF"}
         self.house.stop()
         subprocess.run(["cp", "-a", self.house.data / "postgres", "backup"], check=True)
         self.restart()
@@ -139,6 +142,14 @@ class Compliance(Case):
         self.officer.post("freezes", account=wallet["id"], reason="order 16").ok(201)
         self.officer.ctl("compliance", "lift", inside, "--reason", "the freezes are back")
         self.kofi.approve("freeze/" + inside).ok()
+        self.assertIn("lifted last", self.officer.ctl("compliance", "lift", freeze, "--reason", "too early", code=None))
+        self.officer.post("freezes", account=vostros[0]["id"], reason="order 17").ok(201)
+        for sender, path, body in ((self.shop, "refunds", {"payment": paid}), (self.awa, "nettings", {"obligations": [owed]})):
+            code = re.search(r"code: ([\w-]+)", sender.call("POST", path, body, Idempotency_Key="lost-" + path).ok(409)["detail"])[1]
+            self.officer.put("lost_request/" + code).ok(202)
+            self.kofi.approve("lost_request/" + code).ok()
+            sender.call("POST", path, body).ok(409)
+            sender.call("POST", path, body, Idempotency_Key="lost-" + path).ok()
         self.house.release(self.shop.transfer(wallet, self.shop.wallet, 100).ok(202)["id"])
         self.house.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[1])
         eventually(lambda: self.house.balance(wallet) == 400)

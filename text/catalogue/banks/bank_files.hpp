@@ -48,11 +48,6 @@ inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
     // Files that we send.
     {"not_delivered", "{connector} could not be reached, and its file has never left: {why}",
      "{connector} était injoignable, et son fichier n'est jamais parti : {why}"},
-    {"not_certifiable",
-     "{name} takes files, and certification covers only banks that answer each call. Try it in a staging "
-     "installation.",
-     "{name} reçoit des fichiers, et la certification ne couvre que les banques qui répondent à chaque "
-     "appel. Essayez-le dans une installation de recette."},
 
     // Files that we get.
     {"unknown_message", "it is about the message \"{id}\", which this connector has not sent",

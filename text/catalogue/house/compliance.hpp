@@ -242,20 +242,25 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
      "Autoriser de nouveau les sorties après la restauration. Vous confirmez que chaque ordre perdu a été "
      "ressaisi."},
     {"words_lift_inside",
-     "Let money move between our accounts again. You confirm that each freeze, list, customer and ceiling "
+     "Take orders again. You confirm that each freeze, list, customer and ceiling "
      "that the restore has lost has been entered again.",
-     "Autoriser de nouveau les mouvements entre nos comptes. Vous confirmez que chaque gel, liste, client et "
+     "Accepter de nouveau les ordres. Vous confirmez que chaque gel, liste, client et "
      "plafond perdu dans la restauration a été ressaisi."},
     {"inside_is_frozen",
-     "Nothing leaves, and nothing moves between our accounts: the restore may have lost freezes and "
+     "Nothing leaves, and no order is taken: the restore may have lost freezes and "
      "sanctions lists. Enter them again. Then two people run: settlectl compliance lift {id}",
-     "Rien ne sort, et rien ne circule entre nos comptes : la restauration a pu perdre des gels et des "
+     "Rien ne sort, et aucun ordre n'est pris : la restauration a pu perdre des gels et des "
      "listes de sanctions. Ressaisissez-les. Puis deux personnes lancent : settlectl compliance lift {id}"},
-    {"nothing_moves_yet",
-     "A backup was restored, and no money moves between accounts yet. Nothing was recorded.",
-     "Une sauvegarde a été restaurée, et rien ne circule encore entre les comptes. Rien n'a été enregistré."},
+    {"nothing_moves_yet", "A backup was restored, and no money moves yet.",
+     "Une sauvegarde a été restaurée, et rien ne circule encore."},
     {"same_key_later", "the same request with the same key, when the house says so",
      "la même requête avec la même clé, quand l'établissement l'indique"},
+    {"only_if_lost",
+     "A backup was restored. If this request was booked before, give the house this code: {code}",
+     "Une sauvegarde a été restaurée. Si cette requête avait été passée, donnez ce code à l'établissement : "
+     "{code}"},
+    {"lift_it_last", "{id} is lifted last: after the freeze that ends in _inside, and after the quarantine.",
+     "{id} se lève en dernier : après le gel qui finit par _inside, et après la quarantaine."},
 });
 inline constexpr Says<compliance_catalogue> say_compliance;
 

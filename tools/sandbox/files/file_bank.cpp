@@ -1,5 +1,6 @@
 #include "tools/sandbox/files/file_bank.hpp"
 
+#include "formats/zip_file.hpp"
 #include "security/hmac.hpp"
 #include "security/secret.hpp"
 #include "text/json/json_text.hpp"
@@ -25,6 +26,18 @@ void wait_for_disk(BankLog& log) {
   done.wait();
 }
 
+/// Empty if it cannot be read.
+std::string unpacked(std::string bytes, const PgpChannel* pgp) try {
+  const auto most = HttpServerSettings{}.file_max;
+  if (pgp) bytes = pgp->opened(bytes, most);
+  if (!bytes.starts_with("PK")) return bytes;
+  const ZipFile zip(FileBytes(std::move(bytes)), most);
+  std::ostringstream inner;
+  for (const auto& part : zip.parts()) inner << PieceStream(zip.part(part.name)).rdbuf();
+  return std::move(inner).str();
+} catch (const SecurityError&) {
+  return {};
+}
 }  // namespace
 
 FileBank::FileBank(fs::path folder, bool checks_duplicates, BankAccess access, Bank& bank,
@@ -70,9 +83,10 @@ void FileBank::send(const std::string& bytes, std::chrono::milliseconds after) {
   const bool is_xml = bytes.starts_with('<');
   wait_for_disk(bank_.log());
   const auto due = std::to_string(wall_time() + micros(after));
+  const auto content = is_xml && access_.signer ? access_.signer->sign_xml(bytes, "") : bytes;
   write_whole(folder_ / (after.count() > 0 ? "later" : "inbox") /
                   (due + '-' + next_id() + (is_xml ? ".xml" : ".txt")),
-              is_xml && access_.signer ? access_.signer->sign_xml(bytes, "") : bytes);
+              access_.pgp ? access_.pgp->sealed(content, "", false) : content);
 }
 
 std::optional<Refusal> FileBank::send_statement(const std::string& account, Date day,
@@ -136,7 +150,7 @@ void FileBank::answer_recall(const ClientFile& file, const Fault& fault) {
 }
 
 void FileBank::work_on(const fs::path& taken, bool again) {
-  const auto bytes = bytes_of(taken);
+  const auto bytes = unpacked(bytes_of(taken), access_.pgp.get());
   auto file = read_client_file(bytes);
   const auto kept = folder_ / "received" / sha256_hex(file.message_id.empty() ? bytes : file.message_id);
   try {

@@ -1,0 +1,74 @@
+#include "connectors/mojaloop_sdk/sdk_cache.hpp"
+
+#include "connectors/operators/operator_answer.hpp"
+
+#include <curl/curl.h>
+
+#include <algorithm>
+#include <functional>
+#include <hiredis/hiredis.h>
+#include <utility>
+
+namespace settled {
+namespace {
+std::string part_of_cache_url(const std::string& text, CURLUPart part) {
+  const std::unique_ptr<CURLU, decltype(&curl_url_cleanup)> url(curl_url(), curl_url_cleanup);
+  char* found = nullptr;
+  if (curl_url_set(url.get(), CURLUPART_URL, text.c_str(), CURLU_NON_SUPPORT_SCHEME) != CURLUE_OK ||
+      curl_url_get(url.get(), part, &found, CURLU_URLDECODE) != CURLUE_OK)
+    return {};
+  return std::unique_ptr<char, decltype(&curl_free)>(found, curl_free).get();
+}
+}  // namespace
+
+bool SdkCache::is_url(const std::string& text) {
+  return text.starts_with("redis://") && !part_of_cache_url(text, CURLUPART_HOST).empty();
+}
+
+void SdkCache::connect() {
+  constexpr timeval patience{2, 0};
+  const auto part = std::bind_front(part_of_cache_url, url_);
+  const auto port = part(CURLUPART_PORT), user = part(CURLUPART_USER), password = part(CURLUPART_PASSWORD);
+  line_ = {
+      redisConnectWithTimeout(part(CURLUPART_HOST).c_str(), port.empty() ? 6379 : std::stoi(port), patience),
+      redisFree};
+  if (!line_) throw std::bad_alloc();
+  if (line_->err == 0) redisSetTimeout(line_.get(), patience);
+  if (!user.empty())
+    ask({"AUTH", user, password});
+  else if (!password.empty())
+    ask({"AUTH", password});
+  if (const auto path = part(CURLUPART_PATH); path.size() > 1) ask({"SELECT", path.substr(1)});
+}
+
+std::string SdkCache::ask(const std::vector<std::string>& words) {
+  std::vector<const char*> arguments;
+  std::ranges::transform(words, std::back_inserter(arguments),
+                         [](const std::string& one) { return one.c_str(); });
+  const std::unique_ptr<redisReply, decltype(&freeReplyObject)> reply(
+      static_cast<redisReply*>(
+          redisCommandArgv(line_.get(), static_cast<int>(arguments.size()), arguments.data(), nullptr)),
+      freeReplyObject);
+  if (reply && reply->type != REDIS_REPLY_ERROR) return reply->str ? std::string(reply->str, reply->len) : "";
+  const auto failed = std::exchange(line_, nullptr);
+  throw std::runtime_error(std::string("cache_url: ") + (reply ? reply->str : failed->errstr));
+}
+
+bool SdkCache::is_prepared_as(const SettlementOrder& order) {
+  try {
+    if (line_) ask({"PING"});
+  } catch (const std::runtime_error&) {  // Redis has closed an idle connection
+  }
+  if (!line_) connect();
+  if (!ask({"GET", "request_" + order.obligation_id}).empty())
+    throw std::runtime_error("the SDK runs with ENABLE_TEST_FEATURES, and then mixes up the hub's answers");
+  const auto stored = ask({"GET", "transferModel_in_" + order.obligation_id});
+  if (stored.empty())
+    throw std::runtime_error("cache_url does not have this transfer: it must be the SDK's CACHE_URL");
+  const OperatorAnswer model(stored);
+  return model.at("prepare.body.transferId") == order.obligation_id &&
+         same_money(model.at("prepare.body.amount.amount"), model.at("prepare.body.amount.currency"),
+                    order.amount);
+}
+
+}  // namespace settled

@@ -1,0 +1,61 @@
+// Money that other houses send to our wallets.
+#pragma once
+
+#include "text/say.hpp"
+
+namespace settled {
+
+inline constexpr auto incoming_catalogue = std::to_array<Phrase>({
+    {"names_no_wallet", "It names no wallet of ours.", "Il ne désigne aucun de nos portefeuilles."},
+    {"wallet_is_frozen", "Its wallet is frozen.", "Son portefeuille est gelé."},
+    {"rail_has_objected", "Its rail has said something else about it: see its break bank_notice.",
+     "Son réseau en a dit autre chose : voir son écart bank_notice."},
+    {"not_while_restoring", "A backup was restored, so no money is taken in yet.",
+     "Une sauvegarde a été restaurée : aucun fonds n'est encore accepté."},
+    {"arrived_as", "The money with the reference {reference} has come in as {payment}.",
+     "Les fonds de référence {reference} sont entrés sous {payment}."},
+    {"close_its_break", "nothing; if it is in suspense, close its break not_credited",
+     "rien ; s'ils sont en compte d'attente, fermez leur écart not_credited"},
+    {"is_going_back", "A refund of {payment} is under way.", "Un remboursement de {payment} est en cours."},
+
+    {"break_is_closed", "The break of {payment} is closed, so its money is not there to return.",
+     "L'écart de {payment} est fermé : ses fonds ne sont plus à renvoyer."},
+    {"disburse_instead", "a disbursement from the account that has the money",
+     "un versement depuis le compte qui détient les fonds"},
+    {"returns_whole", "Money in suspense goes back as a whole.",
+     "Des fonds en compte d'attente sont renvoyés en entier."},
+    {"return_from_suspense", "it returns money that was not credited: {why}",
+     "il renvoie des fonds qui n'ont pas été crédités : {why}"},
+    {"returned_before", "The participant shows that it was returned.",
+     "Le participant indique qu'il a été retourné."},
+    {"answers_a_request", "It answers a request to pay that we cannot identify.",
+     "Il répond à une demande de paiement que nous n'identifions pas."},
+
+    {"recall_is_refused", "The recall of {reference} was refused ({code}). Ask the participant.",
+     "Le rappel de {reference} a été refusé ({code}). Interrogez le participant."},
+    {"return_not_booked", "{reference} has come back, and is not booked: {why}",
+     "{reference} est revenu, sans être comptabilisé : {why}"},
+    {"feed_fails", "What has come in over {connector} is not all booked: {why}",
+     "Ce qui est entré par {connector} n'est pas entièrement comptabilisé : {why}"},
+    {"alias_or_number", "A party has an alias or a number, not both.",
+     "Une partie a un alias ou un numéro, pas les deux."},
+    {"wallet_or_position",
+     "a wallet or vostro in {currency}; or its nostro, if the money is not there. To return it, refund the "
+     "payment. To hold it, leave the break open",
+     "un portefeuille ou un vostro en {currency} ; ou son nostro, si les fonds n'y sont pas. Pour les "
+     "renvoyer, remboursez le paiement. Pour les retenir, laissez l'écart ouvert"},
+    {"text_unreadable", "Its payer's name or its motif has control characters, so it was not screened.",
+     "Le nom du payeur ou le motif a des caractères de contrôle : il n'a pas été filtré."},
+    {"request_paid_twice", "It is a second payment of the request {payment}.",
+     "C'est un second paiement de la demande {payment}."},
+    {"funded_otherwise", "People have booked its reference before, with another amount or to no customer.",
+     "Sa référence a déjà été passée à la main, pour un autre montant ou sans client."},
+    {"given_back_elsewhere",
+     "The rail shows that {payment} has gone back to its payer, without a refund here. One is made if the "
+     "account allows it. See that it has ended, or else take the money from whoever has it.",
+     "Le réseau indique que {payment} est retourné au payeur, sans remboursement ici. Il en est créé un si "
+     "le compte le permet. Vérifiez qu'il a abouti, sinon reprenez la somme à qui la détient."},
+});
+inline constexpr Says<incoming_catalogue> say_incoming;
+
+}  // namespace settled
