@@ -5,6 +5,7 @@
 #include "connectors/mojaloop_sdk/mojaloop_sdk.hpp"
 #include "connectors/mtn_momo/mtn_momo.hpp"
 #include "connectors/on_us/on_us.hpp"
+#include "connectors/pawapay/pawapay.hpp"
 #include "connectors/pi_spi/pi_spi.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
 #include "connectors/telecel_cash/telecel_cash.hpp"
@@ -18,7 +19,7 @@ const std::vector<ConnectorType>& connector_types() {
   static const std::vector<ConnectorType> all{
       rest_bank_type(), on_us_type(),        mojaloop_sdk_type(), mtn_momo_type(),
       at_money_type(),  telecel_cash_type(), iso20022_type(),     swift_mt_type(),
-      ach_file_type(),  statements_type(),   pi_spi_type(),
+      ach_file_type(),  statements_type(),   pawapay_type(),      pi_spi_type(),
   };
   return all;
 }

@@ -24,6 +24,11 @@ std::vector<Operator> known_operators() {
       {"MOJA-GH", "Mojaloop (Ghana)", ghs, "233", {}},
       {"MTN-CI", "MTN MoMo (Côte d'Ivoire)", xof, "225", {"05"}},
       {"MTN-GH", "MTN MoMo (Ghana)", ghs, "233", {"24", "25", "53", "54", "55", "59"}},
+      {"PAWA-BF", "pawaPay (Burkina Faso)", xof, "226", {"0", "4", "5", "6", "7"}},
+      {"PAWA-BJ", "pawaPay (Bénin)", xof, "229", {"01"}},
+      {"PAWA-CI", "pawaPay (Côte d'Ivoire)", xof, "225", {"05", "07"}},
+      {"PAWA-GH", "pawaPay (Ghana)", ghs, "233", {"2", "5"}},
+      {"PAWA-SN", "pawaPay (Sénégal)", xof, "221", {"7"}},
       {pi_spi_code, "PI-SPI (UEMOA)", xof, "0", {}, 1, 100'000'000},  // no number begins with 0
       {"TELECEL-GH", "Telecel Cash (Ghana)", ghs, "233", {"20", "50"}},
   };

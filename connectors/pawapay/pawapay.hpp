@@ -1,0 +1,12 @@
+// The connector "pawapay": payouts to wallets and collections from them, by pawaPay's Merchant API v2.
+// We have one wallet there for each country, so each country is an operator: PAWA-SN, PAWA-GH …
+#pragma once
+
+#include "connectors/connector_type.hpp"
+
+namespace settled {
+
+/// For connectors/registry.cpp.
+ConnectorType pawapay_type();
+
+}  // namespace settled
