@@ -174,6 +174,13 @@ add_test(NAME mojaloop_peer COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers/mojaloop/m
 set_tests_properties(mojaloop_peer PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} PROCESSORS 3 LABELS "e2e"
                      ENVIRONMENT "${test_environment}")
 
+add_custom_target(rail_peers DEPENDS settled settled-sandbox settlectl)
+foreach(name being_paid pi_spi_shapes)
+  add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/rails/rail_peers ${name})
+  set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} LABELS "e2e" RESOURCE_LOCK prism
+                       ENVIRONMENT "${test_environment}")
+endforeach()
+
 # A data folder with a migrated database. A test copies it, and saves two seconds for each server.
 set(prepared ${CMAKE_BINARY_DIR}/prepared)
 get_directory_property(with_database TESTS)

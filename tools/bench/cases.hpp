@@ -33,6 +33,8 @@ std::vector<Result> transfers(Lab& lab);
 std::vector<Result> neighbours(Lab& lab);
 std::vector<Result> payments(Lab& lab);
 std::vector<Result> payouts(Lab& lab);
+std::vector<Result> payouts_with_pgp(Lab& lab);
+std::vector<Result> incoming(Lab& lab);
 std::vector<Result> webhooks(Lab& lab);
 std::vector<Result> consoles(Lab& lab);
 std::vector<Result> console_pages(Lab& lab);

@@ -5,6 +5,7 @@
 #include "tools/drill/plan.hpp"
 #include "tools/drill/world/cover_audit.hpp"
 #include "tools/drill/world/play.hpp"
+#include "tools/drill/world/rails.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -185,9 +186,12 @@ int run_world(const Options& options) {
   };
   world::WorldTally tally;
   while (tally.seeds < options.seeds && (tally.failed == 0 || options.go_on)) {
-    world::Group(options, options.first_seed + static_cast<std::uint64_t>(tally.seeds),
-                 std::min(options.together, options.seeds - tally.seeds))
-        .run(tally);
+    const auto first = options.first_seed + static_cast<std::uint64_t>(tally.seeds);
+    world::Group(options, first, std::min(options.together, options.seeds - tally.seeds)).run(tally);
+    if (const auto wrong = world::play_rails(options, first); !wrong.empty()) {
+      fmt::print("FAILED on the rails of wallets, in seed {}\n  {}\n", first, wrong);
+      ++tally.failed;
+    }
     if (!options.quiet) fmt::print("{} of {} seeds, {} s\n", tally.seeds, options.seeds, seconds());
     std::fflush(stdout);
   }
