@@ -11,12 +11,6 @@
 
 namespace settled {
 namespace {
-struct PawaPaySettings {
-  std::string base_url;
-  Secret token;
-  std::vector<std::string> providers;
-};
-
 /// What differs between the two directions.
 struct Words {
   const char *path, *id, *party;

@@ -6,6 +6,12 @@
 
 namespace settled {
 
+struct PawaPaySettings {
+  std::string base_url;
+  Secret token;
+  std::vector<std::string> providers;
+};
+
 /// For connectors/registry.cpp.
 ConnectorType pawapay_type();
 

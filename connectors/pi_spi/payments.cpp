@@ -104,6 +104,11 @@ bool waits_for_us(const RailAnswer& answer) {
   return answer.code == undecided || answer.code == of_other_holder;
 }
 
+/// A 403 without the participant's words is that of its gateway, about our access.
+bool is_forbidden(const HttpResponse& response) {
+  return response.status == 403 && !OperatorAnswer(response.body).at("detail").empty();
+}
+
 RailAnswer read_state(const Settlement& s, const HttpResponse& response, const NameSeen& holder = {}) {
   if (is_turned_away(response) && response.status != 403) return turned_away(response);
   return response.status == 200 ? state_in(OperatorAnswer(with_plain_texts(response.body)), s, holder)
@@ -165,6 +170,7 @@ void initiate(const ParticipantPtr& to, const SettlementPtr& s, std::int64_t not
   const auto holder = std::make_shared<std::string>();
   const Done done = unless_listed(to, holder, end);
   const auto read = [s, holder](const HttpResponse& response) {
+    if (is_turned_away(response) && !is_forbidden(response)) return turned_away(response);
     if (response.status != 400 && response.status != 403) return read_state(s, response, holder);
     return operator_says(Outcome::rejected, "http_" + std::to_string(response.status),
                          OperatorAnswer(response.body).at("detail"));

@@ -134,7 +134,8 @@ std::optional<Refusal> BatchView::arrived_before(const std::string& reference) {
   });
   if (!arrived->id || ended_unpaid(arrived)) return std::nullopt;
   return Refusal{Errc::already_resolved, input::reference,
-                 say_incoming("arrived_as", reference, arrived->id.text()), say_incoming("close_its_break")};
+                 say_incoming("arrived_as", reference, arrived->id.text()),
+                 say_incoming("close_not_credited")};
 }
 
 }  // namespace settled

@@ -4,6 +4,8 @@
 #include "connectors/at_money/at_money.hpp"
 #include "connectors/mojaloop_sdk/mojaloop_sdk.hpp"
 #include "connectors/mtn_momo/mtn_momo.hpp"
+#include "connectors/pawapay/pawapay.hpp"
+#include "connectors/pi_spi/participant.hpp"
 #include "connectors/telecel_cash/telecel_cash.hpp"
 #include "tests/connectors/raw_server.hpp"
 #include "tests/connectors/wallet_rail.hpp"
@@ -25,7 +27,12 @@ std::map<std::string, std::any> wallet_types(const std::string& url) {
   TelecelCashSettings telecel;
   MojaloopSdkSettings sdk;
   mtn.base_url = at.base_url = telecel.base_url = sdk.base_url = url;
-  return {{"mtn_momo", mtn}, {"at_money", at}, {"telecel_cash", telecel}, {"mojaloop_sdk", sdk}};
+  return {{"mtn_momo", mtn},
+          {"at_money", at},
+          {"telecel_cash", telecel},
+          {"mojaloop_sdk", sdk},
+          {"pawapay", PawaPaySettings{url, key}},
+          {"pi_spi", pi_spi::Settings{url, url + "/token", "u", key}}};
 }
 
 std::string with_status(int status, const std::string& body = "") {
@@ -46,9 +53,17 @@ RawServer::Script after_a_token(const std::string& answer) {
 
 const Settlement payout = wallet_payment("US", OrderKind::payout);
 
+Settlement payout_over(const std::string& type) {
+  Settlement s = payout;
+  if (type != "pi_spi") return s;
+  s.order.payee = {.id = {IdType::ALIAS, "a"}};
+  s.order.amount.currency = *currency_from("XOF");
+  return s;
+}
+
 void check_about_us(const std::string& type, const std::any& settings) {
   WalletRail rail(type, settings);
-  const auto sent = rail.send(payout), asked = rail.inquire(payout);
+  const auto sent = rail.send(payout_over(type)), asked = rail.inquire(payout_over(type));
   BOOST_TEST(sent.outcome == Outcome::not_sent, type << ": " << sent.code << ' ' << sent.outcome);
   BOOST_TEST(asked.outcome == Outcome::unknown, type << ": " << asked.code << ' ' << asked.outcome);
   BOOST_TEST(sent.about_us, type << ": " << sent.code);
@@ -129,7 +144,7 @@ BOOST_AUTO_TEST_CASE(an_outage_too_many_requests_and_a_customers_refusal_are_not
   for (const auto& url : {busy.url(), down.url(), "http://127.0.0.1:" + std::to_string(closed_port())})
     for (const auto& [type, settings] : wallet_types(url)) {
       WalletRail rail(type, settings);
-      BOOST_TEST(!rail.send(payout).about_us, type << ' ' << url);
+      BOOST_TEST(!rail.send(payout_over(type)).about_us, type << ' ' << url);
       BOOST_TEST(!rail.inquire(payout).about_us, type << ' ' << url);
     }
   RawServer telecel(after_a_token(with_status(401, R"({"output_ResponseCode":"INS-5"})")));

@@ -92,7 +92,7 @@ BOOST_AUTO_TEST_CASE(each_message_is_valid_by_its_official_schema, *tests::needs
              {file, format.question(head, sent, payments), format.recall(head, sent, s, "DUPL")})
           validate(one, seen);
       }
-  BOOST_TEST(seen.size() == 7U);
+  BOOST_TEST(seen.size() == 8U);
 }
 
 BOOST_AUTO_TEST_CASE(a_banks_own_schema_refuses_an_order_when_it_is_given,

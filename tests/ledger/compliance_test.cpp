@@ -376,9 +376,6 @@ BOOST_AUTO_TEST_CASE(a_customer_is_made_anonymous_only_after_the_retention) {
   BOOST_TEST(!book.accounts.account(first).value().phone);
 }
 
-BOOST_AUTO_TEST_SUITE_END()
-BOOST_AUTO_TEST_SUITE_END()
-
 BOOST_AUTO_TEST_CASE(money_of_another_house_goes_to_suspense_if_its_wallet_is_barred_after_our_yes) {
   const auto offered = [&](PhoneNumber to) {
     const OpenSettlements::Item item{.id = {id()},
@@ -406,5 +403,8 @@ BOOST_AUTO_TEST_CASE(money_of_another_house_goes_to_suspense_if_its_wallet_is_ba
   BOOST_TEST(house_balance(AccountKind::suspense) == 300);
   BOOST_TEST(book.breaks().count(Breaks::not_credited) == 3U);
 }
+
+BOOST_AUTO_TEST_SUITE_END()
+BOOST_AUTO_TEST_SUITE_END()
 
 }  // namespace settled

@@ -14,7 +14,7 @@ inline constexpr auto incoming_catalogue = std::to_array<Phrase>({
      "Une sauvegarde a été restaurée : aucun fonds n'est encore accepté."},
     {"arrived_as", "The money with the reference {reference} has come in as {payment}.",
      "Les fonds de référence {reference} sont entrés sous {payment}."},
-    {"close_its_break", "nothing; if it is in suspense, close its break not_credited",
+    {"close_not_credited", "nothing; if it is in suspense, close its break not_credited",
      "rien ; s'ils sont en compte d'attente, fermez leur écart not_credited"},
     {"is_going_back", "A refund of {payment} is under way.", "Un remboursement de {payment} est en cours."},
 
