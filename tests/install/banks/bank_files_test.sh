@@ -15,7 +15,7 @@ test_other_programs_read_and_verify_a_signed_sepa_file() {
   for version in 09 03; do
     [[ $version == 09 ]] || agreed set FILASNDA message=pain.001.001.03
     for amount in 1234.56 0.07; do
-      ends_with 0 settlectl payout send "$amount" EUR --account "$(<payer)" --name 'Jürgen Weiß' --iban DE89370400440532013000 --bank COBADEFF
+      ends_with 0 settlectl payout send "$amount" EUR --account "$(<payer)" --name 'Jürgen Weiß' --iban DE89370400440532013000 --bank COBADEFF --method SEPA
     done
     eventually slices_are settled
     settlectl bank-files "$(last_slice file)" --content >"$version.xml"

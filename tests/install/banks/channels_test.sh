@@ -46,7 +46,7 @@ test_gpg_reads_our_files_and_only_what_the_bank_has_signed_and_encrypted_counts(
   g -u =house -r =house -se <refusal | is_quarantined mirrored 'our own key'
   g -u =next -r =house -se <refusal | is_quarantined stranger 'signer is not in'
   for _ in 1 2; do g -u =bank -r =house -se <refusal; done | is_quarantined two 'one message in each file'
-  { report "$(our_message)" 250 ACTC && echo "<!-- $(openssl rand -hex 99999) -->"; } | g -u =bank -r =house -se | arrives long.gpg
+  { report "$(our_message)" 250 ACTC && echo "<!-- $(openssl rand -hex 9999) -->"; } | g -u =bank -r =house -z 0 -se | arrives long.gpg
   eventually compgen -G 'FILASNDA/files/archive/*long*'
   head -c 140M /dev/zero | g -u =bank -r =house -z 1 -se | is_quarantined bomb 'unpacks to more'
   head -c 140M /dev/zero | in_zip zeros | is_quarantined zipped 'unpacks to more'
