@@ -1,7 +1,6 @@
 # shellcheck shell=bash
 # A bank of files behind OpenSSH. Other programs read what we write. The drill's row F70 has the kills.
 
-
 test_other_programs_read_and_verify_a_signed_sepa_file() {
   start_development
   rsa_pair ours
@@ -58,8 +57,8 @@ test_a_host_with_another_key_gets_nothing_until_two_people_pin_it() {
   open_treasury FILASNDA
   run_bank FILASNDA
   sftp_bank
-  kill "$sshd"
-  wait "$sshd" || true
+  kill "${sshd:?}"
+  wait "${sshd:?}" || true
   rm ssh/host_key*
   run_sshd
   kill_and_start
