@@ -11,7 +11,7 @@ namespace settled {
 namespace {
 /// OAuth 2, client credentials.
 TokenSettings tokens_of(const pi_spi::Settings& settings, std::chrono::milliseconds patience) {
-  const HttpRequest request{
+  HttpRequest request{
       .method = "POST",
       .url = settings.token_url,
       .headers = {"Content-Type: application/x-www-form-urlencoded",
@@ -20,7 +20,7 @@ TokenSettings tokens_of(const pi_spi::Settings& settings, std::chrono::milliseco
       .body = "grant_type=client_credentials" +
               (settings.scope.empty() ? "" : "&scope=" + percent_encoded(settings.scope)),
       .total_max = patience};
-  return {.request = [request] { return request; },
+  return {.request = [copy = std::move(request)] { return copy; },
           .read =
               [](const std::string& body) {
                 const auto said = json_value_from(body).value_or(JsonValue{});
