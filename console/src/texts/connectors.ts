@@ -106,6 +106,8 @@ export const connectorTexts = {
   case_believed: ["Believed", "Cru"],
   case_true: ["True", "Réel"],
   case_payment: ["A payment", "Un paiement"],
+  case_batch: ["A file with several payments", "Un fichier de plusieurs paiements"],
+  case_recall: ["A recall", "Un rappel"],
   case_refusal: ["A refusal", "Un refus"],
   case_duplicate: ["A duplicate", "Un doublon"],
   case_lost_answer: ["A lost answer", "Une réponse perdue"],
