@@ -44,6 +44,7 @@ struct ConnectorContext {
   /// As they are now. Valid until the thread asks again.
   std::function<std::shared_ptr<const Records>()> records = {};
   ScreenName screen = {};
+  bool controls_by_effect = false;
 };
 
 /// What a connector to wallets can do.

@@ -2,6 +2,7 @@
 
 #include "connectors/failed_call.hpp"
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"
+#include "connectors/mojaloop_sdk/sdk_check.hpp"
 #include "connectors/mojaloop_sdk/transfer_memory.hpp"
 #include "connectors/operators/operator_answer.hpp"
 #include "domain/records/json_fields.hpp"
@@ -20,8 +21,6 @@ namespace settled {
 namespace {
 using namespace std::chrono_literals;
 using Kind = HttpResponse::Kind;
-
-constexpr std::string_view payee_found = "payee_found";
 
 /// The SDK has said nothing that we can read. `if_lost` is what holds if it may have got the request.
 RailAnswer no_answer(const HttpResponse& response, Outcome if_lost) {
@@ -130,6 +129,16 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
   TransferMemory memory;
   /// The SDK has shown that it waits for our acceptance. Then a transfer that was only begun moves no money.
   std::atomic<bool> waits_for_us{settings.waits_for_acceptance};
+
+  const std::shared_ptr<SdkCheck> check =
+      settings.cache_url.empty() ? nullptr : std::make_shared<SdkCheck>(settings.cache_url.reveal());
+
+  Done checked(const SettlementPtr& settlement, Done done) const {
+    if (!check) return done;
+    return [check = check, settlement, done = std::move(done)](RailAnswer answer) {
+      check->pass_on(settlement, std::move(answer), done);
+    };
+  }
 
   HttpRequest request(std::string method, const std::string& path, std::string body,
                       const Settlement& settlement) const {
@@ -311,9 +320,9 @@ Capability MojaloopSdk::capability() const { return line_->settings.capability; 
 
 void MojaloopSdk::send(const SettlementPtr& settlement, int attempt, std::int64_t not_after, Done done) {
   const BootClock::time_point begins_by{std::chrono::microseconds(not_after)};
-  const auto pass = std::make_shared<Line::Pass>(
-      Line::Pass{settlement, attempt, begins_by,
-                 std::min(BootClock::now(), begins_by) + line_->settings.send_max, std::move(done)});
+  const auto pass = std::make_shared<Line::Pass>(Line::Pass{
+      settlement, attempt, begins_by, std::min(BootClock::now(), begins_by) + line_->settings.send_max,
+      line_->checked(settlement, std::move(done))});
   const auto found = line_->memory.take(settlement->bank_reference);
   if (found) pass->id = settlement->bank_reference;
   auto answer = !found          ? line_->find_payee(pass)
@@ -329,13 +338,14 @@ void MojaloopSdk::inquire(const SettlementPtr& settlement, Done done) {
   auto request =
       line_->request("GET", may_have_moved ? "/transfers/" + percent_encoded(id) : "/", "", settlement);
   request.total_max = line_->settings.inquiry_max;
-  client_->perform(std::move(request), [line = line_, settlement, may_have_moved,
-                                        done = std::move(done)](const HttpResponse& response) {
-    auto answer =
-        may_have_moved ? line->read_status(response, settlement) : line->read_presence(response, settlement);
-    line->tell("inquiry", settlement, 0, answer, response);
-    done(std::move(answer));
-  });
+  client_->perform(std::move(request),
+                   [line = line_, settlement, may_have_moved,
+                    done = line_->checked(settlement, std::move(done))](const HttpResponse& response) {
+                     auto answer = may_have_moved ? line->read_status(response, settlement)
+                                                  : line->read_presence(response, settlement);
+                     line->tell("inquiry", settlement, 0, answer, response);
+                     done(std::move(answer));
+                   });
 }
 
 void MojaloopSdk::ask_holder(const Party& wallet, Told told) {

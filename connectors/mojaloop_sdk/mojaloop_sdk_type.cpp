@@ -37,8 +37,8 @@ std::vector<Setting<MojaloopSdkSettings>> settings() {
           .means("lets other houses pay our wallets: the SDK's BACKEND_ENDPOINT is HOST:PORT/TOKEN, with "
                  "server.inbound_port. Empty: they cannot"),
       setting::secret<S>("cache_url", &S::cache_url)
-          .means(
-              "CACHE_URL of the SDK. We read there whether an incoming transfer has the amount of its quote"),
+          .means("CACHE_URL of the SDK. We read there whether it runs with test features, and whether an "
+                 "incoming transfer has the amount of its quote"),
   };
 }
 
@@ -64,6 +64,10 @@ std::vector<std::string> problems(const MojaloopSdkSettings& settings, const std
 
 std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
   auto settings = std::any_cast<MojaloopSdkSettings>(own);
+  if (context.controls_by_effect && settings.cache_url.empty())
+    throw WrongSetting("cache_url",
+                       "security.controls = 2 needs cache_url. Without it, an SDK with ENABLE_TEST_FEATURES "
+                       "could report an unpaid transfer as paid.");
   settings.name = std::move(context.name);
   settings.send_max = context.send_max;
   settings.inquiry_max = context.inquiry_max;

@@ -54,18 +54,32 @@ std::string SdkCache::ask(const std::vector<std::string>& words) {
   throw std::runtime_error(std::string("cache_url: ") + (reply ? reply->str : failed->errstr));
 }
 
-bool SdkCache::is_prepared_as(const SettlementOrder& order) {
+std::string SdkCache::get(const std::string& key) {
   try {
-    if (line_) ask({"PING"});
+    if (line_) return ask({"GET", key});
   } catch (const std::runtime_error&) {  // Redis has closed an idle connection
   }
-  if (!line_) connect();
-  if (!ask({"GET", "request_" + order.obligation_id}).empty())
-    throw std::runtime_error("the SDK runs with ENABLE_TEST_FEATURES, and then mixes up the hub's answers");
-  const auto stored = ask({"GET", "transferModel_in_" + order.obligation_id});
+  connect();
+  return ask({"GET", key});
+}
+
+void SdkCache::expect_no_test_features(const std::string& key) {
+  if (!get(key).empty())
+    throw std::runtime_error(
+        "the SDK runs with ENABLE_TEST_FEATURES, and then mixes up the hub's answers. Turn that off, and "
+        "delete the keys callback_* of its Redis");
+}
+
+std::string SdkCache::model_of(const std::string& transfer, bool incoming) {
+  auto stored = get((incoming ? "transferModel_in_" : "transferModel_out_") + transfer);
   if (stored.empty())
     throw std::runtime_error("cache_url does not have this transfer: it must be the SDK's CACHE_URL");
-  const OperatorAnswer model(stored);
+  return stored;
+}
+
+bool SdkCache::is_prepared_as(const SettlementOrder& order) {
+  expect_no_test_features("request_" + order.obligation_id);
+  const OperatorAnswer model(model_of(order.obligation_id, true));
   return model.at("prepare.body.transferId") == order.obligation_id &&
          same_money(model.at("prepare.body.amount.amount"), model.at("prepare.body.amount.currency"),
                     order.amount);

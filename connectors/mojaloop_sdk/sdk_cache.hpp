@@ -18,8 +18,14 @@ class SdkCache {
   /// Blocks. Throws std::runtime_error with a sentence for operators.
   bool is_prepared_as(const SettlementOrder& order);
 
+  /// Throws in the same way if the SDK has kept this message, as it does with ENABLE_TEST_FEATURES.
+  void expect_no_test_features(const std::string& key);
+  /// Throws if there is none.
+  std::string model_of(const std::string& transfer, bool incoming);
+
  private:
   void connect();
+  std::string get(const std::string& key);
   /// Returns the text of the answer; empty if it has none.
   std::string ask(const std::vector<std::string>& words);
 

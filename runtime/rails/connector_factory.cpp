@@ -190,7 +190,8 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
            .signers = &factory.signers,
            .queue = type.capability.takes_files ? factory.queue_of(c.name) : nullptr,
            .records = factory.records,
-           .screen = factory.screen});
+           .screen = factory.screen,
+           .controls_by_effect = controls_by_effect(factory.config)});
   } catch (const WrongSetting& wrong) {
     made.problems.push_back({Errc::invalid_value, "/settings/" + wrong.setting, wrong.text});
   } catch (const SecurityError& wrong) {

@@ -24,6 +24,9 @@ inline constexpr auto level_catalogue = std::to_array<Phrase>({
      "parmi les règles antifraude, un remboursement n'obéit qu'aux listes de numéros"},
     {"hole_treasury", "one merchant can use up the treasury accounts",
      "un seul marchand peut épuiser les comptes de trésorerie"},
+    {"hole_sdk",
+     "a Mojaloop SDK without cache_url is believed, also if its test features mix up the hub's answers",
+     "un SDK Mojaloop sans cache_url est cru, même si ses fonctions de test mélangent les réponses du hub"},
     {"hole_test_keys", "production takes test keys", "la production accepte les clés de test"},
     {"hole_sign_in",
      "an old login at the identity provider signs a person in, and any application's token stands for that "

@@ -68,6 +68,7 @@ class ControlsReview {
         {"suspense", say_level("hole_suspense")},
         {"beneficiary", say_level("hole_beneficiary")},
         {"equal_payout", say_level("hole_equal_payout")},
+        {"sdk", say_level("hole_sdk")},
         {"refunds", say_level("hole_refunds")},
         {"treasury", say_level("hole_treasury")},
         {"test_keys", say_level("hole_test_keys")},

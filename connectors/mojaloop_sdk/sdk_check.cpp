@@ -1,0 +1,36 @@
+#include "connectors/mojaloop_sdk/sdk_check.hpp"
+
+#include <boost/asio/post.hpp>
+
+namespace settled {
+RailAnswer SdkCheck::believed(const Settlement& settlement, RailAnswer answer) {
+  const bool is_first = answer.code == payee_found;
+  const Party& payee = settlement.order.payee;
+  const std::string& transfer =
+      answer.bank_reference.empty() ? settlement.bank_reference : answer.bank_reference;
+  try {
+    if (is_first) {
+      cache_.model_of(transfer, false);
+      cache_.expect_no_test_features("callback_" + (payee.id ? payee.id.id : payee.phone.text().substr(1)));
+    } else if (answer.outcome != Outcome::not_sent && answer.outcome != Outcome::unknown &&
+               !transfer.empty()) {
+      cache_.expect_no_test_features("callback_" + transfer);
+    }
+    return answer;
+  } catch (const std::runtime_error& why) {
+    return {.outcome = is_first ? Outcome::not_sent : Outcome::unknown,
+            .bank_reference = is_first ? "" : transfer,
+            .code = "sdk_not_trusted",
+            .detail = why.what(),
+            .reached = Reached::bank,
+            .about_us = true};
+  }
+}
+
+void SdkCheck::pass_on(const SettlementPtr& settlement, RailAnswer answer, Connector::Done done) {
+  boost::asio::post(worker_, [this, settlement, answer = std::move(answer), done = std::move(done)] {
+    done(believed(settlement, answer));
+  });
+}
+
+}  // namespace settled
