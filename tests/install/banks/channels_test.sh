@@ -50,6 +50,9 @@ test_gpg_reads_our_files_and_only_what_the_bank_has_signed_and_encrypted_counts(
   eventually compgen -G 'FILASNDA/files/archive/*long*'
   head -c 140M /dev/zero | g -u =bank -r =house -z 1 -se | is_quarantined bomb 'unpacks to more'
   head -c 140M /dev/zero | in_zip zeros | is_quarantined zipped 'unpacks to more'
+  python3 -W ignore -c 'import sys, zipfile
+with zipfile.ZipFile(sys.stdout.buffer, "w") as z: [z.writestr("report.xml", text) for text in "ab"]' |
+    g -u =bank -r =house -se | is_quarantined namesakes 'two parts of one name'
   echo 'wrong name' | is_quarantined C042.nak 'wrong name'
   slices_are sent
 
@@ -57,6 +60,23 @@ test_gpg_reads_our_files_and_only_what_the_bank_has_signed_and_encrypted_counts(
   agreed set FILASNDA pgp_bank_key=file:all.pub
   report "$(our_message)" 250 | in_zip report.xml | g -a -u =next -r =house -se | arrives answer.zip.asc
   eventually payer_has 999750
+}
+
+test_an_unsigned_answer_does_not_count_through_another_connector_of_its_bank() {
+  pgp_keys house never
+  pgp_keys bank never
+  begin_payouts
+  open_treasury FILASNDA
+  sftp_bank "${with_pgp[@]}"
+  mkdir -p plain/{inbox,archive,quarantine}
+  agreed add reader --type statements "url=sftp://127.0.0.1:$ssh_port$PWD/plain" paying_bank=FILASNDA poll_every_s=1 stable_for_ms=0 \
+    "user=$(id -un)" ssh_key=file:ssh/user_key "host_key=$(cut -d' ' -f1,2 ssh/host_key.pub)"
+  payout 250 >said
+  eventually slices_are sent
+  report "$(our_message)" 250 RJCT >refusal
+  mv refusal plain/inbox
+  eventually compgen -G 'plain/quarantine/*refusal*'
+  slices_are sent
 }
 
 test_a_second_upload_has_the_same_bytes() {
