@@ -15,10 +15,10 @@ class BlockingAsker {
 
   /// Throws if there is no answer.
   template <class Answer, class Whom, class Question>
-  Answer ask(const Whom& whom, Question question) {
+  Answer ask(const Whom& whom, Question question, std::chrono::seconds patience = std::chrono::minutes(1)) {
     std::optional<Answer> answer;
     std::string failure;
-    asker_->request(whom, std::chrono::minutes(1), std::move(question))
+    asker_->request(whom, patience, std::move(question))
         .receive([&](Answer& given) { answer = std::move(given); },
                  [&](const caf::error& why) { failure = asker_->system().render(why); });
     if (!answer) throw std::runtime_error(failure);

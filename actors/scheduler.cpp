@@ -111,6 +111,11 @@ void ask_archivist(SchedulerSelf self, const std::string& name, const ArchivistA
       .then([=](const HistoryDone& done) { ended(self, name, done.ok, done.result); }, job_fails(self, name));
 }
 
+void ask_for_round(SchedulerSelf self, const std::string& name, const auto& whom, auto question) {
+  self->request(whom, self->state.settings.books_checker_max, question)
+      .then([=](const HistoryDone& done) { ended(self, name, done.ok, done.result); }, job_fails(self, name));
+}
+
 /// True if three more checks should have run since the last one.
 bool stale(const SchedulerState& state) {
   const auto took =
@@ -257,12 +262,16 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
   if (s.treasurer)
     add(self, "treasury",
         "follow own transfers, propose refills, ask operators for their balances, and sign the cover",
-        std::chrono::minutes(10), [=] {
-          const auto& at = self->state.settings;
-          self->request(at.treasurer, at.books_checker_max, LookAfterTreasury{})
-              .then([=](const HistoryDone& done) { ended(self, "treasury", done.ok, done.result); },
-                    job_fails(self, "treasury"));
-        });
+        std::chrono::minutes(10),
+        [=] { ask_for_round(self, "treasury", self->state.settings.treasurer, LookAfterTreasury{}); });
+  if (s.settler) {
+    add(self, "merchants", "pay out the wallets of merchants whose time has come", std::chrono::minutes(10),
+        [=] { ask_for_round(self, "merchants", self->state.settings.settler, SettleMerchants{}); });
+    add(self, "nettings",
+        "follow open nettings, and net the orders that wait for funds where their window says so",
+        std::chrono::minutes(1),
+        [=] { ask_for_round(self, "nettings", self->state.settings.settler, LookAfterNettings{}); });
+  }
   if (s.historian)
     add(self, "history", "make the partitions of the next month, and watch over the seals",
         std::chrono::minutes(1),

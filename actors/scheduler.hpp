@@ -6,7 +6,7 @@
 //              too long), lock_expiry (ends overdue holds whose settlement has no actor), daily_report (keeps
 //              the report of each day that has ended), reconcile (compares the books
 //              with the statements), check_invariants (checks the ledger), history (partitions and seals),
-//              archive, treasury (actors/treasurer.hpp).
+//              archive, treasury (actors/treasurer.hpp), merchants and nettings (actors/settler.hpp).
 // Remembers    nothing that the database does not have. A job that was due while no process ran is run at
 //              once.
 // Stops sends  when the ledger is wrong: each check reports to `on_invariants`, before any client hears of
@@ -21,6 +21,7 @@
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
 #include "messages/books/books_checker.hpp"
+#include "messages/books/settler.hpp"
 #include "messages/history.hpp"
 #include "messages/statements.hpp"
 
@@ -67,6 +68,7 @@ struct SchedulerSettings {
   ReconcilerActor reconciler = {};                // null: there is no such job
   ArchivistActor historian = {}, archivist = {};  // the same
   TreasurerActor treasurer = {};                  // the same
+  SettlerActor settler = {};                      // the same
   Clock clock;                                    // for what is recorded
   Clock steady;                                   // for waiting: never set back or forward
   Clock believed = wall_time;                     // for what cannot be undone: it follows no jump ahead

@@ -2,6 +2,7 @@
 
 #include "text/catalogue/concerns.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/nettings.hpp"
 
 #include <algorithm>
 #include <array>
@@ -46,6 +47,8 @@ std::span<const ConcernRow> concern_rows() {
        say_concern("remedy_signatures")},
       {K::screening, "screening", attention, "screening", say_compliance("concern_screening"),
        say_compliance("remedy_screening")},
+      {K::netting, "netting", attention, "netting", say_netting("concern_netting"),
+       say_netting("remedy_netting")},
       {K::hub, "hub", attention, "upkeep", say_concern("concern_hub"), say_concern("remedy_hub")},
       {K::clock, "clock", attention, "upkeep", say_concern("concern_clock"), say_concern("remedy_clock")},
       {K::job, "job", attention, "history", say_concern("concern_job"), say_concern("remedy_job")},

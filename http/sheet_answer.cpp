@@ -36,4 +36,15 @@ Response csv_response(const std::string& name, const CellRows& rows, Lang lang, 
 Response workbook_response(const std::string& name, const CellRows& rows) {
   return file_response(name + ".xlsx", workbook_type, write_workbook(name, rows));
 }
+std::vector<SheetCell> title_cells(const Text& titles, Lang lang) {
+  std::vector<SheetCell> cells;
+  std::istringstream all(titles.in(lang));
+  for (std::string title; std::getline(all, title, ';');) cells.push_back({title});
+  return cells;
+}
+
+SheetCell amount_cell(std::int64_t minor, Currency currency) {
+  return {format_amount(minor, currency), SheetCell::Kind::number};
+}
+
 }  // namespace settled

@@ -15,4 +15,8 @@ Response file_response(const std::string& name, const char* type, std::string by
 Response csv_response(const std::string& name, const CellRows& rows, Lang lang, bool first = true);
 Response workbook_response(const std::string& name, const CellRows& rows);
 
+/// Of a text with a semicolon between the titles.
+std::vector<SheetCell> title_cells(const Text& titles, Lang lang);
+SheetCell amount_cell(std::int64_t minor, Currency currency);
+
 }  // namespace settled

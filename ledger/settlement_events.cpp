@@ -37,6 +37,7 @@ std::string opened_payload(const Settlement& s) {
     if (side->id) json.text(name, side->id.masked());
   }
   if (s.fee != 0) json.text("fee", format_amount(s.fee, s.order.amount.currency));
+  if (s.tax != 0) json.text("tax", format_amount(s.tax, s.order.amount.currency));
   switch (s.status) {
     case Status::FAILED:
       json.raw("steps", R"(["PENDING","VALIDATING","FAILED"])")

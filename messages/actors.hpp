@@ -6,6 +6,7 @@
 #include "messages/books/own_books.hpp"
 #include "messages/compliance.hpp"
 #include "messages/differences.hpp"
+#include "messages/nettings.hpp"
 #include "messages/notes.hpp"
 #include "messages/operating.hpp"
 #include "messages/payments.hpp"
@@ -66,7 +67,9 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<ReadHits>::with<HitsFound>, caf::replies_to<ClearNamesake>::with<RecordsFound>,
     caf::replies_to<ChangeCustomer>::with<CustomersFound>,
     caf::replies_to<ReadCustomers>::with<CustomersFound>,
-    caf::replies_to<DescribeForCompliance>::with<InWords>>;
+    caf::replies_to<DescribeForCompliance>::with<InWords>, caf::replies_to<OpenNettingRun>::with<RunFound>,
+    caf::replies_to<FollowNettingRun>::with<RunFound>,
+    caf::replies_to<ProposeNettingChoice>::with<RecordsFound>>;
 
 /// actors/rails/connector: exchanges messages with one bank.
 using ConnectorActor = caf::typed_actor<caf::replies_to<SendPayment>::with<RailAnswer>,

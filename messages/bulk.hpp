@@ -31,6 +31,7 @@ struct BulkView {
   std::optional<std::int16_t> payer_tier = {};
   /// For the person who approves: rows that pay the same payee. Only of a draft.
   std::vector<Text> remarks = {};
+  std::string payer_owner = {};  // only in the answer to BeginBulk
 };
 struct BulkFound {
   std::optional<BulkView> found;  // nothing: there is no such job, or the request was refused
@@ -86,7 +87,8 @@ struct ListBulks {
   Uuid before;
   int limit = 50;
   ListFilter filter = {};
-  bool after_changes = false;  // it waits for the changes that are under way
+  bool after_changes = false;     // it waits for the changes that are under way
+  std::string uploaded_for = {};  // empty: all
 };
 using BulkPage = Page<BulkView>;
 

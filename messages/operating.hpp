@@ -186,8 +186,11 @@ struct NettingWindow {
   Currency currency;
   std::string value_date;  // YYYY-MM-DD; empty: orders whose settlement date is today (UTC) or earlier
   bool one_method = false;
-  Method method = Method::LOCAL_ACH;  // only if `one_method`
-  std::vector<std::string> banks;     // both banks of an order must be in this list; empty: all banks
+  Method method = Method::LOCAL_ACH;    // only if `one_method`
+  std::vector<std::string> banks;       // both banks of an order must be in this list; empty: all banks
+  std::vector<Method> for_funds = {};   // unless empty: only orders of these methods that wait for funds
+  Micros since = 0;                     // only later orders
+  std::vector<SettlementId> only = {};  // unless empty: only these, of whichever day
 };
 /// Books the net positions of obligations between the vostros of their banks: all of them or none. With
 /// `by_window` it settles waiting orders instead: all selected ones or none. Their banks need funds for the
@@ -204,7 +207,8 @@ struct BookNetting {
   Digest request_digest{};
   std::vector<Obligation> obligations;
   bool by_window = false;
-  NettingWindow window;  // in place of `obligations`
+  NettingWindow window;   // in place of `obligations`
+  bool of_a_run = false;  // which has taken the obligations
 };
 struct NettingBooked {
   JournalId journal;
@@ -218,11 +222,15 @@ struct NettingBooked {
 /// ledger/commit/ledger_writer with NettingWindowFound. Refusal: nothing_to_net.
 struct ReadNettingWindow {
   NettingWindow window;
+  /// Unless 0: it looks at so many orders after this one, and is not refused.
+  std::size_t page = 0;
+  SettlementPtr after = {};
 };
 struct NettingWindowFound {
   std::vector<Obligation> obligations;
   std::vector<Means> means;
   Refusal refusal;
+  SettlementPtr next = {};  // for the next page; without an id there is none
 };
 /// Asks what every bank can pay now. Answered by ledger/commit/ledger_writer with MeansFound.
 struct ReadMeans {};

@@ -18,6 +18,8 @@
 
 namespace settled {
 
+struct MerchantSettlement;  // domain/merchants/merchant_settlement.hpp
+
 /// One order as the API received it. Its form is checked. Nothing is decided yet.
 struct NewSettlement {
   std::string idempotency_key;
@@ -32,7 +34,8 @@ struct NewSettlement {
   /// What `request_digest` would be with this metadata. It may be empty if the metadata has one member at
   /// most.
   std::function<Digest(const std::string& metadata)> digest_with = {};
-  std::shared_ptr<const Arrival> arrival = {};  // if it comes unasked
+  std::shared_ptr<const Arrival> arrival = {};            // if it comes unasked
+  std::shared_ptr<const MerchantSettlement> covers = {};  // if it is the payout of one
 };
 
 /// The orders of one request. The API sends them to actors/intake/intake, which answers with one Submission

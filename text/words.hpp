@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace settled {
@@ -27,6 +28,12 @@ std::optional<Enum> named(const std::array<std::string_view, n>& names, std::str
   const auto at = std::find(names.begin(), names.end(), text);
   if (at == names.end()) return std::nullopt;
   return static_cast<Enum>(at - names.begin());
+}
+
+std::string comma_list(const auto& words) {
+  std::string all;
+  for (const auto& word : words) all.append(all.empty() ? "" : ", ").append(word);
+  return all;
 }
 
 }  // namespace settled

@@ -163,7 +163,7 @@ void check_rows(ReaderSelf self, const BulkFound& begun) {
     return refuse(self, file_refusal(say_file("check_failed", state.settings.checks_max), {}));
   if (!state.file && state.job.file_size > 0)
     state.file = open_file(state, state.settings.stored_file(state.job));
-  auto facts = state.settings.facts(state.job.currency);
+  auto facts = state.settings.facts(state.job.currency, begun.found->payer_owner);
   facts.country = state.job.choices.country;
   facts.pay_to = state.job.choices.pay_to;
   facts.payer_tier = begun.found->payer_tier;
@@ -189,6 +189,7 @@ void begin(ReaderSelf self, BeginBulk request) {
 void note_uploader(BulkReaderState& state, const Caller& caller) {
   state.job.uploaded_by = caller.client;
   state.job.uploaded_with = caller.key;
+  state.job.uploaded_for = caller.participant;
   if (caller.person) state.job.first_person = caller.client;
   state.job.uploaded_at = state.settings.clock();
 }

@@ -45,7 +45,7 @@ struct BulkReaderSettings {
   Clock clock;
   Ids ids;
   /// What the rows of a file in this currency are compared with, as it is now.
-  std::function<BulkFacts(Currency)> facts;
+  std::function<BulkFacts(Currency, const std::string& owner)> facts;
   std::function<Digest(const FileBytes&)> digest;
   /// Blocks while it is read.
   std::function<FileBytes(const BulkJob&)> stored_file;

@@ -36,6 +36,12 @@ class FileSenderCalls {
     return left_out;
   }
 
+  Result<NettingRun> tell_run(const InstructionWord& word) const {
+    auto found = ask<RunFound>(settings_.ledger, FollowNettingRun{.word = word});
+    if (found.refusal.code != Errc::ok) return std::move(found.refusal);
+    return std::move(found.run);
+  }
+
   void compare_again(AccountId account) const {
     caf::anon_send(settings_.reconciler, Reconcile{.account = account});
   }
@@ -101,6 +107,7 @@ caf::behavior file_sender_actor(caf::event_based_actor* self, const FileSenderSe
   links.tell_facts = std::bind_front(&FileSenderCalls::tell_facts, calls);
   links.compare_again = std::bind_front(&FileSenderCalls::compare_again, calls);
   links.import_statement = std::bind_front(&FileSenderCalls::import_statement, calls);
+  links.tell_run = std::bind_front(&FileSenderCalls::tell_run, calls);
   links.announce = std::bind_front(&FileSenderCalls::announce, calls);
   self->send(self, FileSenderRound{});
   return {[self, channel = settings.channel,

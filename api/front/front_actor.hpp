@@ -18,6 +18,7 @@
 #include "api/front/requester.hpp"
 #include "api/front/search_queue.hpp"
 #include "messages/actors.hpp"
+#include "messages/books/settler.hpp"
 #include "messages/bulk.hpp"
 #include "messages/cluster.hpp"
 #include "messages/concerns.hpp"
@@ -63,6 +64,8 @@ struct FrontActors {
   ConcernsActor concerns = {};
   BookkeeperActor bookkeeper = {};
   ListLoaderActor lists = {};
+  SettlerActor settler = {};
+  SettlerReaderActor settler_reader = {};
 };
 
 struct FrontLimits {

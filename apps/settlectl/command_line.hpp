@@ -67,6 +67,7 @@ void add_webhooks(CLI::App& app, Line& line);
 void add_nats(CLI::App& app, Line& line);
 void add_listen(CLI::App& app, Line& line);
 void add_merchant(CLI::App& app, Line& line);
+void add_merchant_settlements(CLI::App& merchant, Line& line);
 void add_bank_files(CLI::App& app, Line& line);
 void add_status(CLI::App& app, Line& line);
 void add_hub(CLI::App& app, Line& line);

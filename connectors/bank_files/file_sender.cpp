@@ -111,6 +111,7 @@ void FileSender::round(const std::shared_ptr<const FileChannel>& channel) {
       write_due_files();
       if (now >= follow_ups_at_) {
         write_follow_ups();
+        write_instructions();
         follow_ups_at_ = now + follow_ups_every;
       }
       writing_.hurry();

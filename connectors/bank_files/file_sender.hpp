@@ -9,6 +9,7 @@
 #include "connectors/bank_files/file_connector.hpp"
 #include "connectors/bank_files/poll_schedule.hpp"
 #include "domain/bank_files/bank_report.hpp"
+#include "domain/nettings/instruction_report.hpp"
 
 #include <map>
 #include <mutex>
@@ -45,6 +46,8 @@ struct FileSenderLinks {
       import_statement = {};
   /// Records the event of a file, and a break for each fault.
   std::function<void(const FileChannel&, const BankFile&, const std::vector<Text>& faults)> announce = {};
+  /// Returns when the ledger has the word, with the run as it is then.
+  std::function<Result<NettingRun>(const InstructionWord&)> tell_run = {};
 };
 
 /// For one thread.
@@ -90,6 +93,14 @@ class FileSender {
   void give_up_follow_up(BankFile& file, const TransportFailure& failure);
   void note_doubts(const std::vector<BankFile>& files);
   void move(BankFile& file, BankFile after);
+
+  // file_sender_nettings.cpp
+  void write_instructions();
+  /// One of its payments, or its instruction, has ended or was stopped.
+  bool must_not_leave(const BankFile& file);
+  /// Adds the files of these words to the findings. Returns the words that are about instructions to this
+  /// bank.
+  std::vector<InstructionWord> placed(std::vector<InstructionWord> words, ReportFindings& found);
 
   // file_sender_in.cpp
   void collect();

@@ -26,15 +26,20 @@ const FileChannel* FileSender::signing_sibling_in(const ReportFindings& found) {
 
 bool FileSender::read_report(BankFile& file, const std::string& bytes, const FileChannel::Content& content,
                              std::vector<Text>& faults) {
-  const BankReport& report = content.report.value();
+  BankReport report = content.report.value();
   file.format = report.format;
   file.message_id = excerpt(report.message_id);
-  auto found = findings_of(report, *store_);
+  auto words = take_instruction_words(report);
+  const bool is_all = !words.empty() && report.groups.empty() && report.payments.empty();
+  auto found = is_all ? ReportFindings{} : findings_of(report, *store_);
+  words = placed(std::move(words), found);
   if (const FileChannel* sibling = content.is_signed ? nullptr : signing_sibling_in(found)) {
     file.problem = say_channel("unsigned_for_sibling", sibling->connector);
     return false;
   }
   faults = std::move(found.faults);
+  for (const InstructionWord& word : words)
+    if (const auto run = links_.tell_run(word); !run) faults.push_back(run.refusal().detail);
   if (!found.unknown_references.empty()) store_->note_unknown(found.unknown_references);
   // The ledger comes first: it stops the later tries of a payment before the next file is written.
   if (!found.told.empty()) std::ranges::move(links_.tell_facts(found.told), std::back_inserter(faults));

@@ -164,10 +164,10 @@ void FileSender::publish(BankFile& file, const std::string& bytes, bool is_new_c
   BankFile leaving = in_state(file, FileState::in_doubt);
   leaving.uploads += is_new_copy ? 1 : 0;
   leaving.address = channel_->address;
-  if (store_->has_ended_payment(file.id)) return take_apart(file);
+  if (must_not_leave(file)) return take_apart(file);
   move(file, std::move(leaving));
   // People may have stopped a payment between the question and the mark.
-  if (store_->has_ended_payment(file.id)) {
+  if (must_not_leave(file)) {
     move(file, before);
     return take_apart(file);
   }
@@ -207,8 +207,7 @@ void FileSender::deliver(BankFile& file) {
   if (file.address != channel_->address && !harmless) return;
   const auto trace = transport().trace_of(file.name, static_cast<std::uint64_t>(file.size));
   if (trace == FileTransport::Trace::published) return move(file, in_state(file, FileState::delivered));
-  if (!harmless && (links_.clock() - file.created_at > resend_within || store_->has_ended_payment(file.id)))
-    return;
+  if (!harmless && (links_.clock() - file.created_at > resend_within || must_not_leave(file))) return;
   if (harmless || rules().refuses_duplicates) return publish(file, store_->bytes_of(file), true);
   if (trace == FileTransport::Trace::staged && rules().atomic_rename && file.uploads == 1)
     publish(file, store_->bytes_of(file), false);

@@ -179,7 +179,9 @@ ConnectorType iso20022_type() {
     return (own.profile.message == IsoMessage::pacs008 ? with_bic : file_problems)(own, who, environment);
   };
   const auto terms = [](const std::any& own) {
-    return file_terms(own_in(own), own_in(own).profile.message == IsoMessage::pacs008, true);
+    RailTerms its = file_terms(own_in(own), own_in(own).profile.message == IsoMessage::pacs008, true);
+    its.takes_nettings = !own_in(own).holder.bic.empty();
+    return its;
   };
   return file_type(connector_schema<Own>("iso20022", settings, problems), terms, make_iso);
 }

@@ -69,6 +69,11 @@ const bakery = once(async () => {
   return keys;
 });
 
+const net = (terms) =>
+  idOf(
+    post("nettings", { obligations: [{ obligation_id: `R-${++serial}`, from_bank: "ZINDNENI", to_bank: "KARATGTG", ...usual }], ...terms }),
+  );
+
 /** What the page says of each variable. */
 const values = {
   URL: () => door.url,
@@ -91,6 +96,18 @@ const values = {
     await door.ask(door.second, "POST", `records/namesake/${id}/approve`, { digest });
     return id;
   },
+  RUN: once(async () => {
+    const id = await net({ partial: true });
+    await post(`accounts/${await idOf(firstOf("accounts?bank=ZINDNENI"))}/fund`, usual);
+    return id;
+  }),
+  async SHEET_RUN() {
+    const id = await net({ settlement_bank: { message: "sheet", bank: "BCAOSNDA" } });
+    const { proposal } = await post(`netting-runs/${id}/decide`, { option: "all", reason: "Agreed" });
+    await door.ask(door.second, "POST", `records/netting_decision/${id}/approve`, { digest: proposal.digest });
+    return id;
+  },
+  MERCHANT_SETTLEMENT: () => idOf(firstOf("merchants/fournil/settlements")),
   CUSTOMER: () => idOf(firstOf("customers")),
   FREEZE: () => idOf(firstOf("freezes")),
   OWN_TRANSFER: () => idOf(firstOf("own-transfers")),
@@ -169,6 +186,10 @@ const values = {
     const transfers = [{ from: "mtn-ci", to: "wave-sn", ...xof("50000") }];
     return JSON.parse(await door.sandbox("/hub/sandbox/settlements", { transfers })).id;
   }),
+  async OPEN_AT_HUB() {
+    await door.sandbox("/hub/sandbox/settlements", { transfers: [{ from: "mtn-ci", to: "wave-sn", ...usual }] });
+    return idOf(firstOf("hub-settlements"));
+  },
   CONNECTOR: once(async () => {
     await door.ask(door.second, "POST", "records/connector/niamey/approve", { digest });
     await until("it runs", async () => (await door.call(door.first, "GET", "connectors/niamey")).status === 200);

@@ -71,6 +71,8 @@ class BankFileStore {
   virtual std::vector<BankFile> unanswered(Micros before) = 0;
   /// Those that were not written yet, of payments that may have left.
   virtual std::vector<Recall> recalls() = 0;
+  /// The ids of instructions of nettings that may leave, and have no file or a withdrawn one.
+  virtual std::vector<std::string> due_instructions() { return {}; }
 
   /// Records a bank's file with what follows from it: the files in `about` have arrived. The same content
   /// keeps its first id, which is returned. Empty `bytes` change none that are kept.

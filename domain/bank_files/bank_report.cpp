@@ -43,7 +43,8 @@ bool says_duplicate(const ReportedStatus& said) {
   return std::ranges::any_of(signs, [&](auto sign) { return words.find(sign) != words.npos; });
 }
 
-/// `filed`: it says nothing. A word that we do not know shows that the bank has the payment.
+}  // namespace
+
 FiledStatus meaning_of(const ReportedStatus& said) {
   if (said.status == "ACSC" || said.status == "ACCC") return FiledStatus::paid;
   if (said.status.empty() || reason_of_class(said, ReasonClass::not_received)) return FiledStatus::filed;
@@ -51,7 +52,6 @@ FiledStatus meaning_of(const ReportedStatus& said) {
   return waits_for_people(said.status) ? FiledStatus::doubted : FiledStatus::accepted;
 }
 
-/// What a part says, completed by what its whole says.
 ReportedStatus within(ReportedStatus part, const ReportedStatus& whole) {
   if (part.status.empty()) part.status = whole.status;
   const bool shares_the_cause = is_refusal(part) && is_vague(part) && says_duplicate(whole);
@@ -61,6 +61,7 @@ ReportedStatus within(ReportedStatus part, const ReportedStatus& whole) {
   return part;
 }
 
+namespace {
 /// A wrong or closed account stops the first copy of a payment, too. But only the second one may be too late,
 /// look suspicious, or lack the funds that the first one has taken.
 bool holds_for_each_copy(std::string_view reason) {

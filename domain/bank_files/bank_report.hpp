@@ -17,6 +17,11 @@ struct ReportedStatus {
   std::string words = {};
 };
 
+/// `filed`: it says nothing. A word that we do not know shows that the bank has the payment.
+FiledStatus meaning_of(const ReportedStatus& said);
+/// What a part says, completed by what its whole says.
+ReportedStatus within(ReportedStatus part, const ReportedStatus& whole);
+
 struct ReportedAmount {
   std::string value = {}, currency = {};
 };

@@ -9,16 +9,7 @@ namespace settled {
 namespace {
 void read_pay_in(const JsonValue& value, OwnAccount& own, std::vector<Refusal>& problems) {
   JsonFields fields(value, "/pay_in", {"name", "account_number", "bank", "town", "country"}, problems);
-  own.pay_in.name = fields.text("name", true);
-  own.pay_in.bank = fields.text("bank", true);
-  if (const auto bic = bic_from(own.pay_in.bank); !bic && !own.pay_in.bank.empty())
-    fields.refuse("bank", bic.refusal());
-  const auto number = fields.text("account_number", true);
-  if (auto id = bank_account_from(number))
-    own.pay_in.id = std::move(*id);
-  else if (!number.empty())
-    fields.refuse("account_number", std::move(id.refusal()));
-  own.address = {.town = fields.text("town", false, 35), .country = fields.text("country", false, 2)};
+  read_bank_account(fields, own.pay_in, own.address);
 }
 
 OwnAccount read_own_account(const JsonValue& value, std::vector<Refusal>& problems) {

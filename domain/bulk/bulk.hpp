@@ -175,8 +175,13 @@ struct BulkJob {
   /// No request waits for the end of its check. So clients see it meanwhile, and it stays if its file is
   /// refused.
   bool announced = false;
+  std::string uploaded_for = {};  // the participant of the client that has uploaded it; empty: the house
 
   bool shown() const { return state != BulkState::CHECKING || announced; }
+  /// Empty: the house.
+  bool is_seen_by(const std::string& participant) const {
+    return participant.empty() || participant == uploaded_for;
+  }
   Caller uploader() const;
   std::int64_t payments() const { return rows - wrong; }
   /// What the payees are sent.

@@ -45,6 +45,7 @@ struct WindowDefinition {
   std::optional<Date> effective_from;
   std::optional<Date> effective_to;  // the last day in force
   std::vector<Session> sessions;
+  bool resolves_gridlock = false;  // while it is open, it nets the orders that wait for funds
   friend bool operator==(const WindowDefinition&, const WindowDefinition&) = default;
 };
 

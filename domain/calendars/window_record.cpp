@@ -88,11 +88,12 @@ void append_time(JsonObject& out, std::string_view name, int minutes) {
 WindowDefinition read_window(const JsonValue& object, std::string name, std::vector<Refusal>& problems) {
   JsonFields fields(object, "",
                     {"name", "currency", "method", "zone", "weekdays", "calendar", "effective_from",
-                     "effective_to", "sessions"},
+                     "effective_to", "sessions", "resolves_gridlock"},
                     problems);
   fields.expect_name(name);
   WindowDefinition window{.name = std::move(name)};
-  if (fields.given("currency")) window.currency = read_currency(fields);
+  window.resolves_gridlock = fields.flag("resolves_gridlock");
+  if (fields.given("currency") || window.resolves_gridlock) window.currency = read_currency(fields);
   if (fields.given("method"))
     window.method = fields.choice("method", true, method_from, "SWIFT, SEPA, LOCAL_ACH, MOCK");
   window.zone = fields.text("zone", true, 64);
@@ -119,6 +120,7 @@ std::string value_of(const WindowDefinition& window) {
     append_time(out, "closes", session.closes);
     append_time(out, "cut_off", session.cut_off);
   });
+  if (window.resolves_gridlock) out.flag("resolves_gridlock", true);
   return out.done();
 }
 }  // namespace settled

@@ -1,6 +1,8 @@
 #include "domain/payouts/beneficiary.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/beneficiaries/bank_account.hpp"
+#include "domain/records/json_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/encoding/utf8.hpp"
@@ -49,4 +51,17 @@ Method usual_method(const SettlementOrder& order) {
   if (currency == "EUR" && in_sepa(country)) return Method::SEPA;
   return is_local(currency, country) ? Method::LOCAL_ACH : Method::SWIFT;
 }
+void read_bank_account(JsonFields& fields, Party& payee, PostalAddress& address) {
+  payee.name = fields.text("name", true);
+  payee.bank = fields.text("bank", true);
+  if (const auto bic = bic_from(payee.bank); !bic && !payee.bank.empty())
+    fields.refuse("bank", bic.refusal());
+  const auto number = fields.text("account_number", true);
+  if (auto id = bank_account_from(number))
+    payee.id = std::move(*id);
+  else if (!number.empty())
+    fields.refuse("account_number", std::move(id.refusal()));
+  address = {.town = fields.text("town", false, 35), .country = fields.text("country", false, 2)};
+}
+
 }  // namespace settled

@@ -23,4 +23,8 @@ std::string country_of_account(const SettlementOrder& order);
 
 /// SEPA for euros to its countries, LOCAL_ACH for a country's own money, and SWIFT for the rest.
 Method usual_method(const SettlementOrder& order);
+class JsonFields;
+/// The fields name, account_number, bank, town and country of a record.
+void read_bank_account(JsonFields& fields, Party& payee, PostalAddress& address);
+
 }  // namespace settled

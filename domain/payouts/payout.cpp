@@ -1,8 +1,10 @@
 #include "domain/payouts/payout.hpp"
 
+#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -86,6 +88,8 @@ std::optional<Refusal> cannot_dismiss(const Settlement& s) {
 std::optional<Refusal> cannot_replay(const Settlement& s) {
   if (auto refusal = cannot_dismiss(s)) return refusal;
   if (s.order.job) return row_of_a_file(s);
+  if (settles_a_merchant(s))
+    return Refusal{Errc::illegal_transition, input::subject, say_merchant("next_settlement_pays")};
   if (s.returned == 0 || came_back_whole(s)) return std::nullopt;
   return Refusal{
       Errc::illegal_transition, input::subject,

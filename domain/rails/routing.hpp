@@ -25,6 +25,7 @@ struct RailTerms {
   /// Why its format or its scheme cannot carry an order. Any thread may ask. May be empty.
   std::function<std::optional<Refusal>(const SettlementOrder&)> objection = {};
   bool only_reads = false;  // statements and reports: it carries no payment
+  bool takes_nettings = false;
 };
 
 struct RailRule {

@@ -12,6 +12,8 @@
 #include "domain/books/own_transfer.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/merchants/merchant_plan.hpp"
+#include "domain/nettings/netting_decision.hpp"
 #include "domain/rails/connector_hold.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
@@ -70,7 +72,10 @@ std::span<const RecordType> record_types() {
                               namesake_type,
                               freeze_type,
                               lost_request_type,
-                              customer_terms_type};
+                              customer_terms_type,
+                              fee_tax_type,
+                              merchant_plan_type,
+                              netting_decision_type};
   return all;
 }
 

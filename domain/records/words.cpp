@@ -5,6 +5,8 @@
 #include "domain/access/identity.hpp"
 #include "domain/access/mandate.hpp"
 #include "domain/books/own_words.hpp"
+#include "domain/merchants/merchant_plan.hpp"
+#include "domain/nettings/netting_decision.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
@@ -214,6 +216,8 @@ InWords setting_in_words(const Record& proposal, const Records& records) {
   const std::string& kind = proposal.kind;
   if (proposal.removed()) return {{say_approval("setting_removed", kind, proposal.name)}};
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
+  if (kind == netting_decision_type.name) return netting_decision_in_words(proposal);
+  if (kind == merchant_plan_type.name) return merchant_plan_in_words(proposal, records);
   if (kind == client_type.name)
     return {{say_approval("client_becomes", client_in_words(proposal.name, value))}};
   if (kind == key_type.name) return {{say_approval("key_for", holder_in_words(value, records))}};

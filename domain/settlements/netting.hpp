@@ -2,6 +2,7 @@
 // is made of, so that every participant can check it.
 #pragma once
 #include "domain/money.hpp"
+#include "domain/settlements/settlement.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -18,6 +19,7 @@ struct Obligation {
   std::string from;  // the debtor: a BIC, or another name of a participant
   std::string to;    // the creditor
   Money amount;      // > 0
+  Priority priority = Priority::NORMAL;
 };
 
 /// One side of a position: the ids of its obligations, and their sum in minor units.

@@ -18,7 +18,7 @@ struct Posting {
   friend bool operator==(const Posting&, const Posting&) = default;
 };
 
-/// Adds up to zero. There are two or three: payer, payee and fee.
+/// Adds up to zero. There are two to four: payer, payee, fee and tax.
 class Postings {
  public:
   /// Leaves out what is 0: with a refund, the fee may give back all that one side has to pay.
@@ -32,13 +32,20 @@ class Postings {
   bool empty() const { return size_ == 0; }
 
  private:
-  std::array<Posting, 3> all_;
+  std::array<Posting, 4> all_;
   std::size_t size_ = 0;
 };
 
 Postings postings(const Settlement& s);
 /// The same with the accounts swapped: what gives the money back.
 Postings reversed(Postings all);
+
+/// Gives `s` the fee and the tax of a stretch of the amount of `whole`. A refund goes backwards: `to` <
+/// `from`.
+void take_part_of_fee(Settlement& s, const Settlement& whole, std::int64_t from, std::int64_t to);
+inline void take_whole_fee(Settlement& s, const Settlement& whole) {
+  take_part_of_fee(s, whole, 0, whole.order.amount.minor);
+}
 
 /// True if the posting takes money off an account of this kind. That money is held until the settlement ends.
 constexpr bool lowers(AccountKind kind, std::int64_t amount) {

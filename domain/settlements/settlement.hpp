@@ -228,7 +228,9 @@ struct Settlement {
   /// much less. Below zero, a refund gives it back.
   std::int64_t fee = 0;
   bool payee_pays_fee = false;
-  AccountId fee_account;      // none: there is no fee
+  AccountId fee_account;  // none: the house earns nothing
+  std::int64_t tax = 0;   // a part of `fee`
+  AccountId tax_account = {};
   std::int64_t refunded = 0;  // what refunds of this settlement give back, in minor units
   std::string connector;
   std::string reference;       // our name of the payment at the bank

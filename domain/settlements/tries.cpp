@@ -21,7 +21,8 @@ bool paid_late(const Try& one) {
   return now.surplus > now.came_back;
 }
 
-/// Why two people look at any try after this one. Empty: they need not.
+}  // namespace
+
 Text doubt_about(const Try& one) {
   const Settlement& s = one.settlement;
   const auto id = s.id.text();
@@ -36,6 +37,7 @@ Text doubt_about(const Try& one) {
   return {};
 }
 
+namespace {
 Clearance reviewed(Text why) { return {Next::review, {Errc::ok, "", std::move(why)}}; }
 
 Clearance by_doubts(std::span<const Try> tries) {

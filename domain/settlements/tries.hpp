@@ -27,6 +27,8 @@ std::vector<Try> rivals_of(const Try& one, std::vector<Try> all);
 
 /// True if the payee has some of its money, or may get it.
 bool may_have_paid(const Try& one);
+/// Why two people look at any try after this one. Empty: they need not.
+Text doubt_about(const Try& one);
 
 /// What the earlier tries say about a new one.
 struct Clearance {

@@ -1,8 +1,11 @@
+#include "domain/access/access.hpp"
 #include "domain/account.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/wallets/fees.hpp"
 #include "text/catalogue/accounts.hpp"
+#include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payments.hpp"
 
 #include <algorithm>
@@ -73,11 +76,34 @@ FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector
 /// By Charged.
 constexpr std::array<std::string_view, 4> name_endings{"", "-collect", "-payout", "-transfer"};
 
+void read_fee_tax(const JsonValue& value, FeeSchedule& schedule, std::vector<Refusal>& problems) {
+  JsonFields fields(value, "", {"percent", "included"}, problems);
+  const auto percent = fields.text("percent", true, 8);
+  const auto rate = per_million_from(percent);
+  if (!rate && !percent.empty())
+    fields.refuse("percent", Errc::invalid_value, say_account("not_a_percentage", percent),
+                  say_account("percentage_form"));
+  schedule.tax_per_million = rate.value_or(0);
+  schedule.tax_included = fields.flag("included");
+}
+
+void check_fee_tax(const RecordCheck& check) {
+  if (const auto currency = currency_from(check.name); !currency)
+    check.problems.push_back(about_field(input::record_name, currency.refusal()));
+  FeeSchedule any;
+  read_fee_tax(check.value, any, check.problems);
+}
+
 void check_schedule(const RecordCheck& check) {
-  const auto hyphen = check.name.find('-');
-  const auto ending =
-      hyphen == std::string::npos ? std::string_view() : std::string_view(check.name).substr(hyphen);
-  const auto currency = currency_from(std::string_view(check.name).substr(0, hyphen));
+  const auto general = std::string_view(check.name).substr(0, check.name.find('@'));
+  if (const auto owner = counted_as(check.name);
+      general != check.name && !check.records.in_force(participant_type.name, owner, check.now))
+    return check.problems.push_back({Errc::invalid_value, input::record_name,
+                                     say_decision("no_participant", excerpt(owner)),
+                                     say_merchant("own_price_name")});
+  const auto hyphen = std::min(general.find('-'), general.size());
+  const auto ending = general.substr(hyphen);
+  const auto currency = currency_from(general.substr(0, hyphen));
   if (!currency)
     return check.problems.push_back(
         {currency.refusal().code, "path:name", currency.refusal().detail, say_account("schedule_currency")});
@@ -114,28 +140,46 @@ const RecordType fee_schedule_type{.name = "fee_schedule",
                                    .check = check_schedule,
                                    .two_people = true};
 
-std::string fee_schedule_name(Currency currency, Charged what) {
-  return std::string(currency.code()).append(name_endings.at(static_cast<std::size_t>(what)));
+const RecordType fee_tax_type{.name = "fee_tax",
+                              .purpose = "the tax on the fees of a currency",
+                              .check = check_fee_tax,
+                              .two_people = true};
+
+std::string fee_schedule_name(Currency currency, Charged what, const std::string& owner) {
+  return std::string(currency.code())
+      .append(name_endings.at(static_cast<std::size_t>(what)))
+      .append(owner.empty() ? "" : "@")
+      .append(owner);
 }
 
-std::optional<FeeSchedule> fee_schedule(const Records& records, Currency currency, Micros now, Charged what) {
-  const Record* found = records.in_force(fee_schedule_type.name, fee_schedule_name(currency, what), now);
+const Record* fee_schedule_record(const Records& records, Currency currency, Micros now, Charged what,
+                                  const std::string& owner) {
+  const Record* own = records.in_force(fee_schedule_type.name, fee_schedule_name(currency, what, owner), now);
+  return own || owner.empty() ? own : fee_schedule_record(records, currency, now, what, "");
+}
+
+std::optional<FeeSchedule> fee_schedule(const Records& records, Currency currency, Micros now, Charged what,
+                                        const std::string& owner) {
+  const Record* found = fee_schedule_record(records, currency, now, what, owner);
   if (!found) return std::nullopt;
   std::vector<Refusal> problems;
   auto schedule = schedule_from(currency, json_value_from(found->value).value_or(JsonValue{}), problems);
+  if (const Record* tax = records.in_force(fee_tax_type.name, currency.code(), now))
+    read_fee_tax(json_value_from(tax->value).value(), schedule, problems);
   ensure(problems.empty(), "a recorded fee schedule was checked");
   return schedule;
 }
 
-Result<Fee> fee_for(const Records& records, const Money& amount, Micros now, Charged what) {
+Result<Fee> fee_for(const Records& records, const Money& amount, Micros now, Charged what,
+                    const std::string& owner) {
   const Currency currency = amount.currency;
   if (amount.minor > largest_balance)
     return Refusal{Errc::amount_overflow, "/amount",
                    say("amount_too_large", format_amount(amount.minor, currency)),
                    say("at_most", format_amount(largest_balance, currency))};
-  const auto schedule = fee_schedule(records, currency, now, what);
+  const auto schedule = fee_schedule(records, currency, now, what, owner);
   if (!schedule) return Fee{.payee_pays = what == Charged::collection || what == Charged::between_operators};
-  const Fee fee{fee_of(*schedule, amount.minor), schedule->payee_pays};
+  const Fee fee = fee_and_tax_of(*schedule, amount.minor);
   if (fee.payee_pays && fee.minor >= amount.minor)
     return Refusal{Errc::amount_below_min, "/amount",
                    say_account("fee_takes_all", format_for_people(fee.minor, currency)),

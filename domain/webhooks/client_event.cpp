@@ -28,15 +28,36 @@ std::string family_of(const FlowRow& row) {
 }  // namespace
 
 std::span<const std::string_view> client_event_types() {
-  static constexpr auto all = std::to_array<std::string_view>(
-      {"payment.succeeded",       "payment.failed",      "payment.refunded",      "payment.reversed",
-       "payment.partial",         "refund.succeeded",    "refund.failed",         "refund.reversed",
-       "transfer.succeeded",      "transfer.failed",     "transfer.reversed",     "transfer.partial",
-       "payout.succeeded",        "payout.partial",      "payout.failed",         "payout.reversed",
-       "settlement.succeeded",    "settlement.failed",   "settlement.reversed",   "settlement.partial",
-       "bulk.approved",           "bulk.paused",         "bulk.stopped",          "bulk.finished",
-       "hub_settlement.reminder", "hub_settlement.late", "hub_settlement.quorum", "hub_settlement.settled",
-       "hub_settlement.aborted"});
+  static constexpr auto all = std::to_array<std::string_view>({"payment.succeeded",
+                                                               "payment.failed",
+                                                               "payment.refunded",
+                                                               "payment.reversed",
+                                                               "payment.partial",
+                                                               "refund.succeeded",
+                                                               "refund.failed",
+                                                               "refund.reversed",
+                                                               "transfer.succeeded",
+                                                               "transfer.failed",
+                                                               "transfer.reversed",
+                                                               "transfer.partial",
+                                                               "payout.succeeded",
+                                                               "payout.partial",
+                                                               "payout.failed",
+                                                               "payout.reversed",
+                                                               "settlement.succeeded",
+                                                               "settlement.failed",
+                                                               "settlement.reversed",
+                                                               "settlement.partial",
+                                                               "bulk.approved",
+                                                               "bulk.paused",
+                                                               "bulk.stopped",
+                                                               "bulk.finished",
+                                                               "hub_settlement.reminder",
+                                                               "hub_settlement.late",
+                                                               "hub_settlement.quorum",
+                                                               "hub_settlement.settled",
+                                                               "hub_settlement.aborted",
+                                                               "merchant.bank_account_changed"});
   return all;
 }
 

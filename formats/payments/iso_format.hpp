@@ -53,6 +53,9 @@ class IsoFormat final : public PaymentFormat, public FollowUps {
   WrittenFile recall(const FileHead& head, const BankFile& about, const Settlement& payment,
                      const std::string& code) const override;
 
+  // iso_netting.cpp
+  std::optional<WrittenFile> instruction(const FileHead& head, const NettingRun& run) const override;
+
  private:
   void write_pain(const IsoElement& message, const FileHead& head,
                   std::span<const SettlementPtr> payments) const;

@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/bank_files/bank_file.hpp"
 #include "domain/bank_files/file_layout.hpp"
+#include "domain/nettings/netting_run.hpp"
 #include "domain/payouts/beneficiary.hpp"
 
 #include <functional>
@@ -54,6 +55,10 @@ class PaymentFormat {
 
   /// True if each such order needs a file of its own.
   virtual bool goes_alone(const SettlementOrder& /*order*/) const { return false; }
+  /// Nothing: it has no message for a settlement bank.
+  virtual std::optional<WrittenFile> instruction(const FileHead&, const NettingRun&) const {
+    return std::nullopt;
+  }
   /// Null: it has none.
   virtual const FollowUps* follow_ups() const { return nullptr; }
 };

@@ -6,11 +6,13 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/catalogue/windows.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/utf8.hpp"
+#include "text/words.hpp"
 
 #include <unordered_set>
 
@@ -25,6 +27,7 @@ Obligation obligation_body(Body& in) {
   o.from = in.bic("from_bank", true, "Who owes.");
   o.to = in.bic("to_bank", true);
   o.amount = in.money();
+  o.priority = in.choice("priority", false, priority_from, "NORMAL, HIGH, URGENT").value_or(o.priority);
   if (!o.from.empty() && one_bank(o.from, o.to))
     in.refuse("to_bank", Errc::same_bank, say_order("same_bank", o.to), say_order("two_banks"));
   return o;
@@ -66,6 +69,8 @@ std::vector<std::string> banks_in(Body& in, const std::string& name, const std::
   return banks;
 }
 
+}  // namespace
+
 std::vector<std::string> distinct_bics(Body& in, const std::string& name,
                                        const std::vector<JsonValue>& list) {
   std::unordered_set<std::string_view> named;
@@ -75,6 +80,28 @@ std::vector<std::string> distinct_bics(Body& in, const std::string& name,
     if (named.insert(short_bic(text)).second) return bic;
     return Refusal{Errc::invalid_value, "", say_window("bank_twice", *bic), say_window("bank_once")};
   });
+}
+
+namespace {
+SettlementBank settlement_bank_body(Body& in) {
+  in.named("NewSettlementBank", {"It settles there, and posts nothing on vostros."});
+  SettlementBank bank{
+      named<NettingMessage>(netting_messages, in.word("message", true, "pacs.029, pacs.009, sheet"))
+          .value_or(NettingMessage::none)};
+  const bool is_sheet = bank.message == NettingMessage::sheet,
+             has_legs = bank.message == NettingMessage::pacs009;
+  bank.bic = in.bic("bank", is_sheet, "Needed for a sheet.");
+  bank.connector = in.line("connector", has_legs || bank.message == NettingMessage::pacs029, 1, 64,
+                           {"Of the type iso20022. A sheet has none."})
+                       .value_or("");
+  bank.account =
+      in.line("account", has_legs, 1, 34, {"For pacs.009: the account there that the legs go through."})
+          .value_or("");
+  if (is_sheet && !bank.connector.empty())
+    in.refuse("connector", Errc::invalid_value, say_netting("not_with_this_message"), {});
+  if (!has_legs && !bank.account.empty())
+    in.refuse("account", Errc::invalid_value, say_netting("not_with_this_message"), {});
+  return bank;
 }
 
 NettingWindow netting_window_body(Body& in) {
@@ -263,6 +290,16 @@ NettingIn netting_body(Body& in) {
               say_window("obligations_or_window"));
   netting.dry_run = in.flag("dry_run", {"Shows what would happen and changes nothing. Left out: false."});
   netting.without = read_without(in, netting);
+  netting.partial = in.flag("partial", {"Settle what the funds allow. The rest stays owed."});
+  netting.fair_order =
+      in.boolean("fair_order", {"False: a part may pass over obligations, for a larger sum."}).value_or(true);
+  netting.decided_on_default = in.word("on_default", false, "refuse, decide",
+                                       {"decide: if a bank is short, it waits for two people."}) == "decide";
+  netting.bank = in.object<settlement_bank_body>("settlement_bank", false).value_or(SettlementBank{});
+  if (!netting.fair_order && !netting.is_run() && in.error_count() == 0)
+    in.refuse("fair_order", Errc::invalid_value, say_netting("order_needs_partial"), {});
+  if (in.given("settlement_bank") && (netting.window || netting.partial))
+    in.refuse("settlement_bank", Errc::invalid_value, say_netting("bank_takes_listed"), {});
   return netting;
 }
 

@@ -1,6 +1,7 @@
 // What operators send: reasons, verdicts, approvals, changes of accounts, banks and calendars, obligations to
 // net. Everything that is wrong with a body is told at once.
 #pragma once
+#include "domain/nettings/netting_run.hpp"
 #include "domain/rules/rules.hpp"
 #include "domain/settlements/action.hpp"
 #include "domain/settlements/netting.hpp"
@@ -54,8 +55,13 @@ struct NettingIn {
   std::optional<NettingWindow> window;  // instead of them
   bool dry_run = false;
   std::vector<std::string> without;  // of a dry run: compare with these banks left out
+  bool partial = false, fair_order = true, decided_on_default = false;
+  SettlementBank bank = {};
+
+  bool is_run() const { return partial || decided_on_default || bank.message != NettingMessage::none; }
 };
 NettingIn netting_body(Body& in);
+std::vector<std::string> distinct_bics(Body& in, const std::string& name, const std::vector<JsonValue>& list);
 
 /// A body that says nothing: absent, or an object without fields. What is wrong otherwise.
 std::vector<Refusal> check_no_body(std::string& body);

@@ -176,6 +176,7 @@ Json parameters() {
                             "The sign before the decimals, for amounts such as 1,500.")},
       {"respond_async", parameter("header", "Prefer", text,
                                   "respond-async: answer when the file is stored, and check it afterwards.")},
+      {"only_open_runs", parameter("query", "open", {{"enum", {"true"}}}, "Only those that have not ended.")},
       {"template_format", parameter("query", "format", {{"enum", {"csv", "xlsx"}}}, "Without it: csv.")},
       {"file_name", parameter("query", "file_name", text, "What people call the file.")},
       {"replaces",

@@ -16,6 +16,8 @@ Resource account_resource();
 Resource work_list_resource();
 Resource break_resource();
 Resource netting_resource();
+Resource netting_run_resource();
+Resource merchant_resource();
 Resource window_resource();
 Resource calendar_resource();
 Resource bank_resource();
@@ -85,6 +87,8 @@ inline constexpr std::array resource_files{order_resource,
                                            work_list_resource,
                                            break_resource,
                                            netting_resource,
+                                           netting_run_resource,
+                                           merchant_resource,
                                            window_resource,
                                            calendar_resource,
                                            bank_resource,

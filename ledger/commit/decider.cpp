@@ -5,6 +5,7 @@
 #include "domain/books/own_words.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "ledger/commit/run_decider.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/orders.hpp"
@@ -285,9 +286,11 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
 }
 
 std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) {
-  if (const Record* open = book_.records().records().proposed(request.kind, request.name);
-      request.approve && open && is_of_own_books(*open))
-    return approve_in_own_books(request, *open);
+  const Record* open =
+      request.approve ? book_.records().records().proposed(request.kind, request.name) : nullptr;
+  if (open && request.kind == netting_decision_type.name)
+    return RunDecider(*this, *this).approve(request, *open);
+  if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))
       return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
@@ -299,6 +302,7 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
 }
 
 std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {
+  if (!batch_.rows.netting_runs.empty()) return std::nullopt;  // one of them may have its key
   const auto key = key_of(request.caller.client, request.idempotency_key);
   const auto* known = find_key(
       key, nettings_, [&] { return store_.find_netting(request.caller.client, request.idempotency_key); });
@@ -315,6 +319,8 @@ std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {
   auto answer = book_.netting.book_netting({new_id_()}, request, batch_.rows);
   if (answer.refusal.code == Errc::ok)
     nettings_.emplace(key, KnownNetting{request.request_digest, answer.journal, answer.obligations});
+  if (!answer.ended.empty() && !request.window.for_funds.empty())
+    book_.queue.leave_to_netting(request.window.currency);
   for (const Settlement& s : answer.ended) batch_.stepped.insert(s.id);
   return answer;
 }

@@ -5,6 +5,7 @@
 // one step in a batch.
 #pragma once
 #include "ledger/commit/order_decider.hpp"
+#include "messages/nettings.hpp"
 
 namespace settled {
 
@@ -43,6 +44,12 @@ class Decider : BatchView {
   std::optional<AccountChanged> fund(const FundAccount& request);
   std::optional<RecordsFound> decide_record(const DecideRecord& request);
   std::optional<NettingBooked> book_netting(const BookNetting& request);
+  std::optional<RunFound> open_run(const OpenNettingRun& request);
+  std::optional<RunFound> follow_run(const FollowNettingRun& request);
+  std::optional<RecordsFound> propose_for_run(const ProposeNettingChoice& request);
+  /// Was one of the obligations settled by an earlier netting or by an order, under any key?
+  Refusal netted_before(const BookNetting& request);
+  Refusal ordered_before(const BookNetting& request);
   // The house's own books (decider_books.cpp).
   std::optional<EntryProposed> propose_entry(const ProposeEntry& request);
   std::optional<RecordsFound> confirm_arrival(const ConfirmArrival& request);
@@ -54,9 +61,7 @@ class Decider : BatchView {
 
   /// What the closing of this break needs from the database. Nothing: not in this batch.
   std::optional<BreakFacts> facts_of(BreakId id);
-  /// Was one of the obligations settled by an earlier netting or by an order, under any key?
-  Refusal netted_before(const BookNetting& request);
-  Refusal ordered_before(const BookNetting& request);
+
   std::optional<EntryFacts> facts_of(const JournalEntry& entry, const std::string& reason);
   /// The transfer, if its arrival can be booked.
   Result<OwnTransfer> arriving(SettlementId id);

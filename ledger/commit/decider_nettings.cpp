@@ -2,6 +2,8 @@
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/commit/decider.hpp"
+#include "ledger/commit/run_decider.hpp"
+#include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/catalogue/windows.hpp"
@@ -18,10 +20,26 @@ std::array<std::string_view, 3> in_one_spelling(const Obligation& owed) {
   return {without_outer_blanks(owed.id), short_bic(owed.from), short_bic(owed.to)};
 }
 
+Text netted_in_words(LedgerStore& store, const Obligation& owed, JournalId netting) {
+  if (store.is_open_run(netting))
+    return say_netting("taken_by_run", owed.id, owed.from, owed.to, netting.text());
+  return say_window("netted_before", owed.id, owed.from, owed.to, netting.text());
+}
+
 bool pays_the_same(const SettlementOrder& order, const Obligation& owed) {
   return obligation_of(order) == key_of_owed(owed) && one_bank(order.payee.bank, owed.to);
 }
 }  // namespace
+
+std::optional<RunFound> Decider::open_run(const OpenNettingRun& request) {
+  return RunDecider(*this, *this).open(request);
+}
+std::optional<RunFound> Decider::follow_run(const FollowNettingRun& request) {
+  return RunDecider(*this, *this).follow(request);
+}
+std::optional<RecordsFound> Decider::propose_for_run(const ProposeNettingChoice& request) {
+  return RunDecider(*this, *this).propose(request);
+}
 
 Refusal Decider::netted_before(const BookNetting& request) {
   if (request.by_window) return {};
@@ -29,8 +47,7 @@ Refusal Decider::netted_before(const BookNetting& request) {
     const auto& o = request.obligations[i];
     return Refusal{Errc::already_resolved,
                    std::string(input::obligations) + '/' + std::to_string(i) + input::obligation_id,
-                   say_window("netted_before", o.id, o.from, o.to, journal.text()),
-                   say_window("not_netted_before")};
+                   netted_in_words(store_, o, journal), say_window("not_netted_before")};
   };
   for (const NettingRow& row : batch_.rows.nettings) {
     std::set<std::array<std::string_view, 3>> owed;
@@ -78,23 +95,27 @@ void OrderDecider::find_netted_orders(const std::vector<const OpenSettlements*>&
         orders.push_back(&order);
         owed.push_back({order.obligation_id, order.payer.bank, order.payee.bank, order.amount});
       }
+  if (owed.empty()) return;
   for (const NettedBefore& found : store_.find_netted(owed))
     netted_.emplace(orders.at(found.place), found.journal);
 }
 
 std::optional<Refusal> OrderDecider::netted_before(const SettlementOrder& order) const {
-  if (!pays_obligation(order) || order.allow_repeat) return std::nullopt;
+  if (!pays_obligation(order)) return std::nullopt;
   const auto stored = netted_.find(&order);
   JournalId netting = stored == netted_.end() ? JournalId{} : stored->second;
+  // What a run has taken may still be owed, so a repeat is no second debt.
+  if (netting && order.allow_repeat && !store_.is_open_run(netting)) netting = {};
   each_pending([&](const RequestBatch& pending) {
     for (const NettingRow& row : pending.rows.nettings)
-      if (std::ranges::any_of(row.owed, [&](const Obligation& one) { return pays_the_same(order, one); }))
+      if ((row.is_run || !order.allow_repeat) &&
+          std::ranges::any_of(row.owed, [&](const Obligation& one) { return pays_the_same(order, one); }))
         netting = row.id;
   });
   if (!netting) return std::nullopt;
   return Refusal{
       Errc::obligation_exists, input::obligation_id,
-      say_window("netted_before", order.obligation_id, order.payer.bank, order.payee.bank, netting.text()),
-      say_order("or_allow_repeat")};
+      netted_in_words(store_, {order.obligation_id, order.payer.bank, order.payee.bank, {}}, netting),
+      order.allow_repeat ? Text() : say_order("or_allow_repeat")};
 }
 }  // namespace settled

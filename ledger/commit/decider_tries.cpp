@@ -1,9 +1,13 @@
 // What the decider looks up about the other tries of an obligation, and about the facts of a payment.
+#include "domain/merchants/settlement_key.hpp"
 #include "domain/payouts/payout.hpp"
+#include "domain/settlements/holds.hpp"
 #include "ledger/bank_reference.hpp"
+#include "ledger/checks/merchant_check.hpp"
 #include "ledger/commit/decider.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -65,7 +69,7 @@ bool OrderDecider::may_open_tries(const OpenSettlements& request) {
   });
   return !has_news || std::ranges::none_of(request.items, [&](const OpenSettlements::Item& item) {
     const NewSettlement& one = item.order;
-    return one.earlier_try || (is_slice(one.order) && one.order.parent) ||
+    return one.earlier_try || one.covers || (is_slice(one.order) && one.order.parent) ||
            earlier_payment(one).settlement->id;
   });
 }
@@ -97,8 +101,37 @@ Submission OrderDecider::open_cleared(const Caller& caller, OpenSettlements::Ite
   return record(caller, item, original);
 }
 
+Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlements::Item& item) {
+  MerchantSettlement made = *item.order.covers;
+  const Record* plan = book_.records().records().in_force(merchant_plan_type.name, made.wallet.text(),
+                                                          book_.settings().clock());
+  if (!plan || plan->version != made.plan_version)
+    return {.refusal = {Errc::changed_meanwhile, "", say_merchant("plan_has_changed")}};
+  const RestoreCheck& restore = book_.restore;
+  if (restore.awaits_statements({.order = item.order.order}) ||
+      number_after_lost(made.wallet, made.number, restore.known.lost_references) != made.number)
+    return {.refusal = {Errc::illegal_transition, "", say_merchant("plan_awaits_statements")}};
+  Text doubt;
+  const auto key_before = settlement_key(made.wallet, made.number - 1);
+  if (const std::string_view keys[] = {key_before};
+      restore.known.was_restored && made.number > 1 && store_.find_keys(caller.client, keys).empty())
+    doubt = say_merchant("settlements_were_lost");
+  for (const SettlementId id : made.carries)
+    if (const auto slice = recorded(id))
+      doubt = and_also(std::move(doubt), doubt_about_carried(past_of(*slice, false), item.order.order));
+  const Clearance clearance{doubt.empty() ? Clearance::Next::go : Clearance::Next::review,
+                            {Errc::ok, "", doubt}};
+  auto opened = open_cleared(caller, item, {}, clearance, {});
+  if (opened.kind != Submission::Kind::accepted) return opened;
+  made.payout = opened.settlement->order.payout.id;
+  made.at = opened.settlement->created_at;
+  batch_.rows.merchant_settlements.push_back(std::move(made));
+  return opened;
+}
+
 Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::Item& asked,
                                   const SettlementPtr& original) {
+  if (asked.order.covers) return settle_merchant(caller, asked);
   const SettlementOrder& order = asked.order.order;
   const KnownPayment known = earlier_payment(asked.order);
   // An order that was netted in its window says itself whether it still pays.

@@ -159,6 +159,11 @@ class LedgerStore {
   virtual std::optional<KnownNetting> find_netting(const std::string& caller, const std::string& key) = 0;
   /// Those of these obligations that a netting has settled: the same id between the same banks.
   virtual std::vector<NettedBefore> find_netted(const std::vector<Obligation>& obligations) = 0;
+  /// By its id, or else by its reference.
+  virtual std::optional<NettingRun> find_run(JournalId, const std::string& /*reference*/) {
+    return std::nullopt;
+  }
+  virtual bool is_open_run(JournalId) { return false; }
   /// False: there is no netting, so orders need not ask.
   virtual bool may_have_nettings() const = 0;
   /// For an id that `find` does not know.

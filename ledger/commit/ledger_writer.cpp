@@ -390,6 +390,9 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::fund_by_statement),
       operation(self, &LedgerBook::statements, &StatementOperations::report),
       operation(self, &Decider::book_netting),
+      operation(self, &Decider::open_run),
+      operation(self, &Decider::follow_run),
+      operation(self, &Decider::propose_for_run),
       operation(self, &Decider::propose_entry),
       operation(self, &Decider::confirm_arrival),
       operation(self, &Decider::book_arrivals),
@@ -411,8 +414,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &LedgerBook::break_operations, &BreakOperations::note_event),
       question<ReadMeans>(self, [](const auto& book, const auto&) { return book.netting.means(); }),
       question<ReadNettingWindow>(
-          self,
-          [](const auto& book, const auto& asked) { return book.netting.netting_window(asked.window); }),
+          self, [](const auto& book, const auto& asked) { return book.netting.netting_window(asked); }),
       question<ReadRules>(self,
                           [](const auto& book, const auto&) {
                             return RulesFound{book.rules(), {}};

@@ -113,8 +113,8 @@ void OrderDecider::find_known_keys(const std::vector<const OpenSettlements*>& re
     for (std::size_t i = 0; KnownPayment & found : store_.find_equal(comparable))
       if (const auto* order = comparable[i++].order; found.settlement->id)
         equal_.emplace(order, std::move(found));
-  if (obligations.empty()) return;
   if (store_.may_have_nettings()) find_netted_orders(requests);
+  if (obligations.empty()) return;
   for (const KnownPayment& found : store_.find_payments(obligations))
     payments_.emplace(obligation_of(found.settlement->order), found);
 }

@@ -18,6 +18,8 @@ class OrderDecider : BatchView {
   std::optional<OrdersTried> try_orders(const TryOrders& request);
 
  private:
+  /// The payout of a merchant's settlement is the next try for the money that it carries.
+  Submission settle_merchant(const Caller& caller, const OpenSettlements::Item& item);
   Submission open(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// Records an order that has passed the look-ups, and notes it for the orders after it.
   Submission record(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);

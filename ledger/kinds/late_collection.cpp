@@ -8,9 +8,9 @@ Objection plan_late_collection(const PlanFacts& facts, Draft& draft) {
   Settlement& s = draft.s;
   s.order.payee.account = {};
   s.credit_account = transit_account(facts, s);
-  s.fee = 0;
+  s.fee = s.tax = 0;
   s.payee_pays_fee = false;
-  s.fee_account = {};
+  s.fee_account = s.tax_account = {};
   return std::nullopt;
 }
 }  // namespace settled

@@ -10,8 +10,7 @@ Objection plan_operator_payout(const PlanFacts& facts, Draft& draft) {
   Settlement priced = draft.before ? *draft.before : s;
   if (!draft.before || collects(priced.order))
     if (auto refusal = charge(facts, priced, Charged::between_operators)) return refusal;
-  s.fee = priced.fee;
-  s.fee_account = priced.fee_account;
+  take_whole_fee(s, priced);
   // The amount of a settlement is what its operator pays.
   s.order.amount.minor -= s.fee;
   s.payee_pays_fee = false;

@@ -24,8 +24,7 @@ std::vector<PlannedPart> parts_of(const PlanFacts& facts, Draft& draft, const st
     }
     if (before > 0 || dead.id) slice.reference = bank_reference_of(slice.caller, own_key);
     facts.slicer.apply(cut, slice);
-    slice.fee = refunded_fee(whole.fee, whole.order.amount.minor, before, before + cut.amount);
-    if (slice.fee == 0) slice.fee_account = {};
+    take_part_of_fee(slice, whole, before, before + cut.amount);
     before += cut.amount;
   }
   return parts;

@@ -38,8 +38,7 @@ Objection plan_payout_slice(const PlanFacts& facts, Draft& draft) {
   if (dead.id) {
     ensure(order.amount == dead.order.amount && s.debit_account == dead.debit_account,
            "a replay changes only where the money goes");
-    s.fee = dead.fee;
-    s.fee_account = dead.fee_account;
+    take_whole_fee(s, dead);
   }
   if (auto refusal = payer_is_short(facts, s)) return refusal;
 

@@ -66,12 +66,25 @@ Result<AccountId> usable_named_account(const PlanFacts& facts, const SettlementO
 }
 
 Objection charge(const PlanFacts& facts, Settlement& s, Charged what) {
-  auto fee = fee_for(facts.records.records(), s.order.amount, s.created_at, what);
+  const Records& records = facts.records.records();
+  // A merchant that is paid from a wallet of ours has its own price too, if it bears that.
+  const auto& accounts = facts.core.accounts();
+  const std::string payee(what == Charged::transfer ? accounts.owner(accounts.find(s.credit_account)) : "");
+  const Currency currency = s.order.amount.currency;
+  const bool is_payees =
+      !payee.empty() &&
+      records.in_force(fee_schedule_type.name, fee_schedule_name(currency, what, payee), s.created_at) &&
+      fee_schedule(records, currency, s.created_at, what, payee)->payee_pays;
+  auto fee = fee_for(records, s.order.amount, s.created_at, what, is_payees ? payee : s.order.owner);
   if (!fee) return std::move(fee.refusal());
   s.fee = fee->minor;
   s.payee_pays_fee = fee->payee_pays;
-  if (s.fee != 0)
-    s.fee_account = facts.core.house_account(AccountKind::fee, s.order.amount.currency).value_or(AccountId{});
+  s.tax = fee->tax;
+  const auto own = [&](AccountKind kind) {
+    return facts.core.house_account(kind, s.order.amount.currency).value_or(AccountId{});
+  };
+  if (s.fee != s.tax) s.fee_account = own(AccountKind::fee);
+  if (s.tax != 0) s.tax_account = own(AccountKind::tax);
   return std::nullopt;
 }
 

@@ -25,10 +25,9 @@ Objection plan_refund(const PlanFacts&, Draft& draft) {
   s.debit_account = paid.credit_account;
   s.credit_account = paid.debit_account;
   // The fee goes the other way, too, so the other side of the order bears it.
-  s.fee =
-      -refunded_fee(paid.fee, paid.order.amount.minor, paid.refunded, paid.refunded + s.order.amount.minor);
+  take_part_of_fee(s, paid, paid.refunded + s.order.amount.minor, paid.refunded);
   s.payee_pays_fee = !paid.payee_pays_fee;
-  s.fee_account = s.fee == 0 ? AccountId{} : paid.fee_account;
+
   return std::nullopt;
 }
 }  // namespace settled

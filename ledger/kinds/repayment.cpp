@@ -49,9 +49,7 @@ Objection plan_repayment(const PlanFacts& facts, Draft& draft) {
                    say_decision("leave_it_out")};
   }
   if (auto refusal = take(s.debit_account, usable_named_account(facts, s.order))) return refusal;
-  s.fee =
-      -refunded_fee(paid.fee, paid.order.amount.minor, paid.refunded, paid.refunded + s.order.amount.minor);
-  if (s.fee != 0) s.fee_account = paid.fee_account;
+  take_part_of_fee(s, paid, paid.refunded + s.order.amount.minor, paid.refunded);
   return std::nullopt;
 }
 

@@ -72,7 +72,8 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
     const auto open = std::find_if(open_.all().begin(), open_.all().end(), [&](const auto& one) {
       const Settlement& s = one.second;
       if (holds_nothing(s.status) && !reverses(s.order)) return false;
-      return s.debit_account == a.id || s.credit_account == a.id || s.fee_account == a.id;
+      return s.debit_account == a.id || s.credit_account == a.id || s.fee_account == a.id ||
+             s.tax_account == a.id;
     });
     if (open != open_.all().end())
       return refuse(Errc::invalid_value, input::status, say_order("account_awaits", open->first.text()),

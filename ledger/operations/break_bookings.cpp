@@ -190,8 +190,11 @@ std::string BreakOperations::closing_value(const OpenBreak& open, const std::str
                                            const Difference& difference, const Settlement& payment) const {
   auto words =
       difference.words.empty() ? facts_.in_words(difference.posting, difference.other) : difference.words;
-  if (difference.fee > 0)
-    words += "; " + facts_.in_words({payment.debit_account, difference.fee}, payment.fee_account);
+  if (difference.fee > 0 && difference.fee > payment.tax)
+    words +=
+        "; " + facts_.in_words({payment.debit_account, difference.fee - payment.tax}, payment.fee_account);
+  if (difference.fee > 0 && payment.tax > 0)
+    words += "; " + facts_.in_words({payment.debit_account, payment.tax}, payment.tax_account);
   ClosingEntries entries;
   if (const Posting& posting = difference.posting; posting.account) {
     entries = {{size_of(posting), core_.accounts().at(posting.account).currency},
@@ -231,8 +234,11 @@ void BreakOperations::post_funding(const Posting& ours, AccountId beneficiary, c
 void BreakOperations::close_with(const OpenBreak& open, const Difference& difference, const std::string& by,
                                  const std::string& reason, BreakFacts& known, LedgerBatch& batch) {
   const SettlementPtr s = known.payment.settlement;
-  if (difference.fee > 0)
-    facts_.adjust({s->debit_account, difference.fee}, s->fee_account, adjustment_key("fee", s->id), batch);
+  if (difference.fee > 0 && difference.fee > s->tax)
+    facts_.adjust({s->debit_account, difference.fee - s->tax}, s->fee_account, adjustment_key("fee", s->id),
+                  batch);
+  if (difference.fee > 0 && s->tax > 0)
+    facts_.adjust({s->debit_account, s->tax}, s->tax_account, adjustment_key("tax", s->id), batch);
   if (known.closed) return give_to_owner(open, difference, known.payment, batch);
   if (open.kind == Breaks::not_arrived) batch.own_transfer_ends.push_back({s->id, {}, settings_.clock()});
   if (open.kind == Breaks::not_credited)

@@ -114,7 +114,7 @@ void BreakOperations::open_late_success(BreakId id, PastPayment& past, std::stri
   breaks_.open(id, Breaks::late_success, std::move(subject), std::move(detail), settings_.clock(), core_,
                batch);
   past.history.may_be_paid = true;
-  if (!mutant("second_try_after_late_success")) steps_.stop_rivals(past.rivals, batch);
+  if (!mutant("second_try_after_late_success")) steps_.stop_rivals(past.settlement, past.rivals, batch);
 }
 
 std::string BreakOperations::late_success_in_words(const Settlement& s, const std::string& payment) {
@@ -128,7 +128,7 @@ void BreakOperations::bar(PastPayment& past, LedgerBatch& batch) {
       std::ranges::count(past.history.facts, FactKind::barred, &PaymentFact::kind) > 0)
     return;
   facts_.add(past, {.kind = FactKind::barred, .amount = s->order.amount.minor}, batch);
-  steps_.stop_rivals(past.rivals, batch, Stop::compliance);
+  steps_.stop_rivals(past.settlement, past.rivals, batch, Stop::compliance);
   if (pays_beneficiary(s->order)) steps_.hold_beneficiary(s, batch);
 }
 

@@ -72,7 +72,7 @@ void FactOperations::take_other(const PaymentFact& fact, PastPayment& past, cons
   }
   if (std::ranges::count(past.history.facts, fact.kind, &PaymentFact::kind) > 0) return;
   facts_.add(past, fact, batch);
-  if (fact.kind == FactKind::accepted) steps_.stop_rivals(past.rivals, batch);
+  if (fact.kind == FactKind::accepted) steps_.stop_rivals(past.settlement, past.rivals, batch);
 }
 
 ActionAnswered::Part FactOperations::take(const ToldFacts& told, PastPayment past, const WasTold& was_told,

@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/settlement_events.hpp"
+#include "security/digest.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -34,11 +35,22 @@ std::string positions_json(const std::vector<MultilateralNet>& positions) {
   return json + ']';
 }
 
-std::vector<Obligation> obligations_of(const std::vector<Settlement>& orders) {
+Means means_of_vostro(const AccountRow& a) {
+  Means means{.participant = a.bank(), .currency = a.currency};
+  if (a.status != AccountStatus::open) return means;
+  means.available = available(a);
+  means.position = a.balance - a.held;
+  // How far the bank may go below zero. A floor above zero is a reserve, not a limit of debt.
+  if (a.floor <= 0 && a.floor != no_floor) means.net_debit_cap = -a.floor;
+  return means;
+}
+
+std::vector<Obligation> obligations_of(const auto& orders) {
   std::vector<Obligation> obligations;
   obligations.reserve(orders.size());
-  for (const auto& s : orders)
-    obligations.push_back({s.id.text(), s.order.payer.bank, s.order.payee.bank, s.order.amount});
+  for (const Settlement& s : orders)
+    obligations.push_back(
+        {s.id.text(), s.order.payer.bank, s.order.payee.bank, s.order.amount, s.order.priority});
   return obligations;
 }
 
@@ -56,22 +68,25 @@ const AccountRow& NettingOperations::vostro_of(std::string_view bank, Currency c
 
 MeansFound NettingOperations::means() const {
   MeansFound found;
-  for (const AccountRow& a : core_.accounts().rows()) {
-    if (a.kind != AccountKind::vostro) continue;
-    Means means{.participant = a.bank(), .currency = a.currency};
-    if (a.status == AccountStatus::open) {
-      means.available = available(a);
-      means.position = a.balance - a.held;
-      // How far the bank may go below zero. A floor above zero is a reserve, not a limit of debt.
-      if (a.floor <= 0 && a.floor != no_floor) means.net_debit_cap = -a.floor;
-    }
-    found.means.push_back(std::move(means));
-  }
+  for (const AccountRow& a : core_.accounts().rows())
+    if (a.kind == AccountKind::vostro) found.means.push_back(means_of_vostro(a));
   return found;
 }
 
-std::vector<Settlement> NettingOperations::waiting_in(const NettingWindow& window,
-                                                      const LedgerBatch& batch) const {
+std::vector<Means> NettingOperations::means_for(std::span<const Obligation> obligations) const {
+  std::vector<Means> found;
+  std::unordered_set<const AccountRow*> seen{nullptr};
+  for (const Obligation& one : obligations)
+    for (const std::string* bank : {&one.from, &one.to})
+      if (const AccountRow* vostro = core_.accounts().vostro(*bank, one.amount.currency);
+          seen.insert(vostro).second)
+        found.push_back(means_of_vostro(*vostro));
+  return found;
+}
+
+std::vector<SettlementPtr> NettingOperations::waiting_in(const NettingWindow& window,
+                                                         const std::vector<SettlementId>& ids,
+                                                         const LedgerBatch& batch) const {
   std::unordered_set<SettlementId> without_answer;
   for (const OpenedRow& row : batch.opened) without_answer.insert(row.settlement->id);
   std::unordered_set<std::string_view> named;
@@ -83,28 +98,40 @@ std::vector<Settlement> NettingOperations::waiting_in(const NettingWindow& windo
   };
   const auto today = rfc3339(settings_.clock()).substr(0, 10);
   const auto of_the_day = [&](const Settlement& s) {
+    if (!window.only.empty()) return true;
     // An order for a later day takes part only if the request names that day.
     return window.value_date.empty() ? s.order.settlement_date <= today : s.value_date == window.value_date;
   };
-  std::vector<Settlement> orders;
-  for (const SettlementId id : open_.waiting().in_turn()) {
-    const Settlement& s = open_.at(id);
+  std::vector<SettlementPtr> orders;
+  for (const SettlementId id : ids) {
+    const SettlementPtr* found = open_.find(id);
+    if (!found || (*found)->status != Status::PENDING || (*found)->created_at < window.since) continue;
+    const Settlement& s = *found;
+    if (!window.for_funds.empty() &&
+        (s.waiting != Waiting::liquidity || std::ranges::count(window.for_funds, s.order.method) == 0))
+      continue;
     if (s.order.flow == Flow::between_banks && s.order.amount.currency == window.currency && of_the_day(s) &&
         (!window.one_method || s.order.method == window.method) && takes_part(s.order.payer.bank) &&
         takes_part(s.order.payee.bank) && !one_bank(s.order.payer.bank, s.order.payee.bank) &&
-        !without_answer.contains(s.id) && !screener_.barred_party(s) &&
+        !without_answer.contains(s.id) && s.stopped == Stop::no && !screener_.barred_party(s) &&
         !screener_.frozen({vostro_of(s.order.payee.bank, window.currency).id, -s.order.amount.minor}) &&
         screener_.held_because(s, open_.approved_of(s.id)).empty())
-      orders.push_back(s);
+      orders.push_back(*found);
   }
-  std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a.id < b.id; });
+  std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
   return orders;
 }
 
-NettingWindowFound NettingOperations::netting_window(const NettingWindow& window) const {
-  const auto orders = waiting_in(window, {});
-  if (orders.empty()) return {.obligations = {}, .means = {}, .refusal = nothing_to_net(window)};
-  return {.obligations = obligations_of(orders), .means = means().means, .refusal = {}};
+NettingWindowFound NettingOperations::netting_window(const ReadNettingWindow& question,
+                                                     const LedgerBatch& batch) const {
+  const auto& [window, page, after] = question;
+  const auto ids =
+      window.only.empty() ? open_.waiting().in_turn(after, page == 0 ? SIZE_MAX : page) : window.only;
+  NettingWindowFound found{obligations_of(waiting_in(window, ids, batch)), {}, {}};
+  found.means = means_for(found.obligations);
+  if (page == 0 && found.obligations.empty()) found.refusal = nothing_to_net(window);
+  if (page != 0 && ids.size() == page) found.next = open_.at(ids.back());
+  return found;
 }
 
 std::optional<Refusal> NettingOperations::unless_lost(const BookNetting& request, Refusal refusal) const {
@@ -144,6 +171,7 @@ std::map<Currency, std::int64_t> NettingOperations::netted_on_behalf(const Calle
                                                                      const std::vector<Settlement>& orders,
                                                                      std::string& whose) const {
   std::map<Currency, std::int64_t> sums;
+  if (caller.seconded) return sums;
   const auto count = [&](const std::string& bank, const Money& amount) {
     if (amount.minor <= 0 || !on_behalf_.speaks_for_bank(caller, bank)) return;
     sums[amount.currency] = must_add(sums[amount.currency], amount.minor);
@@ -203,12 +231,17 @@ NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetti
   if (auto refusal = screener_.before_the_freezes()) return {.refusal = std::move(*refusal)};
   std::vector<Settlement> orders;
   if (request.by_window) {
-    orders = waiting_in(request.window, batch);
-    if (orders.empty()) return {.refusal = nothing_to_net(request.window)};
+    const auto& named = request.window.only;
+    if (!named.empty() && settings_.quarantined())
+      return {.refusal = {Errc::illegal_transition, "", say_decision("no_netting_in_quarantine"),
+                          say_decision("after_quarantine")}};
+    const auto found = waiting_in(request.window, named.empty() ? open_.waiting().in_turn() : named, batch);
+    orders.assign(found.begin(), found.end());
+    if (orders.empty() || orders.size() < named.size()) return {.refusal = nothing_to_net(request.window)};
   }
   if (auto refusal = barred(request)) return {.refusal = std::move(*refusal)};
   auto obligations = request.by_window ? obligations_of(orders) : request.obligations;
-  const auto plan = dry_run(obligations, means().means);
+  const auto plan = dry_run(obligations, means_for(obligations));
   if (!plan) {
     auto refusal = plan.refusal();
     if (request.by_window) refusal.field = input::window;
@@ -227,7 +260,7 @@ NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetti
     on_behalf_.count_on_behalf(request.caller, {sum, currency}, batch);
   const Micros now = settings_.clock();
   std::vector<SettlementPtr> ended;
-  auto owed = obligations;
+  auto owed = request.of_a_run && !request.by_window ? std::vector<Obligation>() : obligations;
   if (request.by_window) {
     for (std::size_t i = 0; i < orders.size(); ++i) owed[i].id = orders[i].order.obligation_id;
     ended = settle_netted(journal, std::move(orders), now, batch);
@@ -286,4 +319,25 @@ std::vector<SettlementPtr> NettingOperations::settle_netted(JournalId journal, s
   }
   return ended;
 }
+std::optional<Refusal> NettingOperations::cannot_take_part(const std::string& bank, Currency currency) const {
+  if (auto refusal = barred({.obligations = {{"", bank, bank, {1, currency}}}}))
+    return about_field("", std::move(*refusal));
+  const AccountRow* own = core_.accounts().vostro(bank, currency);
+  if (!own || !screener_.frozen({own->id, 1})) return std::nullopt;
+  return Refusal{Errc::account_unavailable, "", say_compliance("vostro_frozen", bank),
+                 say_compliance("netting_without_it")};
+}
+
+void NettingOperations::record_run(const NettingRun& run, LedgerBatch& batch) {
+  JsonObject payload;
+  payload.text("state", to_string(run.state())).text("currency", run.currency().code());
+  for (const auto& [name, fate] : {std::pair("owed", NettingFate::owed),
+                                   {"at_bank", NettingFate::at_bank},
+                                   {"settled", NettingFate::settled}})
+    payload.text(name, format_amount(sum_of_obligations(run.with_fate(fate)), run.currency()));
+  core_.event(batch, settings_.clock(), "netting.changed", run.id.uuid,
+              payload.text("progress", hex_of(sha256(progress_of(run)))).done());
+  batch.netting_runs.push_back(run);
+}
+
 }  // namespace settled

@@ -25,22 +25,30 @@ class NettingOperations {
 
   /// What each bank could pay now.
   MeansFound means() const;
-  NettingWindowFound netting_window(const NettingWindow& window) const;
+  /// Only of their banks.
+  std::vector<Means> means_for(std::span<const Obligation> obligations) const;
+  NettingWindowFound netting_window(const ReadNettingWindow& question, const LedgerBatch& batch = {}) const;
+  /// A bank of these obligations is suspended or listed.
+  std::optional<Refusal> barred(const BookNetting& request) const;
   NettingBooked book_netting(JournalId journal, const BookNetting& request, LedgerBatch& batch);
+  /// At a settlement bank: it is suspended, listed, or frozen here.
+  std::optional<Refusal> cannot_take_part(const std::string& bank, Currency currency) const;
+  void record_run(const NettingRun& run, LedgerBatch& batch);
 
  private:
   /// REQUIRES: the bank has a vostro in this currency.
   const AccountRow& vostro_of(std::string_view bank, Currency currency) const;
   /// A list or a freeze refuses it. After a restore, it may have been booked before them.
   std::optional<Refusal> unless_lost(const BookNetting& request, Refusal refusal) const;
-  std::optional<Refusal> barred(const BookNetting& request) const;
   /// What the netting takes from participants' vostros, by currency.
   std::map<Currency, std::int64_t> netted_on_behalf(const Caller& caller, const DryRun& plan,
                                                     const std::vector<Settlement>& orders,
                                                     std::string& whose) const;
   std::optional<Refusal> why_infeasible(const DryRun& plan, const BookNetting& request) const;
-  /// The oldest first. Without orders that `batch` opens, because their clients have no answer yet.
-  std::vector<Settlement> waiting_in(const NettingWindow& window, const LedgerBatch& batch) const;
+  /// Those among `ids`, the oldest first. Without orders that `batch` opens, because their clients have no
+  /// answer yet.
+  std::vector<SettlementPtr> waiting_in(const NettingWindow& window, const std::vector<SettlementId>& ids,
+                                        const LedgerBatch& batch) const;
   std::vector<SettlementPtr> settle_netted(JournalId journal, std::vector<Settlement> orders, Micros at,
                                            LedgerBatch& batch);
 

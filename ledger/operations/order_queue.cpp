@@ -59,6 +59,8 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   const bool quarantined = settings_.quarantined();
   if (restore_.known.was_restored) end_reviews_after_restore(batch);
   AwaitedAccounts awaited;  // by orders that have had their turn in this call
+  std::erase_if(netted_until_,
+                [now](const auto& one) { return one.second < now || one.second > now + one_second; });
   Rooms rooms(request);
   const auto is_full = [&](const Settlement& s) {
     return rooms.full(s.connector) ||
@@ -86,6 +88,14 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
           waits,
           {Errc::insufficient_funds, "", say_order("not_funded_in_time", clock_time(waits->next_cut_off))},
           batch));
+      continue;
+    }
+    // It stays behind an earlier order of its payer. The other checks come when it has its turn.
+    if (waits->waiting == Waiting::liquidity && waits->queue_if_short && waits->stopped == Stop::no &&
+        among_banks(waits->order) && gate && gate->open &&
+        (netted_until_.contains(gate->currency) ||
+         awaited.contains(waits->debit_account, waits->order.priority))) {
+      awaited.add(id, waits->order.priority, waits->debit_account);
       continue;
     }
     Settlement s = waits;

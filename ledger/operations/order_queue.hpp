@@ -12,6 +12,8 @@
 #include "ledger/state/record_book.hpp"
 #include "ledger/state/risk_book.hpp"
 
+#include <map>
+
 namespace settled {
 
 class OrderQueue {
@@ -33,6 +35,9 @@ class OrderQueue {
   /// Gives each order that waits its turn: the most urgent first, then the oldest. If an account cannot pay
   /// an order, later orders on the same account wait, too, even if it could pay them.
   Released release_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
+  /// A gridlock is being resolved in portions. For a second, no order takes the funds that the next one
+  /// needs.
+  void leave_to_netting(Currency currency) { netted_until_[currency] = settings_.clock() + one_second; }
   /// The windows have changed: gives the orders that wait for one a new time. Releases none.
   Released plan_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
 
@@ -72,6 +77,7 @@ class OrderQueue {
   const RestoreCheck& restore_;
   SettlementSteps& steps_;
   const OwnTransfers& own_;
+  std::map<Currency, Micros> netted_until_;
 };
 
 }  // namespace settled

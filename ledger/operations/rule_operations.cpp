@@ -10,7 +10,9 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/windows.hpp"
+#include "text/json/json_text.hpp"
 
 #include <algorithm>
 #include <map>
@@ -94,6 +96,57 @@ std::optional<Refusal> check_own_account(const ChangeRecord& change, const Ledge
   return source ? not_at_a_bank(core, *source, core.accounts().at(*id).currency, field) : std::nullopt;
 }
 
+std::optional<Refusal> check_merchants_wallet(const ChangeRecord& change, const LedgerCore& core) {
+  if (change.kind != merchant_plan_type.name || change.value.empty()) return std::nullopt;
+  const auto value = json_value_from(change.value).value_or(JsonValue{});
+  const AccountRow* wallet = core.accounts().find(AccountId::from(change.name).value_or(AccountId{}));
+  const auto owner = core.accounts().owner(wallet);
+  if (!wallet || owner.empty() || wallet->id.text() != change.name)
+    return Refusal{Errc::unknown_account, input::record_name,
+                   say_merchant("no_merchants_wallet", change.name)};
+  if (text_of(value, "merchant") == owner && text_of(value, "currency") == wallet->currency.code())
+    return std::nullopt;
+  return Refusal{Errc::invalid_value, input::value,
+                 say_merchant("wallet_is_of", owner, wallet->currency.code())};
+}
+
+/// A further wallet is no way around the wait of a new bank account.
+bool is_further_account(const ChangeRecord& change, const Records& records, Micros now) {
+  if (change.kind != merchant_plan_type.name || change.value.empty() ||
+      records.in_force(change.kind, change.name, now))
+    return false;
+  const auto value = json_value_from(change.value).value();
+  const JsonValue* account = value.member("bank_account");
+  if (!account || value.member("new_account")) return false;
+  const auto is_its_plan = [merchant = text_of(value, "merchant")](const Record& one) {
+    return one.state == RecordState::in_force && !one.removed() &&
+           text_of(json_value_from(one.value).value(), "merchant") == merchant;
+  };
+  bool has_had_a_plan = false;
+  for (const auto wallet : records.names(change.kind)) {
+    if (wallet == change.name || std::ranges::none_of(records.history(change.kind, wallet), is_its_plan))
+      continue;
+    const auto other = merchant_plan(records, AccountId::from(wallet).value(), now);
+    if (other && other->pays_from <= now && other->payee.id.id == text_of(*account, "account_number") &&
+        other->payee.bank == text_of(*account, "bank"))
+      return false;
+    has_had_a_plan = true;
+  }
+  return has_had_a_plan;
+}
+
+/// The merchant hears of it by webhook.
+void tell_of_new_account(const MerchantPlan& plan, Micros now, LedgerCore& core, LedgerBatch& batch) {
+  if (plan.account_since != now) return;
+  core.event(batch, now, "merchant.bank_account_changed", Uuid{},
+             JsonObject{}
+                 .text("merchant", plan.merchant)
+                 .text("account", plan.wallet.text())
+                 .text("bank_account", plan.payee.id.masked())
+                 .time("pays_from", plan.pays_from)
+                 .done());
+}
+
 /// A bank's name moves no money, and a suspension cannot wait for a second person.
 bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
   const auto& bank = request.put_bank;
@@ -102,6 +155,12 @@ bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
 }  // namespace
 
 RecordsFound RuleOperations::change_record(const ChangeRecord& request, LedgerBatch& batch) {
+  if (auto refusal = check_merchants_wallet(request, core_)) return {{}, {std::move(*refusal)}};
+  if (is_further_account(request, records_.records(), settings_.clock())) {
+    ChangeRecord marked = request;
+    marked.value.insert(marked.value.rfind('}'), R"(,"new_account":true)");
+    return change_record(marked, batch);
+  }
   if (auto refusal = check_own_account(request, core_)) return {{}, {std::move(*refusal)}};
   if (auto refusals = check_open_payments(request, open_); !refusals.empty())
     return {{}, std::move(refusals)};
@@ -122,6 +181,9 @@ RecordsFound RuleOperations::decide_record(const DecideRecord& request, LedgerBa
   auto decided = records_.decide(request, now, core_, batch);
   if (is_rule(request.kind)) rules_ = rules_from(records_.records());
   if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
+  if (request.kind == merchant_plan_type.name && request.approve && decided.refusals.empty())
+    tell_of_new_account(merchant_plan(records_.records(), AccountId::from(request.name).value(), now).value(),
+                        now, core_, batch);
   return decided;
 }
 

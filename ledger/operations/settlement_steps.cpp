@@ -254,7 +254,8 @@ void SettlementSteps::open_house_accounts(Settlement& s, LedgerBatch& batch) {
   };
   if (is_own_transfer(s.order)) s.debit_account = open(AccountKind::own_transit);
   if (!s.credit_account) s.credit_account = open(AccountKind::transit);
-  if (s.fee != 0 && !s.fee_account) s.fee_account = open(AccountKind::fee);
+  if (s.fee != s.tax && !s.fee_account) s.fee_account = open(AccountKind::fee);
+  if (s.tax != 0 && !s.tax_account) s.tax_account = open(AccountKind::tax);
 }
 
 std::optional<Refusal> SettlementSteps::ends_blindly() const {

@@ -65,7 +65,8 @@ class SettlementSteps {
   std::vector<SettlementId> stop_quietly(const std::function<bool(const Settlement&)>& wanted, Stop why,
                                          LedgerBatch& batch);
   /// A bank has taken another try of their obligation.
-  void stop_rivals(const std::vector<Try>& rivals, LedgerBatch& batch, Stop why = Stop::superfluous);
+  void stop_rivals(const Settlement& taken, const std::vector<Try>& rivals, LedgerBatch& batch,
+                   Stop why = Stop::superfluous);
   /// `stop` writes this event only for one that is open.
   void note_stop(const Settlement& s, LedgerBatch& batch);
   /// A bank has refused this slice for compliance. No other one leaves for its beneficiary without two

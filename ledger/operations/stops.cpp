@@ -26,9 +26,17 @@ void SettlementSteps::note_stop(const Settlement& s, LedgerBatch& batch) {
               JsonObject{}.text("because", to_string(s.stopped)).done());
 }
 
-void SettlementSteps::stop_rivals(const std::vector<Try>& rivals, LedgerBatch& batch, Stop why) {
+void SettlementSteps::stop_rivals(const Settlement& taken, const std::vector<Try>& rivals, LedgerBatch& batch,
+                                  Stop why) {
   for (const Try& rival : rivals)
     if (open_.find(rival.settlement->id)) stop(rival.settlement, why, batch);
+  if (settles_a_merchant(taken))
+    stop_where(
+        [&](const Settlement& s) {
+          return settles_a_merchant(s) && s.debit_account == taken.debit_account &&
+                 s.order.payout.id > taken.order.payout.id;
+        },
+        why, batch);
 }
 
 void SettlementSteps::stop_where(const std::function<bool(const Settlement&)>& wanted, Stop why,

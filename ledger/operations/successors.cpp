@@ -40,8 +40,7 @@ SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, Ledger
   Settlement s = follower_of(ended, next_try_of(ended));
   s.order.payout.amount = s.order.amount.minor;
   s.debit_account = ended->debit_account;
-  s.fee = ended->fee;
-  s.fee_account = ended->fee_account;
+  take_whole_fee(s, ended);
   const auto cut = facts_.slicer.cut(s.order, 1);
   if (!cut) return {};
   facts_.slicer.apply(cut->front(), s);

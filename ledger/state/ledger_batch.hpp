@@ -2,6 +2,8 @@
 // table.
 #pragma once
 #include "domain/compliance/customer.hpp"
+#include "domain/merchants/merchant_settlement.hpp"
+#include "domain/nettings/netting_run.hpp"
 #include "domain/rails/incident.hpp"
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/facts.hpp"
@@ -145,6 +147,7 @@ struct NettingRow {
   /// may name the same obligation.
   bool by_window = false;
   std::vector<Obligation> owed;
+  bool is_run = false;  // it only takes them
 };
 /// The connector of orders that were settled by netting.
 inline constexpr std::string_view netting_connector = "netting";
@@ -212,6 +215,8 @@ struct LedgerBatch {
   std::vector<CompensationRow> compensations;
   std::vector<std::variant<OpenBreakRow, ClosedBreakRow>> breaks;  // in the order of the decisions
   std::vector<NettingRow> nettings;
+  std::vector<NettingRun> netting_runs;  // new or changed
+  std::vector<MerchantSettlement> merchant_settlements;
   std::vector<NettedRow> netted;           // among `changed` as well
   std::vector<BookedLateRow> booked_late;  // among `changed` as well
   /// Collections whose money has gone to transit or suspense, in place of the account that they named.

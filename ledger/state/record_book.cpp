@@ -6,8 +6,10 @@
 #include "domain/access/masking.hpp"
 #include "domain/access/team.hpp"
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/nettings/netting_decision.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
+#include "domain/wallets/fees.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -34,6 +36,11 @@ RecordsFound found(const Records& all, const std::string& kind, const std::strin
   if (!name.empty()) take(kind, name);
   if (name.empty())
     for (const auto each : all.names(kind)) take(kind, each);
+  // A quote needs the general price and the tax, too.
+  if (kind == fee_schedule_type.name && !name.empty()) {
+    if (const auto general = name.substr(0, name.find('@')); general != name) take(kind, general);
+    take(fee_tax_type.name, name.substr(0, 3));
+  }
   // A removed client has taken its keys with it. And a key is as much as its client.
   if (kind == key_type.name || kind == identity_type.name || kind.empty())
     for (const RecordType* holders : {&client_type, &participant_type})
@@ -185,7 +192,8 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
   // The same value again is no change. A decision that the ledger carries out may be needed again.
   const bool is_decision = request.kind == account_terms_type.name ||
                            request.kind == customer_terms_type.name ||
-                           request.kind == break_closing_type.name || request.kind == hand_match_type.name;
+                           request.kind == break_closing_type.name || request.kind == hand_match_type.name ||
+                           request.kind == netting_decision_type.name;
   if (const Record* same = records_.in_force(request.kind, request.name, now);
       same && same == &versions.back() && !is_decision && same->value == change.value &&
       request.valid_from <= now)
@@ -196,23 +204,28 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
   return found(records_, request.kind, request.name);
 }
 
-RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerCore& core,
-                                LedgerBatch& batch) {
+std::optional<Refusal> RecordBook::cannot_decide(const DecideRecord& request) const {
   const Record* proposal = records_.proposed(request.kind, request.name);
   const std::string& team = request.caller.participant;
   if (!proposal || (!team.empty() && team_of(*proposal, records_) != team))
-    return refused({Errc::already_resolved, input::record_name,
-                    say_decision("no_proposal", request.kind, request.name)});
-  if (auto refusal = revoked_meanwhile(records_, request.caller)) return refused(std::move(*refusal));
-  if (!request.caller.person) return refused(not_a_person(request.caller));
+    return Refusal{Errc::already_resolved, input::record_name,
+                   say_decision("no_proposal", request.kind, request.name)};
+  if (auto refusal = revoked_meanwhile(records_, request.caller)) return refusal;
+  if (!request.caller.person) return not_a_person(request.caller);
   if (auto refusal = cannot_be_second(request.caller, proposal->changed_by, proposal->at);
       refusal && request.approve)
-    return refused(std::move(*refusal));
+    return refusal;
   if ((request.approve || request.digest != Digest{}) &&
       request.digest != sha256(shown_text(*proposal, records_)))
-    return refused({Errc::digest_mismatch, input::digest, say_decision("another_record_digest"),
-                    verbatim("GET /api/v1/records/" + request.kind + '/' + request.name)});
-  Record decided = *proposal;
+    return Refusal{Errc::digest_mismatch, input::digest, say_decision("another_record_digest"),
+                   verbatim("GET /api/v1/records/" + request.kind + '/' + request.name)};
+  return std::nullopt;
+}
+
+RecordsFound RecordBook::decide(const DecideRecord& request, Micros now, LedgerCore& core,
+                                LedgerBatch& batch) {
+  if (auto refusal = cannot_decide(request)) return refused(std::move(*refusal));
+  Record decided = *records_.proposed(request.kind, request.name);
   ++decided.version;
   decided.state = request.approve ? RecordState::in_force : RecordState::rejected;
   decided.valid_from = std::max(decided.valid_from, now);

@@ -29,6 +29,8 @@ class RecordBook {
   /// Ends a proposal that has nothing left to decide. Does nothing if there is none.
   void withdraw(std::string_view kind, const std::string& name, const std::string& reason, Micros now,
                 LedgerCore& core, LedgerBatch& batch);
+  /// As far as it depends on the person and the digest.
+  std::optional<Refusal> cannot_decide(const DecideRecord& request) const;
   RecordsFound decide(const DecideRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
   MadeWithKey revoke_stolen(const RevokeStolenKey& request, Micros now, LedgerCore& core, LedgerBatch& batch);
 

@@ -27,6 +27,14 @@ std::vector<SettlementId> WaitingOrders::in_turn() const {
   return ids;
 }
 
+std::vector<SettlementId> WaitingOrders::in_turn(const Settlement& after, std::size_t most) const {
+  std::vector<SettlementId> ids;
+  for (auto at = after.id ? queue_.upper_bound(place_of(after)) : queue_.begin();
+       at != queue_.end() && ids.size() < most; ++at)
+    ids.push_back(at->id);
+  return ids;
+}
+
 std::optional<Refusal> WaitingOrders::no_room_for(const std::string& client) const {
   const auto of = of_client_.find(std::string(counted_as(client)));
   if (of != of_client_.end() && of->second >= limits_.of_one_client)

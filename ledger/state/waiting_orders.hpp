@@ -24,6 +24,8 @@ class WaitingOrders {
 
   /// PENDING orders: the most urgent first, then the oldest.
   std::vector<SettlementId> in_turn() const;
+  /// A page of them. `after` need not wait any more; without an id the page is the first.
+  std::vector<SettlementId> in_turn(const Settlement& after, std::size_t most) const;
   /// VALIDATING orders: two people must decide on them. In no particular sequence.
   const std::unordered_set<SettlementId>& under_review() const { return under_review_; }
 

@@ -3,6 +3,7 @@
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/identity.hpp"
+#include "domain/nettings/netting_decision.hpp"
 #include "runtime/process/data_folder.hpp"
 #include "telemetry/log.hpp"
 
@@ -37,7 +38,10 @@ bool RecordsSeen::Change::is_in(const Records& records) const {
 std::string RecordsSeen::Change::sentence() const {
   const auto what = kind + ' ' + name + (client.empty() ? "" : " of client " + client);
   if (verb == key_was_revoked) return what + " was revoked after the backup; settled has revoked it again";
-  return what + " was " + verb + " by " + by + " at " + rfc3339(at) + "; this must be done again";
+  return what + " was " + verb + " by " + by + " at " + rfc3339(at) +
+         (kind == netting_decision_type.name
+              ? "; a settlement bank may have executed it: read the runbook before you net its obligations"
+              : "; this must be done again");
 }
 
 // The file has the installation's id, and then a line for each change.

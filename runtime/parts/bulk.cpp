@@ -30,7 +30,7 @@ std::shared_ptr<HolderSource> holder_source(PartContext& context, const std::str
   return nullptr;
 }
 
-BulkFacts bulk_facts(PartContext& context, Currency currency) {
+BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string& owner) {
   const auto published = context.records.get();
   const Records& all = *published;
   const Micros now = context.clock();
@@ -38,8 +38,8 @@ BulkFacts bulk_facts(PartContext& context, Currency currency) {
                   .country = {},
                   .limits = context.process.house_policy->limits,
                   .operators = {},
-                  .in_house_fees = fee_schedule(all, currency, now, Charged::transfer),
-                  .payout_fees = fee_schedule(all, currency, now, Charged::payout)};
+                  .in_house_fees = fee_schedule(all, currency, now, Charged::transfer, owner),
+                  .payout_fees = fee_schedule(all, currency, now, Charged::payout, owner)};
   for (std::size_t tier = 0; tier < facts.tiers.size(); ++tier)
     facts.tiers[tier] = wallet_limits(all, currency, static_cast<std::int16_t>(tier), now);
   facts.plans = number_plans(all);
@@ -72,7 +72,7 @@ void start_bulk(PartContext& context) {
                  .ledger = context.actors.ledger,
                  .clock = context.clock,
                  .ids = context.ids,
-                 .facts = [&context](Currency currency) { return bulk_facts(context, currency); },
+                 .facts = std::bind_front(bulk_facts, std::ref(context)),
                  .digest = sha256_of_file,
                  .stored_file =
                      [&context](const BulkJob& job) {

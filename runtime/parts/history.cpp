@@ -118,6 +118,7 @@ void start_scheduler(PartContext& context) {
   settings.history_at_start = context.config.history.anchor_in_archive;
   settings.archivist = start_archivist(context, "archive");
   settings.reconciler = context.actors.reconciler;
+  settings.settler = context.actors.settler;
   settings.treasurer = start_treasurer(context);
   settings.clock = context.clock;
   settings.steady = context.steady;

@@ -15,6 +15,7 @@ void hold_rails_after_restore(PartContext& context);
 void start_intake(PartContext& context);
 void start_statements(PartContext& context);
 void start_statement_reader(PartContext& context);
+void start_settler(PartContext& context);
 void start_scheduler(PartContext& context);
 void start_figures(PartContext& context);
 void wait_for_the_rules(PartContext& context);
@@ -51,6 +52,7 @@ inline constexpr std::array parts_of_owner{migrate_books,
                                            start_intake,
                                            start_statements,
                                            start_statement_reader,
+                                           start_settler,
                                            start_scheduler,
                                            start_figures,
                                            wait_for_the_rules,

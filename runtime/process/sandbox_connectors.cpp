@@ -49,6 +49,7 @@ std::vector<ConnectorConfig> sandbox_connectors(const std::string& url, const st
   files.transport.url = url + "/files";
   files.payouts.bank = "SANDSNDA";
   files.holder = {.name = "Settled Sandbox", .town = "Dakar", .country = "SN"};
+  files.holder.bic = "SETLSNDA";
   files.rules = {
       .gathering = {.wait = 500ms}, .refuses_duplicates = true, .ask_after = 30s, .poll_every = 2s};
 

@@ -183,7 +183,8 @@ class PgBankFileStore final : public BankFileStore {
     return bank_files_from(
         db_.run(select_bank_files +
                     "where connector = $1 and state in ('written','in_doubt') and (state = "
-                    "'written' or payments = 0 or " +
+                    "'written' or payments = 0 or message_id in (select unnest(sent) from netting_runs where "
+                    "state <> 'ended') or " +
                     has_payment("s.finalized_at is null") + ") order by id",
                 connector_));
   }
@@ -244,6 +245,16 @@ class PgBankFileStore final : public BankFileStore {
                                                paid_at_the_bank),
                                    connector_, names(), bank_))
       due.push_back({{uuid_in(row[0])}, row[1].c_str(), row[2].c_str()});
+    return due;
+  }
+
+  std::vector<std::string> due_instructions() override {
+    std::vector<std::string> due;
+    for (const auto& row : db_.run(R"(
+           select message from netting_runs, unnest(sent) message where state <> 'ended' and connector = $1
+             and not exists (select from bank_files where not incoming and message_id = message and state <> 'withdrawn'))",
+                                   connector_))
+      due.emplace_back(row[0].c_str());
     return due;
   }
 

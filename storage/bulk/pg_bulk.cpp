@@ -167,10 +167,11 @@ BulkPage answer(pqxx::work& tx, const ListBulks& q) {
   tx.exec0("set local enable_seqscan = off; set local enable_bitmapscan = off; set local jit = off");
   const auto read = [&](Uuid before, int most) {
     std::vector<BulkView> jobs;
-    for (BulkJob& job : read_bulk_jobs(tx, "(state <> 'CHECKING' or announced) and " +
-                                               in_period("uploaded_at", q.filter.created) +
-                                               (before ? " and id < '" + to_string(before) + "'" : "") +
-                                               " order by id desc limit " + std::to_string(most))) {
+    for (BulkJob& job : read_bulk_jobs(
+             tx, "(state <> 'CHECKING' or announced) and " + in_period("uploaded_at", q.filter.created) +
+                     (q.uploaded_for.empty() ? "" : " and uploaded_for = " + tx.quote(q.uploaded_for)) +
+                     (before ? " and id < '" + to_string(before) + "'" : "") + " order by id desc limit " +
+                     std::to_string(most))) {
       const auto counts = rough_counts(tx, job);
       jobs.push_back({.job = std::move(job), .counts = counts, .available = {}});
     }

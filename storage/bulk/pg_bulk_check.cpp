@@ -10,6 +10,7 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/requests.hpp"
 
@@ -17,9 +18,11 @@
 
 namespace settled {
 namespace {
-Result<AccountId> wallet_of_sender(pqxx::transaction_base& tx, PhoneNumber sender) {
+Result<AccountId> wallet_of_sender(pqxx::transaction_base& tx, PhoneNumber sender, const std::string& owner) {
   const auto wallets = tx.exec_params(
-      "select id from accounts where msisdn = $1 and kind = 'wallet' and status = 'open'", sender.digits());
+      "select id from accounts where msisdn = $1 and kind = 'wallet' and status = 'open' and $2 in ('', "
+      "owner)",
+      sender.digits(), owner);
   if (wallets.size() == 1) return AccountId{uuid_from(wallets[0][0].c_str()).value()};
   if (wallets.empty())
     return Refusal{Errc::unknown_account, "sender_msisdn", say_file("no_paying_wallet", sender.text()),
@@ -30,7 +33,7 @@ Result<AccountId> wallet_of_sender(pqxx::transaction_base& tx, PhoneNumber sende
 
 Result<Account> payer_of(pqxx::transaction_base& tx, const BulkJob& job) {
   const auto payer = read_paying_account(tx, job);
-  if (!payer)
+  if (!payer || (!job.uploaded_for.empty() && payer->owner != job.uploaded_for))
     return Refusal{Errc::unknown_account, "account",
                    say_payment("no_such_payment_account", job.account.text()), say_request("account_id")};
   if (payer->kind != AccountKind::wallet && payer->kind != AccountKind::vostro)
@@ -40,6 +43,16 @@ Result<Account> payer_of(pqxx::transaction_base& tx, const BulkJob& job) {
   if (payer->status != AccountStatus::open)
     return Refusal{Errc::account_closed, "account", say_account("this_account_closed", job.account.text())};
   return *payer;
+}
+
+/// One participant must not use up the readers and the disk.
+std::optional<Refusal> beyond_own_drafts(pqxx::transaction_base& tx, const std::string& participant) {
+  constexpr int drafts_max = 10;
+  const auto is_full = tx.exec_params1(R"(
+    select bool_or(state = 'CHECKING') or count(*) >= $2 from bulk_jobs where uploaded_for = $1 and state in ('CHECKING','CHECKED'))",
+                                       participant, drafts_max);
+  if (!is_full[0].as<bool>(false)) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "", say_merchant("own_payrolls_max", drafts_max)};
 }
 
 void delete_bulk_rows(pqxx::transaction_base& tx, BulkId job) {
@@ -74,9 +87,13 @@ BulkFound begin_bulk_check(pqxx::transaction_base& tx, const BeginBulk& q) {
   if (kept ? kept->state != BulkState::CHECKING : q.again) return no_bulk_job(tx, q.job.id);
   BulkJob job = kept.value_or(q.job);
   if (!job.account) {
-    const auto wallet = wallet_of_sender(tx, q.sender);
+    const auto wallet = wallet_of_sender(tx, q.sender, job.uploaded_for);
     if (!wallet) return bulk_refused(wallet.refusal());
     job.account = *wallet;
+  }
+  if (!kept && !job.uploaded_for.empty()) {
+    if (auto refusal = beyond_own_drafts(tx, job.uploaded_for)) return bulk_refused(std::move(*refusal));
+    if (needs_own_second_person(tx, job)) job.first_person.clear();
   }
   job.announced = job.announced || q.again;
   ++job.checks;
@@ -93,6 +110,7 @@ BulkFound begin_bulk_check(pqxx::transaction_base& tx, const BeginBulk& q) {
   }
   BulkView view{.job = std::move(job), .counts = {}, .available = {available(*payer), payer->currency}};
   if (payer->kind == AccountKind::wallet) view.payer_tier = payer->tier;
+  view.payer_owner = payer->owner;
   return {.found = std::move(view), .refusals = {}};
 }
 

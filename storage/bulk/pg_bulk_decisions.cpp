@@ -1,12 +1,14 @@
 #include "storage/bulk/pg_bulk_decisions.hpp"
 
 #include "domain/access/access_key.hpp"
+#include "domain/access/mandate.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/time.hpp"
 
 #include <pqxx/pqxx>
@@ -52,6 +54,13 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
   if (!same_digest(job.digest, q.digest))
     return Refusal{Errc::digest_mismatch, "/digest", say_bulk("bulk_digest", job.id.text()),
                    say_bulk("bulk_shown_digest", job.id.text())};
+  // A participant's person can only be the first of the two.
+  if (!q.caller.participant.empty())
+    return job.first_person.empty()
+               ? cannot_be_second(q.caller, job.uploaded_by, job.uploaded_at)
+               : Refusal{Errc::illegal_transition, "", say_merchant("house_approves_next")};
+  if (job.first_person.empty() && needs_own_second_person(tx, job))
+    return Refusal{Errc::illegal_transition, "", say_merchant("merchant_signs_first", job.uploaded_for)};
   if (q.caller.client == job.first_person && needed.minor > q.alone_max)
     return Refusal{Errc::same_person, "",
                    say_bulk("bulk_second_person", shown(needed.minor), shown(q.alone_max)),
@@ -99,7 +108,7 @@ bool done_before(const BulkJob& job, const ChangeBulk& q) {
 
 /// Returns false if a second person has to approve it, too.
 bool sign(BulkJob& job, const ChangeBulk& q) {
-  if (job.first_person.empty() && job.needed().minor > q.alone_max) {
+  if (job.first_person.empty() && (job.needed().minor > q.alone_max || !q.caller.participant.empty())) {
     job.first_person = q.caller.client;
     job.note = say_bulk("bulk_one_of_two", q.caller.client);
     return false;
@@ -129,7 +138,7 @@ void record_change(pqxx::transaction_base& tx, const BulkJob& job, std::string_v
 BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   if (q.step == BulkStep::approve) wait_for_other_approvals(tx);
   auto job = read_bulk_job(tx, q.job, true);
-  if (!job || !job->shown()) return no_bulk_job(tx, q.job);
+  if (!job || !job->shown() || !job->is_seen_by(q.caller.participant)) return no_bulk_job(tx, q.job);
   const auto shown = [&] { return BulkFound{.found = view_bulk_job(tx, std::move(*job)), .refusals = {}}; };
   const auto to = next(job->state, q.step);
   if (!to)
@@ -165,7 +174,7 @@ std::optional<Refusal> refuse_revoked_key(pqxx::transaction_base& tx, const Call
 std::optional<Refusal> refuse_replacement(pqxx::transaction_base& tx, const BulkJob& job) {
   if (!job.replaces) return std::nullopt;
   const auto draft = read_bulk_job(tx, job.replaces, true);
-  if (!draft || draft->state == BulkState::CHECKING)
+  if (!draft || !draft->is_seen_by(job.uploaded_for) || draft->state == BulkState::CHECKING)
     return Refusal{Errc::not_found, "replaces", say_bulk("bulk_no_job", job.replaces.text()),
                    say_bulk("bulk_a_draft")};
   if (!draft->approved_by.empty() || draft->replaced_by)
@@ -183,4 +192,13 @@ void replace_draft(pqxx::transaction_base& tx, BulkJob draft, BulkId by, const C
   }
   record_change(tx, draft, "bulk.replaced", caller);
 }
+bool needs_own_second_person(pqxx::transaction_base& tx, const BulkJob& job) {
+  if (job.uploaded_for.empty()) return false;
+  const auto rule = tx.exec_params(
+      "select value from records where kind = $1 and name = $2 and state = 'in_force' order by version desc "
+      "limit 1",
+      std::string(second_person_type.name), job.uploaded_for);
+  return !rule.empty() && !rule[0][0].is_null();
+}
+
 }  // namespace settled

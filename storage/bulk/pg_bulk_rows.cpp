@@ -154,6 +154,7 @@ const std::array job_columns{
     names_column,
     column::of<J, &J::checks>("checks"),
     column::of<J, &J::announced>("announced"),
+    column::of<J, &J::uploaded_for>("uploaded_for"),
 };
 
 using R = BulkRow;

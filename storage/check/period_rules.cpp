@@ -73,13 +73,15 @@ void Story::expect_to_end_as(Status status) const {
 std::int64_t Payment::posting_on(const Uuid& account) const {
   if (account == debit) return plus(amount.minor, payee_pays_fee ? 0 : fee);
   if (account == credit) return plus(payee_pays_fee ? fee : 0, negative(amount.minor));
-  expect(account == fee_account && fee != 0);
-  return negative(fee);
+  if (account == tax_account && tax != 0) return negative(tax);
+  expect(account == fee_account && fee != tax);
+  return plus(tax, negative(fee));
 }
 
 std::int64_t Payment::postings() const {
   expect(!fee_account || posting_on(*fee_account) != 0);
-  const int count = (posting_on(debit) != 0) + (posting_on(credit) != 0) + fee_account.has_value();
+  const int count =
+      (posting_on(debit) != 0) + (posting_on(credit) != 0) + fee_account.has_value() + (tax != 0);
   expect(count > 0);
   return count;
 }

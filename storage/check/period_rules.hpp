@@ -60,9 +60,9 @@ struct Payment {
        has_final_time = false, was_sent = false;
   Status status = Status::PENDING;
   Money amount = {};
-  std::int64_t fee = 0, refunded = 0;
+  std::int64_t fee = 0, tax = 0, refunded = 0;
   Uuid debit, credit;
-  std::optional<Uuid> fee_account, compensated_by;
+  std::optional<Uuid> fee_account, tax_account, compensated_by;
   std::string record;  // for the seal
 
   // What other rows say of it.

@@ -204,8 +204,16 @@ class Pass {
   void read_payments_where(const std::string& condition) {
     auto records = records_of(SealedKind::payment);
     records.from = "settlement_transactions where " + condition;
-    const auto more = {"payee_pays_fee", "kind = 'collection'", "finalized_at is not null", "attempts <> 0",
-                       "refunded",       "fee_account",         "compensated_by",           "parent"};
+    const auto more = {"payee_pays_fee",
+                       "kind = 'collection'",
+                       "finalized_at is not null",
+                       "attempts <> 0",
+                       "refunded",
+                       "tax",
+                       "tax_account",
+                       "fee_account",
+                       "compensated_by",
+                       "parent"};
     each_record(records, more, [&](Values& row, const std::string& record) {
       Payment& payment = payments_[row.id()];
       expect(!std::exchange(payment.exists, true));
@@ -224,6 +232,8 @@ class Pass {
            {&payment.payee_pays_fee, &payment.is_collection, &payment.has_final_time, &payment.was_sent})
         *flag = row.flag();
       payment.refunded = row.number();
+      payment.tax = row.number();
+      payment.tax_account = row.id_or_null();
       payment.fee_account = row.id_or_null();
       payment.compensated_by = row.id_or_null();
       if (payment.compensated_by) expect(compensations_.insert(*payment.compensated_by).second);

@@ -64,7 +64,7 @@ constexpr const char* journals = R"(,
 constexpr const char* named_accounts = R"(
   select array_agg(id) from (
     select id from moved
-    union select unnest(array[debit_account, credit_account, fee_account]) from settlement_transactions
+    union select unnest(array[debit_account, credit_account, fee_account, tax_account]) from settlement_transactions
     union select subject from events where kind like 'account.%') ids)";
 
 constexpr const char* accounts = R"(,

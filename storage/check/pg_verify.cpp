@@ -92,7 +92,7 @@ constexpr SqlCheck checks[] = {
              coalesce(e.n, 0) || ' entries' || case when e.n = wanted then ' of another amount or account' else '' end
       from settlement_transactions s
       cross join lateral (select (posting_of(s, s.debit_account) <> 0)::int + (posting_of(s, s.credit_account) <> 0)::int
-                            + (s.fee_account is not null)::int as wanted) w
+                            + (s.fee_account is not null)::int + (s.fee + coalesce(posting_of(s, s.fee_account), 0) <> 0)::int as wanted) w
       left join (select e.journal_id, count(*) as n,
                         count(*) filter (where e.amount = posting_of(x, e.account_id)) as as_wanted
                  from ledger_entries e join settlement_transactions x on x.id = e.journal_id

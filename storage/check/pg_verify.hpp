@@ -47,6 +47,8 @@ std::vector<OverCredit> over_credited(pqxx::transaction_base& tx);
 std::span<const SqlCheck> sql_seal_audits();
 /// Own transfers, entries by hand and the sums by day, since schema 72.
 std::span<const SqlCheck> sql_own_book_audits();
+/// Merchants' settlements and netting runs, since schema 76.
+std::span<const SqlCheck> sql_settler_audits();
 /// 1 if a debit raises the account `a`, and otherwise -1.
 extern const char* const sign_of_debit;
 

@@ -20,7 +20,7 @@ constexpr SqlCheck payout_audits[] = {
       from bank_files f left join bank_file_payments p on p.file_id = f.id
       left join settlement_transactions s
         on s.id = p.settlement_id and p.reference = s.reference and s.connector = f.connector and s.accepted_at is not null
-      where not f.incoming and f.state <> 'withdrawn'
+      where not f.incoming and f.state <> 'withdrawn' and f.message_id not like 'SN%'
       group by f.id having count(*) filter (where s.id is not null or p.settlement_id <= (table last_archived)) <> f.payments)"},
 };
 

@@ -74,6 +74,8 @@ void check_seals(Transaction& tx, const PgConnection& db, Verdict& verdict) {
   for (const auto& audit : sql_seal_audits()) run(tx, audit, verdict);
   if (has_column(tx, "day_sums", "day"))
     for (const auto& audit : sql_own_book_audits()) run(tx, audit, verdict);
+  if (has_column(tx, "netting_runs", "id"))
+    for (const auto& audit : sql_settler_audits()) run(tx, audit, verdict);
   for (const auto& seal :
        tx.exec("select number from seals where number > all(select seal from archive_end) order by number"))
     if (const auto fault = fault_of_seal(tx, db, seal[0].as<int>()); !fault.empty())

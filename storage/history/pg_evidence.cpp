@@ -46,7 +46,7 @@ constexpr const char* entries_of_payments = R"(
   select distinct e.* from accounts a, (select distinct at from told) t, lateral (
     select * from ledger_entries where account_id = a.id and version > (select version_before(a.id, a.version, t.at - '1 s'::interval))
       and version <= (select version_before(a.id, a.version, t.at + '1 s')) offset 0) e
-  where a.id in (select unnest(array[debit_account, credit_account, fee_account]) from payments) and e.journal_id in (table journals))";
+  where a.id in (select unnest(array[debit_account, credit_account, fee_account, tax_account]) from payments) and e.journal_id in (table journals))";
 
 struct Attachment {
   const char* name;

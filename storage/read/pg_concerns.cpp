@@ -57,7 +57,10 @@ std::vector<Concern> concerning_work(pqxx::transaction_base& tx, const ConcernLi
   return concerns_about(tx, R"(
       select 'in_doubt', connector, unknown_since, currency, amount from settlement_transactions where unknown_since is not null
       union all select 'signatures', 'actions', requested_at, null, null from operator_actions where state = 'pending'
-      union all select 'signatures', 'files', uploaded_at, null, null from bulk_jobs where state = 'CHECKED')");
+      union all select 'signatures', 'files', uploaded_at, null, null from bulk_jobs where state = 'CHECKED'
+    union all
+    select 'netting', state, at, currency, owed from netting_runs join nettings using (id)
+    where state <> 'ended' and state <> 'waiting' and (state <> 'at_bank' or to_timestamp(changed_at / 1e6) < now() - interval '1 hour'))");
 }
 
 std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx) {

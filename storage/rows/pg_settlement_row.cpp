@@ -183,6 +183,8 @@ const std::array settlements{
     column::optional_id<S, &S::order, &O::first_try>("first_try"),
     column::optional_id<S, &S::order, &O::repeats>("repeats"),
     column::of<S, &S::stopped>("stopped", never),
+    column::of<S, &S::tax>("tax"),
+    column::optional_id<S, &S::tax_account>("tax_account"),
 };
 
 using A = Account;

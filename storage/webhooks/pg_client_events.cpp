@@ -49,7 +49,7 @@ constexpr const char* events_with_facts = R"(
   where e.stream = 0 and e.seq > $1 and e.seq <= $2
     and (e.kind in ('settlement.completed','settlement.failed','settlement.rolled_back','settlement.compensated','settlement.returned',
                     'settlement.return_undone')
-         or e.kind like 'bulk.%' or e.kind like 'hub.%')
+         or e.kind like 'bulk.%' or e.kind like 'hub.%' or e.kind like 'merchant.%')
   order by e.seq)";
 namespace fact {
 enum : int {
@@ -93,13 +93,19 @@ void describe_settlement_event(const pqxx::row& row, LoggedEvent& one) {
   if (end.kind == "settlement.completed") one.parties.emplace_back("@").append(text(fact::payee_owner));
 }
 
-/// Of a file of payments, or of a settlement of the hub.
+/// Of a file of payments, of a merchant, or of a settlement of the hub.
 void describe_other_event(pqxx::work& tx, const pqxx::row& row, LoggedEvent& one) {
   const std::string kind = row[int{fact::kind}].c_str();
   const bool of_hub = kind.starts_with("hub.");
   const auto type = of_hub ? "hub_settlement" + kind.substr(kind.find('.')) : kind;
   if (!is_event_pattern(type)) return;
   one.event.type = type;
+  if (kind.starts_with("merchant.")) {
+    const auto payload = json_value_from(row[int{fact::payload}].c_str()).value();
+    one.event.subject = text_of(payload, "account");
+    one.parties = {'@' + text_of(payload, "merchant")};
+    return;
+  }
   one.event.subject = text_of(json_value_from(row[int{fact::payload}].c_str()).value_or(JsonValue{}),
                               of_hub ? "hub_settlement" : "job");
   if (of_hub)

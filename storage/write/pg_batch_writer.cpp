@@ -158,10 +158,17 @@ void change_settlements(PgStatements& sending, const LedgerBatch& batch) {
       "was", [](const ChangedRow& row) { return to_string(row.from); }, "settlement_status");
   add_columns(rows, columns_of_settlements(), SettlementWritten::always, batch.changed,
               &ChangedRow::settlement);
-  sending.update("a settlement is in the state the book believes", rows, [&](const std::string& t) {
-    return "update settlement_transactions s set " + rows.assignments(2) + " from " + t +
-           " where s.id = t.id and s.status = t.was";
-  });
+  // Only a netting changes these, and the frequent statement stays small without them.
+  for (const auto& column : columns_of_settlements())
+    if (const std::string_view name = column.name;
+        !batch.netted.empty() && (name == "credit_account" || name == "connector"))
+      add_columns(rows, std::span(&column, 1), column.written, batch.changed, &ChangedRow::settlement);
+  sending.update(batch.netted.empty() ? "a settlement is in the state the book believes"
+                                      : "a netted settlement has waited",
+                 rows, [&](const std::string& t) {
+                   return "update settlement_transactions s set " + rows.assignments(2) + " from " + t +
+                          " where s.id = t.id and s.status = t.was";
+                 });
 }
 
 void insert_holds(PgStatements& sending, const LedgerBatch& batch) {

@@ -2,6 +2,8 @@
 
 #include "domain/rules/rule_records.hpp"
 #include "ledger/state/event_chain.hpp"
+#include "storage/books/pg_merchants.hpp"
+#include "storage/books/pg_netting_runs.hpp"
 #include "storage/books/pg_own_transfers.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_parameters.hpp"
@@ -89,7 +91,7 @@ void post_ended_hold(pqxx::transaction_base& tx, const BookedLateRow& b) {
 void redirect(pqxx::transaction_base& tx, const Settlement& s) {
   const auto changed = tx.exec_params(
       "update settlement_transactions set credit_account = $2, flow = $3, owner = $4, metadata = $5, "
-      "own_account = null, fee = 0, "
+      "own_account = null, fee = 0, tax = 0, tax_account = null, "
       "payee_pays_fee = false, fee_account = null where id = $1 and status = 'COMPLETED'",
       to_string(s.id.uuid), to_string(s.credit_account.uuid), std::string(to_string(s.order.flow)),
       s.order.owner, s.order.metadata);
@@ -147,28 +149,13 @@ std::string obligations_json(const std::vector<Obligation>& obligations) {
   return json + ']';
 }
 
-/// Changes two columns that `change_settlements` leaves out, so that this frequent statement stays small.
-void change_netted(pqxx::transaction_base& tx, const std::vector<NettedRow>& netted) {
-  if (netted.empty()) return;
-  PgArray ids(PgArray::Of::uuid), accounts(PgArray::Of::uuid);
-  for (const NettedRow& row : netted) {
-    ids.uuid(row.settlement.uuid);
-    accounts.uuid(row.credit_account.uuid);
-  }
-  const auto changed = tx.exec_params(
-      "update settlement_transactions s set credit_account = t.account, connector = $3 "
-      "from unnest($1::uuid[], $2::uuid[]) t(id, account) where s.id = t.id and s.status = 'COMPLETED'",
-      pqxx::binarystring(ids.bytes()), pqxx::binarystring(accounts.bytes()), std::string(netting_connector));
-  ensure(static_cast<std::size_t>(changed.affected_rows()) == netted.size(), "what was netted is completed");
-}
-
 void insert_netting(pqxx::transaction_base& tx, const NettingRow& n) {
   tx.exec_params(
-      "insert into nettings(id, caller, idem_key, request_digest, obligations, positions, at) "
+      "insert into nettings(id, caller, idem_key, request_digest, obligations, positions, at, is_run) "
       "values ($1, $2, $3, $4, $5, $6, " +
-          time_param(7) + ")",
+          time_param(7) + ", $8)",
       to_string(n.id.uuid), n.caller, n.idempotency_key, bytes(n.request_digest),
-      obligations_json(n.obligations), n.positions, n.at);
+      obligations_json(n.obligations), n.positions, n.at, n.is_run);
   PgArray ids(PgArray::Of::text), payers(PgArray::Of::text), payees(PgArray::Of::text);
   for (const Obligation& o : n.owed) {
     ids.text(o.id);
@@ -208,7 +195,8 @@ bool has_decisions(const LedgerBatch& b) {
            b.nettings.empty() && b.netted.empty() && b.records.empty() && b.incidents.empty() &&
            b.daily_sums.empty() && b.facts.empty() && b.stopped.empty() && b.refused_slices.empty() &&
            b.out_of_suspense.empty() && b.own_transfers.empty() && b.own_transfer_ends.empty() &&
-           b.manual_lines.empty() && b.customers.empty());
+           b.manual_lines.empty() && b.customers.empty() && b.netting_runs.empty() &&
+           b.merchant_settlements.empty());
 }
 
 void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
@@ -225,7 +213,9 @@ void write_decisions(pqxx::transaction_base& tx, const LedgerBatch& batch) {
   for (const RefusedSliceRow& row : batch.refused_slices) note_refusal(tx, row);
   for (const BreakId closed : batch.out_of_suspense) take_out_of_suspense(tx, closed, batch.events.back().at);
   for (const NettingRow& n : batch.nettings) insert_netting(tx, n);
-  change_netted(tx, batch.netted);
+
+  for (const NettingRun& run : batch.netting_runs) write_netting_run(tx, run);
+  for (const MerchantSettlement& one : batch.merchant_settlements) insert_merchant_settlement(tx, one);
   write_own_books(tx, batch);
   write_compliance(tx, batch);
   for (const Record& record : batch.records) insert_record(tx, record);

@@ -5,6 +5,7 @@
 #include "storage/books/pg_cover.hpp"
 #include "storage/books/pg_day_sums.hpp"
 #include "storage/books/pg_journal.hpp"
+#include "storage/books/pg_netting_runs.hpp"
 #include "storage/books/pg_own_transfers.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/history/pg_partitions.hpp"
@@ -112,6 +113,18 @@ class PgLookUps : public LedgerStore {
 
   std::vector<NettedBefore> find_netted(const std::vector<Obligation>& obligations) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_netted(tx, obligations); });
+  }
+
+  std::optional<NettingRun> find_run(JournalId id, const std::string& reference) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_netting_run(tx, id, reference); });
+  }
+
+  bool is_open_run(JournalId id) override {
+    return look_up([&](pqxx::transaction_base& tx) {
+      return !tx.exec_params("select from netting_runs where id = $1 and state <> 'ended'",
+                             to_string(id.uuid))
+                  .empty();
+    });
   }
 
   bool is_archived(SettlementId id) override {

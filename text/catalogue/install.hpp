@@ -283,6 +283,11 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"demo_payout", "A payout to an IBAN: our file, the bank's status report, its statement, and the proof",
      "Un virement vers un IBAN : notre fichier, le compte rendu de la banque, son relevé et le "
      "rapprochement"},
+    {"demo_gridlock", "A gridlock: three banks have 100,000 francs each, and none can pay alone",
+     "Un blocage : trois banques ont 100 000 francs chacune, et aucune ne peut payer seule"},
+    {"demo_pays_in", "{bank} pays in what it lacks.", "{bank} verse ce qui lui manque."},
+    {"demo_merchant", "A merchant's takings go to its bank account, less its own price",
+     "Les recettes d'un marchand vont sur son compte bancaire, moins son propre tarif"},
 });
 
 /// say_install("id", values…)

@@ -124,4 +124,12 @@ bool confirmed(const Text& question, const Text& instead) {
   std::getline(std::cin, answer);
   return answer == "yes" || answer == "oui";
 }
+int print_download(const Context& context, const std::string& path) {
+  ApiClient client(context);
+  const Answer file = client.get(path);
+  require(file, client.url());
+  std::fwrite(file.body.data(), 1, file.body.size(), stdout);
+  return exit_ok;
+}
+
 }  // namespace settled::ctl

@@ -36,6 +36,8 @@ std::vector<json> all_pages(ApiClient& client, const std::string& path, std::siz
 /// "&name=value", or nothing if the value is empty.
 std::string filter(std::string_view name, const std::string& value);
 
+/// Writes a file of the API to stdout.
+int print_download(const Context& context, const std::string& path);
 /// Prints one item per line.
 void print_json(const std::vector<json>& items);
 

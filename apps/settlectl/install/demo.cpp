@@ -1,6 +1,7 @@
 // settlectl demo: fills a development server with accounts and payments of each kind, and checks its books.
 // It may be run again, also after it was interrupted: all that moves money has a key.
 #include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/install/demo_bakery.hpp"
 #include "apps/settlectl/install/demo_days.hpp"
 #include "apps/settlectl/install/practice.hpp"
 #include "apps/settlectl/terminal.hpp"
@@ -21,6 +22,7 @@
 namespace settled::ctl {
 namespace {
 using Words = std::vector<std::string>;
+constexpr const char *treasury_number = "SBX-SANDSNDA-XOF", *treasury_funds = "100000000";
 
 /// The rows of a CSV file, without its titles.
 std::vector<Words> rows_of(const std::filesystem::path& file) {
@@ -60,6 +62,8 @@ class Demo {
     use_wallets();
     pay_over_two_operators();
     pay_salaries();
+    resolve_a_gridlock();
+    settle_a_merchant();
     pay_a_bank_account();
     step(say_install("demo_balances"));
     show({"account", "list"});
@@ -167,17 +171,47 @@ class Demo {
     show({"bulk", "send", examples_ / name, "--account", employer, "--approve"});
   }
 
-  /// The whole circle: payout, file, status report, statement, reconciled.
-  void pay_a_bank_account() {
-    step(say_install("demo_payout"));
+  void resolve_a_gridlock() {
+    step(say_install("demo_gridlock"));
+    open({"vostro", "ZINDNENI", "XOF", "100000", "Caisse du Damagaram, Zinder"});
+    open({"vostro", "BAFAGWGW", "XOF", "100000", "Banco do Geba, Bafatá"});
+    open({"vostro", "KARATGTG", "XOF", "100000", "Crédit de la Kozah, Kara"});
+
+    if (show({"settlement", "net", examples_ / "gridlock.csv", "--partial"}, exit_pending) == exit_ok) return;
+    print(say_install("demo_pays_in", "ZINDNENI"));
+    open_and_fund(context_, client_, {"vostro", "ZINDNENI", "XOF", "500000"}, "demo-1-pay-in");
+    show({"settlement", "netting", "retry",
+          text(all_pages(client_, "/api/v1/netting-runs?open=true").at(0), "id")});
+  }
+
+  /// Our account at the sandbox's bank that takes files. Empty: this server has no such bank.
+  std::string open_treasury() {
     const auto local = read_endpoint(context_);
     if (!local || local->http != client_.url() ||
         client_.get("/api/v1/connectors/sandbox_files").status == 404)
-      return print(say_install("demo_no_sandbox"));
-    const std::string number = "SBX-SANDSNDA-XOF", funds = "100000000";
-    const auto treasury = open({"treasury", "SANDSNDA", "XOF", funds, "Sandbox Bank, Dakar"});
-    require(client_.send("PATCH", "/api/v1/accounts/" + treasury, dumped({{"external_id", number}})),
+      return {};
+    auto treasury = open({"treasury", "SANDSNDA", "XOF", treasury_funds, "Sandbox Bank, Dakar"});
+    require(client_.send("PATCH", "/api/v1/accounts/" + treasury, dumped({{"external_id", treasury_number}})),
             client_.url());
+    return treasury;
+  }
+
+  void settle_a_merchant() {
+    step(say_install("demo_merchant"));
+    if (open_treasury().empty()) return print(say_install("demo_no_sandbox"));
+    open_bakery_with_takings(context_);
+    show({"participant", "merchant", "settle", demo_bakery});
+    show({"participant", "merchant", "statement", await_bakerys_payout(context_)});
+    show({"participant", "merchant", "settlements", demo_bakery});
+  }
+
+  /// The whole circle: payout, file, status report, statement, reconciled.
+  void pay_a_bank_account() {
+    step(say_install("demo_payout"));
+    const auto treasury = open_treasury();
+    if (treasury.empty()) return print(say_install("demo_no_sandbox"));
+    const auto local = read_endpoint(context_);
+    const std::string number = treasury_number, funds = treasury_funds;
     show({"payout", "send", "750000", "XOF", "--account", open({"vostro", "ABIDCIAB", "XOF"}), "--name",
           "Pêcheries de Mbour", "--iban", "SN08SN0100152000048500003035", "--bank", "DAKRSNDA", "--purpose",
           "Facture 2026-117", "--wait", "--key", "demo-1-payout"});

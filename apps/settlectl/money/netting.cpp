@@ -6,6 +6,7 @@
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/input_file.hpp"
+#include "apps/settlectl/money/netting_runs.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/orders/order_sheet.hpp"
@@ -26,7 +27,8 @@ namespace {
 struct NettingFlags {
   std::string file, key, currency, value_date, method;
   std::vector<std::string> without, banks;
-  bool dry_run = false;
+  bool dry_run = false, partial = false, any_order = false, decide = false;
+  std::map<std::string, std::string> settlement_bank;
   ReadingFlags reading;
 };
 
@@ -51,6 +53,7 @@ json obligations_of(const std::string& path, const FileBytes& content, const Rea
                            {"to_bank", o.payee.bank},
                            {"amount", format_amount(o.amount.minor, o.amount.currency)},
                            {"currency", o.amount.currency.code()}});
+    if (o.priority != Priority::NORMAL) obligations.back()["priority"] = to_string(o.priority);
   }
   if (sheet.refusal()) refuse_file(path, *sheet.refusal());
   for (const Text& remark : remarks_on(sheet.layout())) print_err(remark);
@@ -148,12 +151,21 @@ int net(const Context& context, const NettingFlags& o) {
   else
     body["obligations"] = obligations_of(o.file, content, o.reading);
   if (!o.without.empty()) body["without"] = o.without;
+  if (o.partial) body["partial"] = true;
+  if (o.any_order) body["fair_order"] = false;
+  if (o.decide) body["on_default"] = "decide";
+  for (const auto& [name, value] : o.settlement_bank)
+    if (!value.empty()) body["settlement_bank"][name] = value;
   const auto key = key_of(o, content);
   ApiClient client(context);
   const auto text_of_body = dumped(body);
   const auto answer =
       with_patience(context, client, [&] { return client.post("/api/v1/nettings", text_of_body, key); });
   const auto netting = parsed(answer, client.url());
+  if (netting.contains("state")) {
+    print_netting_run(context, netting);
+    return netting.at("state") == "ended" && !has_released(netting) ? exit_ok : exit_pending;
+  }
   const int code = o.dry_run && !netting.value("feasible", false) ? exit_failed : exit_ok;
   if (context.json) {
     std::puts(dumped(netting).c_str());
@@ -169,6 +181,7 @@ int net(const Context& context, const NettingFlags& o) {
     return code;
   }
   print_dry_run(netting, say_ctl("ctl_netting_dry_run"));
+  if (netting.contains("run")) print_netting_run(context, netting.at("run"));
   if (const auto without = netting.find("without"); without != netting.end() && without->is_object()) {
     std::string banks;
     for (const auto& bank : without->value("banks", json::array()))
@@ -186,8 +199,7 @@ int net(const Context& context, const NettingFlags& o) {
 void add_netting(CLI::App& app, Line& line) {
   const auto o = std::make_shared<NettingFlags>();
   auto* c = command(
-      app, "settlement net",
-      "Settle a file of obligations, or the orders that wait, by their net, all or nothing",
+      app, "settlement net", "Settle a file of obligations, or the orders that wait, by their net",
       "  settlectl settlement net obligations.csv --dry-run\n"
       "  settlectl settlement net obligations.csv --dry-run --without NIAMNENE\n"
       "  settlectl settlement net obligations.csv\n"
@@ -196,7 +208,7 @@ void add_netting(CLI::App& app, Line& line) {
       "Columns: obligation_id, from_bank (who owes), to_bank, amount, currency. The same file is\n"
       "booked once. With --window-currency the orders are taken that wait for their window or for funds and\n"
       "whose banks both have a vostro here; they are COMPLETED then. Exit codes: 0 booked, or feasible; 1 a "
-      "dry run that is not feasible; 65 refused.\n");
+      "dry run that is not feasible; 2 a part is still owed; 65 refused.\n");
   c->add_option("FILE", o->file, ".xlsx or CSV, at most 10,000 rows");
   c->add_option("--window-currency", o->currency, "Instead of a file: the orders that wait in this currency");
   c->add_option("--value-date", o->value_date, "Only those with this value date, YYYY-MM-DD");
@@ -206,6 +218,16 @@ void add_netting(CLI::App& app, Line& line) {
   c->add_option("--without", o->without, "Compare with this bank left out; may stand several times");
   c->add_option("--key", o->key,
                 "Idempotency key (default: made of the file's content; of a window, of chance)");
+  c->add_flag("--partial", o->partial, "Settle what the funds allow; the rest stays owed");
+  c->add_flag("--any-order", o->any_order, "A part may pass over obligations, for a larger sum");
+  c->add_flag("--decide", o->decide, "If a bank is short, wait for two people");
+  c->add_option("--message", o->settlement_bank["message"],
+                "Settle at a settlement bank: pacs.029, pacs.009 or sheet");
+  c->add_option("--connector", o->settlement_bank["connector"], "That takes the message");
+  c->add_option("--settlement-bank", o->settlement_bank["bank"], "With sheet: its BIC");
+  c->add_option("--through", o->settlement_bank["account"],
+                "With pacs.009: the account there that the legs go through");
+  add_netting_runs(app, line);
   add_reading_flags(*c, o->reading, false);
   c->callback([&line, o] { line.run = [&line, o] { return net(line.context, *o); }; });
 }

@@ -80,12 +80,14 @@ void add_merchant(CLI::App& app, Line& line) {
   constexpr const char* example =
       "  settlectl participant merchant add bookshop --msisdn +233551112223 --currency GHS >bookshop.env\n";
   const auto o = std::make_shared<MerchantFlags>();
-  auto* merchant = command(app, "participant merchant", "Set a merchant up", example)->require_subcommand(1);
+  auto* merchant = command(app, "participant merchant", "Set a merchant up, and settle it", example)
+                       ->require_subcommand(1);
   auto* add = command(*merchant, "add", "Make its participant, wallet, client and key", example);
   add->add_option("NAME", o->name, "Of the participant and of its client")->required();
   add->add_option("--msisdn", o->msisdn, "The phone number of its wallet")->required();
   add->add_option("--currency", o->currency, "Of its wallet")->required();
   add->add_option("--title", o->title, "For people");
   add->callback([&line, o] { line.run = [&line, o] { return set_up_merchant(line.context, *o); }; });
+  add_merchant_settlements(*merchant, line);
 }
 }  // namespace settled::ctl

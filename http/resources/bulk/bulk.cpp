@@ -2,6 +2,7 @@
 // reads a new one.
 #include "text/catalogue/bulk.hpp"
 
+#include "api/access/own_files.hpp"
 #include "formats/sheets/workbook.hpp"
 #include "http/call.hpp"
 #include "http/front/gate.hpp"
@@ -49,7 +50,8 @@ Task list_files(Call& call) {
   if (!query) return {};
   const ListBulks question{.before = cursor_of(call, *query),
                            .limit = limit_of(call, *query),
-                           .filter = filter_of(call, *query, "bulk")};
+                           .filter = filter_of(call, *query, "bulk"),
+                           .uploaded_for = call.acting().participant};
   return ask<BulkPage>(&FrontActors::bulk, question, [](PendingRequest& asker, const BulkPage& page) {
     answer_page(asker, page.items, page.next, bulk_summary_shape);
   });
@@ -71,7 +73,8 @@ Task rows(Call& call) {
                                .limit = limit_of(call, *query),
                                .problems_first = true};
   return ask<BulkItemPage>(
-      &FrontActors::bulk, question, [id = *id](PendingRequest& asker, const BulkItemPage& page) {
+      &FrontActors::bulk, question, [id = *id](PendingRequest& asker, BulkItemPage& page) {
+        keep_only_own(asker.viewer, page);
         if (!page.job) return asker.refuse(nothing_here(say_bulk("bulk_no_job", id.text())));
         answer_page(asker, page.items, page.next, with(bulk_item_shape, *page.job, asker.lang));
       });
@@ -114,6 +117,7 @@ Task approve_file(Call& call) {
 
 template <BulkStep step>
 Task change(Call& call) {
+  if (auto refusal = cannot_send_files(call.client())) call.errors.push_back(std::move(*refusal));
   expect_no_body(call);
   const auto id = id_in_path<BulkId>(call);
   if (!id) return {};
@@ -192,7 +196,7 @@ Route upload_route(std::string_view pattern) {
   return {.method = "POST",
           .pattern = pattern,
           .summary = "Check a file of payments to wallets",
-          .needs = Scope::payroll_write,
+          .needs = or_own(Scope::payroll_write),
           .control = Control::two_people,
           .body = "BulkFile",
           .status = 202,
@@ -214,7 +218,7 @@ Route change_route(std::string_view pattern, std::string_view summary, Task (*re
   return {.method = "POST",
           .pattern = pattern,
           .summary = summary,
-          .needs = Scope::payroll_write,
+          .needs = read == change<BulkStep::stop> ? or_own(Scope::payroll_write) : Scope::payroll_write,
           .control = Control::free,
           .body = Route::no_body,
           .status = status,
@@ -228,7 +232,7 @@ Route question(std::string_view pattern, std::string_view summary, std::string_v
   return {.method = "GET",
           .pattern = pattern,
           .summary = summary,
-          .needs = house_only(Scope::transfers_read),
+          .needs = read == progress ? house_only(Scope::transfers_read) : Scope::transfers_read,
           .answer = answer,
           .parameters = std::move(parameters),
           .refusals = read == list_files ? std::vector{Errc::not_found, Errc::search_too_long}
@@ -261,7 +265,7 @@ Resource bulk_resource() {
           {.method = "POST",
            .pattern = "/api/v1/bulk/{id}/approve",
            .summary = "Have a file paid, as the person who has read what it contains",
-           .needs = Scope::approve,
+           .needs = also_of_team(Scope::approve),
            .control = Control::two_people,
            .body = "BulkApproval",
            .answer = "Bulk",

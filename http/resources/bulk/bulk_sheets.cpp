@@ -1,5 +1,6 @@
 #include "http/resources/bulk/bulk_sheets.hpp"
 
+#include "api/access/own_files.hpp"
 #include "domain/payouts/payout.hpp"
 #include "formats/sheets/csv.hpp"
 #include "formats/sheets/workbook.hpp"
@@ -116,21 +117,21 @@ void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const
 /// Reads the rows in pages, so that 100,000 of them need no more memory than their text.
 void write_result(FrontContext context, const PendingPtr& asker, const std::shared_ptr<CsvFile>& result,
                   const ReadBulkItems& page) {
-  context.ask<BulkItemPage>(
-      &FrontActors::bulk, page, asker, [=](PendingRequest& t, const BulkItemPage& found) {
-        if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
-        if (page.after == 0) {
-          result->with_banks = pays_banks(*found.job, found.items);
-          write_result_titles(result->csv, result->with_banks, t.lang);
-        }
-        for (const BulkItem& item : found.items)
-          write_result_row(result->csv, result->with_banks, *found.job, item, t.lang);
-        if (found.next == 0)
-          return t.answer(download(result_name(*found.job, t.lang), std::move(result->text).str()));
-        auto next = page;
-        next.after = found.next;
-        write_result(context, asker, result, next);
-      });
+  context.ask<BulkItemPage>(&FrontActors::bulk, page, asker, [=](PendingRequest& t, BulkItemPage& found) {
+    keep_only_own(t.viewer, found);
+    if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
+    if (page.after == 0) {
+      result->with_banks = pays_banks(*found.job, found.items);
+      write_result_titles(result->csv, result->with_banks, t.lang);
+    }
+    for (const BulkItem& item : found.items)
+      write_result_row(result->csv, result->with_banks, *found.job, item, t.lang);
+    if (found.next == 0)
+      return t.answer(download(result_name(*found.job, t.lang), std::move(result->text).str()));
+    auto next = page;
+    next.after = found.next;
+    write_result(context, asker, result, next);
+  });
 }
 
 /// It has no example row, because somebody would pay it.

@@ -1,5 +1,6 @@
 #include "http/resources/bulk/bulk_upload.hpp"
 
+#include "api/access/own_files.hpp"
 #include "domain/written/written_phone.hpp"
 #include "formats/orders/payroll.hpp"
 #include "http/json/body.hpp"
@@ -107,6 +108,7 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, Ca
 }  // namespace
 
 void answer_bulk(PendingRequest& asker, BulkFound& found, int status) {
+  keep_only_own(asker.viewer, found);
   if (!found.found) {
     if (found.refusals.size() == 1)
       return asker.refuse(refusal_of(asker.route, std::move(found.refusals.front())));
@@ -121,6 +123,10 @@ void answer_bulk(PendingRequest& asker, BulkFound& found, int status) {
 }
 
 Task upload_bulk(Call& call) {
+  if (auto refusal = cannot_send_files(call.client())) {
+    call.errors.push_back(std::move(*refusal));
+    return {};
+  }
   const auto upload = upload_of(call, upload_settings());
   if (!upload) return {};
   UploadBulk request;

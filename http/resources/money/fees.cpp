@@ -12,6 +12,7 @@ namespace {
 struct QuoteRequest {
   Money amount;
   Charged what = Charged::transfer;
+  std::string merchant = {};
 };
 
 std::optional<Charged> charged_for(std::string_view type) {
@@ -30,6 +31,9 @@ QuoteRequest quote_body(Body& in) {
                  "a payment over operators. Left out: wallet_transfer."});
   QuoteRequest request{in.money()};
   request.what = what.value_or(request.what);
+  request.merchant =
+      in.line("merchant", false, 1, 64, {"For the house: whose prices apply. A merchant gets its own."})
+          .value_or("");
   return request;
 }
 
@@ -37,20 +41,22 @@ void quote_shape(Shape out, const Money& asked, const Fee& fee) {
   out.named("Quote");
   out.money(asked);
   out.amount("fee", fee.minor, asked.currency);
+  out.amount("tax", fee.tax, asked.currency, {"A part of the fee."});
   out.text("fee_paid_by", fee.payee_pays ? "receiver" : "sender", {.one_of = "sender|receiver"});
   out.amount("sender_pays", fee.payee_pays ? asked.minor : must_add(asked.minor, fee.minor), asked.currency);
   out.amount("receiver_gets", fee.payee_pays ? asked.minor - fee.minor : asked.minor, asked.currency);
 }
 
 Task quote(Call& call) {
-  const auto request = read_body<quote_body>(call);
+  auto request = read_body<quote_body>(call);
   if (!request) return {};
+  if (!call.acting().participant.empty()) request->merchant = call.acting().participant;
   return ask<RecordsFound>(
       &FrontActors::ledger,
       ReadRecords{std::string(fee_schedule_type.name),
-                  fee_schedule_name(request->amount.currency, request->what)},
+                  fee_schedule_name(request->amount.currency, request->what, request->merchant)},
       [request = *request, now = call.now](PendingRequest& asker, const RecordsFound& found) {
-        const auto fee = fee_for(found.records, request.amount, now, request.what);
+        const auto fee = fee_for(found.records, request.amount, now, request.what, request.merchant);
         if (!fee) return asker.refuse(problem_of(fee.refusal(), MoneyState::none));
         answer_with(asker, 200, quote_shape, request.amount, *fee);
       });

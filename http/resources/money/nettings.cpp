@@ -5,7 +5,9 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/operating/work_lists.hpp"
 #include "http/resources/resources.hpp"
+#include "http/resources/settling/netting_json.hpp"
 #include "http/tasks.hpp"
+#include "security/digest.hpp"
 #include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
@@ -79,11 +81,14 @@ void dry_run_rows(Shape out, const DryRun& run) {
   out.list("lines", run.lines, net_line_shape, {.as = "NetLines"});
 }
 
-void net_trial_shape(Shape out, const DryRunComparison& comparison,
-                     const std::vector<std::string>& excluded) {
+void net_trial_shape(Shape out, const DryRunComparison& comparison, const std::vector<std::string>& excluded,
+                     const RunFound& preview) {
   out.named("NettingDryRun");
   out.flag("dry_run", true, {.more = R"({"const":true})"});
   dry_run_rows(out, comparison.with_all);
+  out.only_if(!preview.run.obligations.empty())
+      .object("run", with(netting_options_shape, preview, NettingChoice{}),
+              {"With partial, on_default or settlement_bank."});
   out.object_or_null("without", !excluded.empty(), [&] {
     out.texts("banks", excluded);
     out.texts("left_open", comparison.excluded_ids);
@@ -118,31 +123,54 @@ void show_booked(PendingRequest& asker, const NettingBooked& booked) {
 /// What a netting would do with these means. Compares it with one that leaves the banks `without` out, if
 /// any.
 void show_dry_run(PendingRequest& asker, const std::vector<Obligation>& obligations,
-                  const std::vector<Means>& means, const std::vector<std::string>& without) {
+                  const std::vector<Means>& means, const NettingIn& in) {
+  const auto& without = in.without;
+  RunFound preview{.run = {.by_window = in.window.has_value(), .fair_order = in.fair_order, .bank = in.bank}};
+  if (auto refusal = in.is_run() ? preview.run.take(obligations) : std::nullopt)
+    return asker.decline(std::move(*refusal));
+  preview.funds = funds_of(means, preview.run.currency());
+  for (const auto& [bank, net] : net_amounts(preview.run.obligations)) preview.funds.try_emplace(bank);
   if (without.empty()) {
     auto run = dry_run(obligations, means);
     if (!run) return asker.refuse(refusal_of(asker.route, run.refusal()));
-    return answer_with(asker, 200, net_trial_shape, DryRunComparison{.with_all = std::move(*run)}, without);
+    return answer_with(asker, 200, net_trial_shape, DryRunComparison{.with_all = std::move(*run)}, without,
+                       preview);
   }
   const auto compared = dry_run_without(obligations, means, without);
   if (!compared) return asker.refuse(refusal_of(asker.route, compared.refusal()));
-  answer_with(asker, 200, net_trial_shape, *compared, without);
+  answer_with(asker, 200, net_trial_shape, *compared, without, preview);
 }
 
 Task ask_dry_run(NettingIn in) {
   if (in.window)
-    return ask_for_much<NettingWindowFound>(
-        &FrontActors::ledger, ReadNettingWindow{std::move(*in.window)},
-        [without = std::move(in.without)](PendingRequest& asker, const NettingWindowFound& found) {
-          if (refused(asker, found.refusal)) return;
-          show_dry_run(asker, found.obligations, found.means, without);
-        });
+    return ask_for_much<NettingWindowFound>(&FrontActors::ledger, ReadNettingWindow{*in.window},
+                                            [in](PendingRequest& asker, const NettingWindowFound& found) {
+                                              if (refused(asker, found.refusal)) return;
+                                              show_dry_run(asker, found.obligations, found.means, in);
+                                            });
   // Shared, because there may be 10,000 obligations, and a task is copied on its way.
   const auto shared = std::make_shared<const NettingIn>(std::move(in));
   return ask_for_much<MeansFound>(&FrontActors::ledger, ReadMeans{},
                                   [shared](PendingRequest& asker, const MeansFound& found) {
-                                    show_dry_run(asker, shared->obligations, found.means, shared->without);
+                                    show_dry_run(asker, shared->obligations, found.means, *shared);
                                   });
+}
+
+Task open_run(BookNetting netting, const NettingIn& in) {
+  auto terms = json_strings({in.partial ? "partial" : "", in.fair_order ? "fair" : "",
+                             std::to_string(static_cast<int>(in.bank.message)), in.bank.bic,
+                             in.bank.connector, in.bank.account});
+  for (const Obligation& one : netting.obligations) terms += to_string(one.priority);
+  netting.request_digest = sha256(netting.request_digest, terms);
+  OpenNettingRun request{netting.caller, std::move(netting), in.partial, in.fair_order, in.bank};
+  return ask_for_much<RunFound>(&FrontActors::ledger, std::move(request),
+                                [](PendingRequest& asker, const RunFound& found) {
+                                  if (refused(asker, found.refusal)) return;
+                                  auto response = json_response(202);
+                                  if (found.replayed) mark_replayed(response);
+                                  response.body = shaped(netting_run_shape, found, NettingChoice{});
+                                  asker.answer(std::move(response));
+                                });
 }
 
 Task post(Call& call) {
@@ -159,6 +187,7 @@ Task post(Call& call) {
   booking.request_digest = digest;
   if (in->window) booking.window = std::move(*in->window);
   booking.obligations = std::move(in->obligations);
+  if (in->is_run()) return open_run(std::move(booking), *in);
   // The intake compares the obligations with the blocked parties, and passes the netting on to the ledger.
   return ask_for_much<NettingBooked>(&FrontActors::intake, std::move(booking), show_booked);
 }
@@ -194,11 +223,13 @@ Resource netting_resource() {
                .body = "Netting",
                .status = 201,
                .answer = "NettingBooked",
-               .refusals = with_amount(with_key(
-                   {Errc::same_bank, Errc::unknown_bank, Errc::account_closed, Errc::account_unavailable,
-                    Errc::netting_infeasible, Errc::nothing_to_net, Errc::illegal_transition,
-                    Errc::bank_suspended, Errc::blocked_party, Errc::already_resolved})),
-               .other_answers = {{200, "With \"dry_run\": true, what would happen", "NettingDryRun"}},
+               .refusals = with_amount(
+                   with_key({Errc::same_bank, Errc::unknown_bank, Errc::account_closed,
+                             Errc::account_unavailable, Errc::netting_infeasible, Errc::nothing_to_net,
+                             Errc::illegal_transition, Errc::bank_suspended, Errc::blocked_party,
+                             Errc::already_resolved, Errc::currency_mismatch, Errc::no_rail})),
+               .other_answers = {{200, "With \"dry_run\": true, what would happen", "NettingDryRun"},
+                                 {202, "With partial, on_default or settlement_bank", "NettingRun"}},
                .read = post,
                .large_body = true},
           }};

@@ -130,9 +130,8 @@ void payout_shape(Shape out, const PayoutView& payout, const Viewer& viewer) {
   out.named("Payout", "The receipt of a new one lacks outcome, final, slices and the sums.");
   payout_head_rows(out, first, terms_in_force(payout), payout_state(payout));
   outcome_row(out, outcome_of(payout));
-  const SliceView* open = open_slice_of(payout);
-  stage_row(out, stage_of(outcome_of(payout), (open ? *open : payout.back()).settlement()));
-  out.flag("final", open == nullptr, {"Only a return or a replay can change it."});
+  stage_row(out, stage_of_payout(payout));
+  out.flag("final", open_slice_of(payout) == nullptr, {"Only a return or a replay can change it."});
   out.list("slices", payout, with(slice_shape, viewer));
   for (const SliceView& slice : payout) {
     const Settlement& s = slice.settlement();
@@ -148,6 +147,11 @@ void payout_shape(Shape out, const PayoutView& payout, const Viewer& viewer) {
 
 void answer_slices(PendingRequest& asker, const SlicePage& page) {
   answer_page(asker, page.items, page.next, with(slice_shape, asker.viewer));
+}
+
+std::string_view stage_of_payout(const PayoutView& payout) {
+  const SliceView* open = open_slice_of(payout);
+  return stage_of(outcome_of(payout), (open ? *open : payout.back()).settlement());
 }
 
 }  // namespace settled

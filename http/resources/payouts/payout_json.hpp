@@ -18,4 +18,6 @@ void payout_receipt_shape(Shape out, const Settlement& first);
 void payout_shape(Shape out, const PayoutView& payout, const Viewer& viewer);
 void answer_slices(PendingRequest& asker, const SlicePage& page);
 
+std::string_view stage_of_payout(const PayoutView& payout);
+
 }  // namespace settled

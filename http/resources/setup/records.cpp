@@ -358,7 +358,8 @@ Task withdraw_proposal(Call& call) {
 const std::vector<Errc> decision_refusals{
     Errc::not_found,          Errc::already_resolved,   Errc::same_person,         Errc::digest_mismatch,
     Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists,    Errc::hub_mismatch,
-    Errc::connector_in_use,   Errc::period_closed,      Errc::account_unavailable, Errc::blocked_party};
+    Errc::connector_in_use,   Errc::period_closed,      Errc::account_unavailable, Errc::blocked_party,
+    Errc::netting_infeasible, Errc::bank_suspended};
 }  // namespace
 
 void answer_changed_record(PendingRequest& asker, const Records& records, std::string_view kind,

@@ -79,6 +79,7 @@ Resource window_resource() {
   "zone": {"type": "string", "examples": ["Africa/Abidjan"]},
   "weekdays": {"type": "array", "minItems": 1, "uniqueItems": true, "items": {"type": "integer", "minimum": 1, "maximum": 7}, "description": "1 Monday to 7 Sunday."},
   "calendar": {"type": ["string", "null"], "description": "Whose holidays are no business days."},
+  "resolves_gridlock": {"type": "boolean", "description": "While it is open, it nets the orders that wait for funds. It needs a currency."},
   "effective_from": {"type": ["string", "null"], "format": "date"}, "effective_to": {"type": ["string", "null"], "format": "date"},
   "sessions": {"type": "array", "minItems": 1, "maxItems": 24, "items": {"$ref": "#/components/schemas/Session"}}},
   "examples": [{"currency": "XOF", "zone": "Africa/Abidjan", "weekdays": [1, 2, 3, 4, 5], "calendar": "UEMOA", "sessions": [{"opens": "08:00", "closes": "15:30", "cut_off": "15:00"}]}]}

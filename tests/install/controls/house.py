@@ -4,6 +4,7 @@ import http.client
 import itertools
 import json
 import os
+import re
 import ssl
 import subprocess
 import time
@@ -129,6 +130,19 @@ class House:
                 child.terminate()
                 child.wait()
 
+    def back_up(self):
+        self.stop()
+        subprocess.run(["cp", "-a", self.data / "postgres", "backup"], check=True)
+        self.start()
+
+    def restore_and_lift_quarantine(self):
+        self.stop()
+        (self.data / "postgres").rename("lost")
+        Path("backup").rename(self.data / "postgres")
+        self.start()
+        self.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[1])
+        self.awa.post("connectors/files/release", reason="restored")
+
     def line(self):
         if not self.kept_line:
             self.kept_line = http.client.HTTPConnection(self.address.netloc)
@@ -225,11 +239,19 @@ class House:
                 "holder_country": "SN", "holder_bic": "SETLSNDA", "gather_ms": 100, "banks": ["*"], "poll_every_s": 1} | changed
 
     def bank_refuses_next(self):
+        self.bank_does_next("refuse", code="AC04")
+
+    def bank_does_next(self, fault, **terms):
+        self.ask_bank("POST", "/sandbox/faults", json.dumps({"kind": fault, "op": "FILE", "count": 1} | terms))
+
+    def ask_bank(self, method, path, body=None):
         bank = http.client.HTTPSConnection(self.bank_url.removeprefix("https://"), context=ssl.create_default_context(cafile="bank/certificate.pem"))
-        bank.request("POST", "/sandbox/faults", json.dumps({"kind": "refuse", "op": "FILE", "count": 1, "code": "AC04"}),
-                     {"Authorization": "Bearer key-of-the-bank"})
-        assert bank.getresponse().status < 300
+        bank.request(method, path, body, {"Authorization": "Bearer key-of-the-bank"})
+        reply = bank.getresponse()
+        text = reply.read().decode()
         bank.close()
+        assert reply.status < 300, text
+        return text
 
 
 def statement(number, opening, lines, reversal=False, prefix="E2E", day=TODAY):

@@ -44,6 +44,22 @@ void take_transfers(const pugi::xml_node& message, ClientFile& file) {
   if (nearest(message, {"GrpHdr/NbOfTxs"}).text().as_ullong() != file.items.size()) file.wrong = "AM18";
 }
 
+/// All of a netting is one payment of its debits, so that it is executed or refused as a whole.
+void take_movements(const pugi::xml_node& message, ClientFile& file) {
+  Order order{.reference = message.child("SttlmReq").child_value("InstrId")};
+  std::int64_t credits = 0;
+  for (const auto& movement : message.child("SttlmReq").children("MvmntRcrd")) {
+    const auto amount = movement.first_element_by_path("Amt/Amt");
+    const Money money = money_of({amount.child_value(), amount.attribute("Ccy").value()}).value_or(Money{});
+    (std::string_view(amount.parent().child_value("CdtDbt")) == "DBIT" ? order.amount.minor : credits) +=
+        money.minor;
+    order.amount.currency = money.currency;
+    order.creditor_bank = movement.first_element_by_path("Ptcpt/Id/OrgId/AnyBIC").child_value();
+  }
+  if (credits == 0 || credits != order.amount.minor) file.wrong = "AM10";
+  file.items.push_back({order, file.message_id});
+}
+
 ClientFile read_mt(const std::string& bytes) {
   constexpr std::size_t date_size = 6, tag_size = 5;
   ClientFile file{.format = "MT"};
@@ -79,6 +95,12 @@ ClientFile read_client_file(const std::string& bytes) {
   const std::string space = document.attribute("xmlns").value(), name = message.name();
   ClientFile file{.format = space.substr(space.find_last_of(":/") + 1),
                   .message_id = nearest(message, {"GrpHdr/MsgId", "Assgnmt/Id"}).child_value()};
+  if (name == "MulSttlmReq" || message.select_node("GrpHdr/SttlmInf[SttlmMtd='CLRG']")) {
+    (name == "MulSttlmReq" ? take_movements : take_transfers)(message, file);
+    // It moves the participants' money, which no statement of the client shows.
+    for (auto& item : file.items) item.order.account = "SBX-CLEARING";
+    return file;
+  }
   if (!name.ends_with("Req")) {
     take_transfers(message, file);
     return file;

@@ -1,5 +1,5 @@
-// A client's file as the sandbox's bank reads it: pain.001, pacs.008, pacs.009, MT103 and MT202; pacs.028,
-// camt.055 and camt.056.
+// A client's file as the sandbox's bank reads it: pain.001, pacs.008, pacs.009, pacs.029, MT103 and MT202;
+// pacs.028, camt.055 and camt.056.
 #pragma once
 #include "tools/sandbox/bank.hpp"
 

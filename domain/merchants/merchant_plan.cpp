@@ -1,0 +1,119 @@
+#include "domain/merchants/merchant_plan.hpp"
+
+#include "domain/access/access.hpp"
+#include "domain/bank.hpp"
+#include "domain/calendars/calendar.hpp"
+#include "domain/records/json_fields.hpp"
+#include "text/catalogue/general.hpp"
+#include "text/catalogue/house/merchants.hpp"
+#include "text/words.hpp"
+
+namespace settled {
+namespace {
+void read_merchants_account(const JsonValue& value, MerchantPlan& plan, std::vector<Refusal>& problems) {
+  JsonFields fields(value, "/bank_account", {"name", "account_number", "bank", "town", "country"}, problems);
+  read_bank_account(fields, plan.payee, plan.address);
+}
+
+MerchantPlan read_merchant_plan(const JsonValue& value, std::vector<Refusal>& problems) {
+  constexpr int delay_max = 30, six_o_clock = 360;
+  JsonFields fields(value, "",
+                    {"merchant", "currency", "bank_account", "delay_days", "at", "weekdays", "minimum",
+                     "reserve", "new_account"},
+                    problems);
+  MerchantPlan plan{.merchant = fields.text("merchant", true),
+                    .delay_days = fields.whole("delay_days", false, 0, delay_max).value_or(1)};
+  if (const JsonValue* account = fields.find("bank_account", true, JsonKind::object))
+    read_merchants_account(*account, plan, problems);
+  const auto time = fields.text("at", false);
+  if (!time.empty() && !minutes_from(time)) fields.refuse_word("at", time, verbatim("00:00 … 23:59 (UTC)"));
+  plan.minute = minutes_from(time).value_or(six_o_clock);
+  if (const JsonValue* days = fields.find("weekdays", false, JsonKind::array))
+    for (const JsonValue& day : days->below)
+      plan.weekdays.insert(fields.whole(day, "weekdays", 1, 7).value_or(1));
+  const auto code = fields.text("currency", true);
+  const auto currency = currency_from(code);
+  if (!currency && !code.empty()) fields.refuse("currency", currency.refusal());
+  if (!currency) return plan;
+  plan.currency = *currency;
+  for (const auto& [name, sum] : {std::pair("minimum", &plan.minimum), {"reserve", &plan.reserve}}) {
+    const auto text = fields.text(name, false, 15);
+    if (const auto minor = parse_amount(text.empty() ? "0" : text, *currency))
+      *sum = *minor;
+    else
+      fields.refuse(name, minor.refusal());
+  }
+  return plan;
+}
+
+MerchantPlan merchant_plan_in(const Record& record) {
+  std::vector<Refusal> none;
+  return read_merchant_plan(json_value_from(record.value).value(), none);
+}
+
+/// With the time since when its account is the approved one. A removal in between makes no account the first.
+MerchantPlan dated_plan(const Record& newest, const Records& records) {
+  MerchantPlan plan = merchant_plan_in(newest);
+  plan.version = newest.version;
+  plan.account_since = newest.at;
+  const Record* first = &newest;
+  const auto versions = records.history(newest.kind, newest.name);
+  for (auto earlier = versions.rend() - (newest.version - 1); earlier != versions.rend(); ++earlier) {
+    if (earlier->state != RecordState::in_force || earlier->removed()) continue;
+    if (const Party before = merchant_plan_in(*earlier).payee;
+        before.id != plan.payee.id || !one_bank(before.bank, plan.payee.bank)) {
+      plan.pays_from = plan.account_since + new_account_wait;
+      break;
+    }
+    plan.account_since = earlier->at;
+    first = &*earlier;
+  }
+  if (json_value_from(first->value).value().member("new_account"))
+    plan.pays_from = plan.account_since + new_account_wait;
+  return plan;
+}
+}  // namespace
+
+// The ledger checks its wallet.
+const RecordType merchant_plan_type{
+    .name = "merchant_plan",
+    .purpose = "when and to which bank account a merchant's wallet is paid out",
+    .check = [](const RecordCheck& check) { read_merchant_plan(check.value, check.problems); },
+    .widens = [](const Record& change, const Records&) { return !change.removed(); },
+    .is_a_limit = true,
+    .at_once = true};
+
+bool MerchantPlan::is_due(Micros now) const {
+  const auto weekday = static_cast<int>(std::chrono::weekday(utc_day_of(now)).iso_encoding());
+  return (weekdays.empty() || weekdays.contains(weekday)) &&
+         now % one_day >= micros(std::chrono::minutes(minute));
+}
+
+Micros MerchantPlan::cut_off(Micros now) const {
+  return delay_days == 0 ? now : (now / one_day - delay_days + 1) * one_day;
+}
+
+std::optional<MerchantPlan> merchant_plan(const Records& records, AccountId wallet, Micros now) {
+  const Record* record = records.in_force(merchant_plan_type.name, wallet.text(), now);
+  if (!record) return std::nullopt;
+  MerchantPlan plan = dated_plan(*record, records);
+  plan.wallet = wallet;
+  return plan;
+}
+
+InWords merchant_plan_in_words(const Record& proposal, const Records& records) {
+  const MerchantPlan plan = dated_plan(proposal, records);
+  std::vector<std::string> days;
+  std::ranges::transform(plan.weekdays, std::back_inserter(days),
+                         [](int day) { return std::to_string(day); });
+  InWords words{{say_merchant("plan_pays_to", plan.merchant, proposal.name, plan.payee.name, plan.payee.id.id,
+                              plan.payee.bank),
+                 say_merchant("plan_terms", clock_time(one_day + micros(std::chrono::minutes(plan.minute))),
+                              days.empty() ? "1-7" : comma_list(days), plan.delay_days,
+                              format_for_people(plan.minimum, plan.currency),
+                              format_for_people(plan.reserve, plan.currency))}};
+  if (plan.pays_from > proposal.at) words.sentences.push_back(say_merchant("plan_has_other_account"));
+  return words;
+}
+
+}  // namespace settled

@@ -1,0 +1,275 @@
+// A merchant's page and its settlements. A merchant sees only itself (docs/guides/merchant-settlements.md).
+#include "text/catalogue/house/merchants.hpp"
+
+#include "http/answers.hpp"
+#include "http/call.hpp"
+#include "http/list_filter.hpp"
+#include "http/resources/payouts/payout_json.hpp"
+#include "http/resources/resources.hpp"
+#include "http/sheet_answer.hpp"
+#include "http/tasks.hpp"
+
+namespace settled {
+namespace {
+void takings_rows(Shape out, const Takings& sums, Currency currency) {
+  out.number("collections", sums.collections);
+  out.amount("gross", sums.gross, currency);
+  out.amount("refunds", sums.refunds, currency);
+  out.amount("fee", sums.fee, currency, {"Without its tax, and less what refunds have given back."});
+  out.amount("tax", sums.tax, currency);
+  out.amount("net", sums.net(), currency);
+}
+
+void merchant_plan_rows(Shape out, const MerchantPlan& plan) {
+  out.text("holder", plan.payee.name);
+  out.text("account_number", plan.payee.id.id);
+  out.text("bank", plan.payee.bank);
+  out.text("at", rfc3339(one_day + micros(std::chrono::minutes(plan.minute))).substr(11, 5), {"In UTC."});
+  out.json("weekdays", json_array(plan.weekdays, [](int day) { return std::to_string(day); }),
+           {.says = "Empty: all.", .more = R"({"type":"array","items":{"type":"integer"}})"});
+  out.number("delay_days", plan.delay_days);
+  out.amount("minimum", plan.minimum, plan.currency);
+  out.amount("reserve", plan.reserve, plan.currency);
+  out.time("pays_from", plan.pays_from, {"A changed bank account gets nothing before this time."});
+}
+
+void merchant_shape(Shape out, const MerchantFound& merchant) {
+  out.named("Merchant");
+  out.text("id", merchant.id);
+  out.text("name", merchant.name);
+  out.list("wallets", merchant.wallets,
+           [&](const MerchantFound::Wallet& wallet) {
+             const Account& account = wallet.account;
+             out.text("id", account.id.text());
+             out.text("name", account.name);
+             out.currency(account.currency);
+             out.amount("balance", account.balance, account.currency);
+             out.time("volume_since", wallet.volume_since,
+                      {"30 days ago, or later if there are more than 50,000 entries."});
+             out.object("volume", with(takings_rows, wallet.volume, account.currency));
+             out.object_or_null("plan", wallet.plan.has_value(),
+                                with(merchant_plan_rows, wallet.plan.value_or(MerchantPlan{})));
+           },
+           {"The first 50."});
+  out.list("people", merchant.people, [&](const Record& client) {
+    const auto value = json_value_from(client.value).value_or(JsonValue{});
+    out.text("id", client.name);
+    out.text_or_null("name", text_of(value, "name"));
+    out.text("role", text_of(value, "role"));
+    out.flag("person", is_person(client));
+  });
+  out.list("prices", merchant.prices, [&](const Record& price) {
+    out.text("kind", price.kind, {.one_of = "fee_schedule|fee_tax"});
+    out.text("name", price.name);
+    out.json("value", price.value);
+    out.time("valid_from", price.valid_from);
+  });
+}
+
+void merchant_settlement_shape(Shape out, const MerchantSettlementView& view) {
+  const MerchantSettlement& one = view.settlement;
+  const Currency currency = one.amount.currency;
+  out.named("MerchantSettlement");
+  out.text("id", one.payout.text(), {"That of its payout."});
+  out.text("merchant", one.merchant);
+  out.text("account", one.wallet.text());
+  out.number("number", one.number);
+  out.time("at", one.at);
+  out.text_or_null("status", view.payout.empty() ? "" : to_string(payout_state(view.payout)),
+                   {"Of its payout. Null: that is archived."});
+  stage_row(out.only_if(!view.payout.empty()), view.payout.empty() ? "" : stage_of_payout(view.payout));
+  out.amount("opening_balance", one.opening(), currency);
+  takings_rows(out, one.takings, currency);
+  out.amount("other", one.takings.other, currency, {"Payouts, returns and fundings."});
+  out.amount("closing_balance", one.closing, currency);
+  out.amount("kept", one.closing - one.amount.minor, currency,
+             {"For the reserve, later debits, payouts in doubt, and this payout's fee."});
+  out.money(one.amount, {"What is paid out."});
+  out.texts("carries", one.carries, {"Slices of earlier payouts whose money has come back."});
+}
+
+void merchant_line_shape(Shape out, const MerchantLine& line, Currency currency) {
+  out.named("MerchantLine");
+  out.time("at", line.at);
+  out.text("kind", line.kind, {.one_of = "collection|refund|payout|other"});
+  out.text("id", line.id);
+  out.text_or_null("reference", line.reference);
+  for (const auto& [name, minor] :
+       {std::pair("gross", line.gross()), {"fee", line.fee}, {"tax", line.tax}, {"net", line.net}})
+    out.amount(name, minor, currency);
+}
+
+void merchants_settled_shape(Shape out, const MerchantsSettled& done, Lang lang) {
+  out.named("MerchantSettled");
+  out.texts("settlements", done.payouts, {"None for a wallet that has less than its minimum to pay."});
+  out.list("held_back", done.refusals, [&](const Refusal& why) {
+    out.text("code", to_string(why.code));
+    out.text("detail", why.detail.in(lang));
+  });
+}
+
+std::string merchant_in_path(Call& call) {
+  auto name = name_in_path(call);
+  if (const auto& own = call.acting().participant; !own.empty() && own != name)
+    call.errors.push_back({Errc::not_found, "path:name", say_merchant("no_such_merchant")});
+  return name;
+}
+
+Task show_merchant(Call& call) {
+  query_of(call);
+  return ask<MerchantFound>(
+      &FrontActors::settler_reader, ReadMerchant{merchant_in_path(call)},
+      [](PendingRequest& asker, MerchantFound& found) {
+        if (found.id.empty()) return asker.refuse(nothing_here(say_merchant("no_such_merchant")));
+        if (asker.viewer.of_the_house() && !asker.viewer.scopes.has(Scope::settings_read))
+          found.people.clear();
+        answer_with(asker, 200, merchant_shape, found);
+      });
+}
+
+Task settle_merchant_now(Call& call) {
+  expect_no_body(call);
+  const auto show = [](PendingRequest& asker, const MerchantsSettled& done) {
+    answer_with(asker, 200, merchants_settled_shape, done, asker.lang);
+  };
+  return ask<MerchantsSettled>(&FrontActors::settler, SettleMerchantNow{merchant_in_path(call)}, show,
+                               &FrontLimits::job_max);
+}
+
+Task list_settlements_of_merchant(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  return ask<MerchantSettlementPage>(
+      &FrontActors::settler_reader,
+      ListMerchantSettlements{merchant_in_path(call), {}, cursor_of(call, *query), limit_of(call, *query)},
+      [](PendingRequest& asker, const MerchantSettlementPage& page) {
+        answer_page(asker, page.items, page.next, merchant_settlement_shape);
+      });
+}
+
+/// Finds the settlement of the path, and runs the task that `next` makes of it.
+Task with_merchant_settlement(Call& call, const std::function<Task(const MerchantSettlementView&)>& next) {
+  const ListMerchantSettlements question{call.acting().participant,
+                                         id_in_path<PayoutId>(call).value_or(PayoutId{})};
+  return [=](FrontContext context, const PendingPtr& asker) {
+    context.ask<MerchantSettlementPage>(
+        &FrontActors::settler_reader, question, asker,
+        [=](PendingRequest& one, const MerchantSettlementPage& page) {
+          if (!question.id || page.items.empty())
+            return one.refuse(nothing_here(say_merchant("no_merchant_settlement")));
+          next(page.items.front())(context, asker);
+        });
+  };
+}
+
+Task show_merchant_settlement(Call& call) {
+  query_of(call);
+  return with_merchant_settlement(call, [](const MerchantSettlementView& view) {
+    return [view](FrontContext, const PendingPtr& asker) {
+      answer_with(*asker, 200, merchant_settlement_shape, view);
+    };
+  });
+}
+
+Task list_merchant_lines(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  return with_merchant_settlement(call, [after = number_cursor_of(call, *query),
+                                         limit = limit_of(call, *query)](const MerchantSettlementView& view) {
+    const MerchantSettlement& one = view.settlement;
+    return ask<MerchantLinePage>(
+        &FrontActors::settler_reader,
+        ReadSettlementLines{one.wallet, std::max(after, one.after_version), one.last_version, limit},
+        [currency = one.amount.currency](PendingRequest& asker, const MerchantLinePage& page) {
+          answer_page(asker, page.items, page.next, with(merchant_line_shape, currency));
+        });
+  });
+}
+
+Task write_merchant_statement(const MerchantSettlement& one, std::int64_t after, Lang lang) {
+  return [=](FrontContext context, const PendingPtr& asker) {
+    const auto write = [=](PendingRequest& reader, const MerchantLinePage& page) {
+      const Currency currency = one.amount.currency;
+      CellRows rows;
+      if (after == one.after_version) rows.push_back(title_cells(say_merchant("statement_titles"), lang));
+      for (const MerchantLine& line : page.items)
+        rows.push_back({{rfc3339(line.at)},
+                        {line.kind},
+                        {line.id},
+                        {line.reference},
+                        amount_cell(line.gross(), currency),
+                        amount_cell(line.fee, currency),
+                        amount_cell(line.tax, currency),
+                        amount_cell(line.net, currency),
+                        {std::string(currency.code())}});
+      if (page.next == 0)
+        for (const auto& [name, sum] : {std::pair("opening_balance", one.opening()),
+                                        {"closing_balance", one.closing},
+                                        {"paid_out", one.amount.minor}})
+          rows.push_back({{},
+                          {name},
+                          {one.payout.text()},
+                          {},
+                          {},
+                          {},
+                          {},
+                          amount_cell(sum, currency),
+                          {std::string(currency.code())}});
+      auto response = csv_response(one.payout.text(), rows, lang, after == one.after_version);
+      if (page.next != 0)
+        response.rest = reader.continued(context, write_merchant_statement(one, page.next, lang));
+      reader.answer(std::move(response));
+    };
+    context.ask<MerchantLinePage>(&FrontActors::settler_reader,
+                                  ReadSettlementLines{one.wallet, after, one.last_version, 1'000}, asker,
+                                  write);
+  };
+}
+
+Task export_merchant_statement(Call& call) {
+  const auto query = query_of(call, {"lang"});
+  if (!query) return {};
+  return with_merchant_settlement(call, [lang = lang_of(call, *query)](const MerchantSettlementView& view) {
+    return write_merchant_statement(view.settlement, view.settlement.after_version, lang);
+  });
+}
+
+Route merchant_question(std::string_view pattern, std::string_view summary, std::string_view answer,
+                        Task (*read)(Call&), std::vector<std::string_view> parameters = {}) {
+  return {.method = "GET",
+          .pattern = pattern,
+          .summary = summary,
+          .needs = Scope::accounts_read,
+          .answer = answer,
+          .parameters = std::move(parameters),
+          .refusals = {Errc::not_found},
+          .read = read};
+}
+}  // namespace
+
+Resource merchant_resource() {
+  return {.shapes = {described<merchant_shape>, described<merchant_settlement_shape>,
+                     described<merchant_line_shape>, described<merchants_settled_shape>},
+          .routes = {
+              merchant_question("/api/v1/merchants/{name}", "A merchant's wallets, people, prices and volume",
+                                "Merchant", show_merchant),
+              merchant_question("/api/v1/merchants/{name}/settlements", "Its settlements, newest first",
+                                "[MerchantSettlement]", list_settlements_of_merchant),
+              merchant_question("/api/v1/merchant-settlements/{id}", "One settlement of a merchant",
+                                "MerchantSettlement", show_merchant_settlement),
+              merchant_question("/api/v1/merchant-settlements/{id}/lines", "The entries that it covers",
+                                "[MerchantLine]", list_merchant_lines),
+              merchant_question("/api/v1/merchant-settlements/{id}/statement", "The same as CSV", "text/csv",
+                                export_merchant_statement, {"lang"}),
+              {.method = "POST",
+               .pattern = "/api/v1/merchants/{name}/settle",
+               .summary = "Settle a merchant now, by the plans that two people have approved",
+               .needs = Scope::operations_write,
+               .control = Control::two_people,
+               .body = Route::no_body,
+               .answer = "MerchantSettled",
+               .read = settle_merchant_now},
+          }};
+}
+
+}  // namespace settled

@@ -1,0 +1,45 @@
+#include "ledger/checks/merchant_check.hpp"
+
+#include "domain/access/access.hpp"
+#include "domain/merchants/settlement_key.hpp"
+#include "domain/payouts/bank_reasons.hpp"
+#include "domain/settlements/kinds.hpp"
+#include "domain/settlements/payer_charge.hpp"
+#include "ledger/bank_reference.hpp"
+#include "text/catalogue/house/merchants.hpp"
+
+namespace settled {
+Text doubt_about_carried(const Try& carried, const SettlementOrder& next) {
+  const Settlement& s = carried.settlement;
+  const auto id = s.id.text();
+  if (kept_for_free(carried) > 0 || s.failure_code == to_string(Errc::resolved_not_executed))
+    return say_merchant("earlier_payout_may_be_paid", id);
+  if (s.stopped == Stop::dismissed) return say_merchant("earlier_was_dismissed", id);
+  if (s.status == Status::FAILED && s.opened_as == Status::VALIDATING)
+    return say_merchant("earlier_not_released", id);
+  if (auto doubt = doubt_about(carried); !doubt.empty()) return doubt;
+  // The codes AC… are about the account, and a return keeps the fee.
+  if (s.returned != 0 && s.order.payee.id == next.payee.id &&
+      (s.fee > 0 || s.return_reason.starts_with("AC")))
+    return say_merchant("account_has_returned", id, reason_in_words(s.return_reason));
+  return {};
+}
+
+std::int64_t number_after_lost(AccountId wallet, std::int64_t next,
+                               const std::set<std::string>& lost_references) {
+  constexpr int unpaid_in_a_row_max = 30, tries_max = 4;
+  const auto is_lost = [&](const std::string& reference) {
+    return lost_references.contains(reference.substr(0, 16));
+  };
+  for (auto number = next; !lost_references.empty() && number <= next + unpaid_in_a_row_max; ++number) {
+    Settlement slice{.reference = bank_reference_of(runtime_client, settlement_key(wallet, number))};
+    if (is_lost(bank_reference_of(runtime_client, slice_key(2, slice.reference)))) next = number + 1;
+    for (int n = 0; n < tries_max; ++n) {
+      if (is_lost(slice.reference)) next = number + 1;
+      slice.reference = bank_reference_of(runtime_client, successor_key(slice));
+    }
+  }
+  return next;
+}
+
+}  // namespace settled

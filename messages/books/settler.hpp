@@ -1,0 +1,108 @@
+// Messages of actors/settler and the pages about merchants and nettings, to storage/books/pg_settler_reader.
+#pragma once
+
+#include "domain/merchants/merchant_settlement.hpp"
+#include "domain/nettings/netting_run.hpp"
+#include "domain/payouts/payout_state.hpp"
+#include "messages/history.hpp"
+#include "messages/page.hpp"
+
+#include <caf/typed_actor.hpp>
+
+namespace settled {
+
+/// The next settlement of each of these wallets that has its minimum to pay.
+struct DraftSettlements {
+  std::vector<MerchantPlan> plans;
+  bool once_a_day = true;
+};
+/// A first settlement may cover years of entries.
+inline constexpr std::chrono::seconds draft_time_max{600};
+struct SettlementDrafts {
+  std::vector<MerchantSettlement> all;
+};
+
+/// The newest first.
+struct ListMerchantSettlements {
+  std::string merchant = {};  // empty: of all
+  PayoutId id = {};
+  Uuid before = {};
+  int limit = 1;
+};
+struct MerchantSettlementView {
+  MerchantSettlement settlement;
+  PayoutView payout = {};  // empty: it is archived
+};
+struct MerchantSettlementPage : Page<MerchantSettlementView> {};
+
+struct ReadSettlementLines {
+  AccountId wallet;
+  std::int64_t after = 0, last = 0;  // versions
+  int limit = 50;
+};
+struct MerchantLine {
+  std::int64_t version = 0;
+  Micros at = 0;
+  std::string kind, id, reference;
+  std::int64_t fee = 0, tax = 0, net = 0;
+
+  std::int64_t gross() const { return net + fee + tax; }
+};
+struct MerchantLinePage : Page<MerchantLine, std::int64_t> {};
+
+struct ReadMerchant {
+  std::string name;
+};
+struct MerchantFound {
+  static constexpr int wallets_max = 50;
+  struct Wallet {
+    Account account;
+    std::optional<MerchantPlan> plan;
+    Takings volume;
+    Micros volume_since = 0;
+  };
+  std::string id = {}, name = {};  // empty: there is none
+  std::vector<Wallet> wallets = {};
+  std::vector<Record> people = {}, prices = {};
+};
+
+/// The newest first.
+struct ListNettingRuns {
+  bool only_open = false;
+  Uuid before = {};
+  int limit = 50;
+};
+struct RunSummary {
+  JournalId id;
+  RunState state = RunState::open;
+  Money owed;
+};
+struct RunPage : Page<RunSummary> {
+  Micros restored_at = 0;
+};
+
+using SettlerReaderActor =
+    caf::typed_actor<caf::replies_to<DraftSettlements>::with<SettlementDrafts>,
+                     caf::replies_to<ListMerchantSettlements>::with<MerchantSettlementPage>,
+                     caf::replies_to<ReadSettlementLines>::with<MerchantLinePage>,
+                     caf::replies_to<ReadMerchant>::with<MerchantFound>,
+                     caf::replies_to<ListNettingRuns>::with<RunPage>>;
+
+// To the settler.
+
+struct SettleMerchants {};
+struct LookAfterNettings {};
+/// Before its time of day, or once more. All else of its plans holds.
+struct SettleMerchantNow {
+  std::string name;
+};
+struct MerchantsSettled {
+  std::vector<PayoutId> payouts;
+  std::vector<Refusal> refusals;
+};
+
+using SettlerActor = caf::typed_actor<caf::replies_to<SettleMerchants>::with<HistoryDone>,
+                                      caf::replies_to<LookAfterNettings>::with<HistoryDone>,
+                                      caf::replies_to<SettleMerchantNow>::with<MerchantsSettled>>;
+
+}  // namespace settled

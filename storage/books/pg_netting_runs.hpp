@@ -1,0 +1,16 @@
+// The rows of nettings that take several steps.
+#pragma once
+
+#include "messages/books/settler.hpp"
+
+#include <pqxx/pqxx>
+
+namespace settled {
+
+std::optional<NettingRun> read_netting_run(pqxx::transaction_base& tx, JournalId id,
+                                           const std::string& reference);
+/// REQUIRES: `nettings` has its row.
+void write_netting_run(pqxx::transaction_base& tx, const NettingRun& run);
+RunPage list_netting_runs(pqxx::transaction_base& tx, const ListNettingRuns& question);
+
+}  // namespace settled

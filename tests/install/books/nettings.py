@@ -1,0 +1,209 @@
+"""Nettings in steps. Most cases use the worked example of docs/guides/netting.md."""
+import datetime
+import os
+import string
+import subprocess
+import unittest
+from pathlib import Path
+
+from books import BooksCase
+from house import eventually
+
+letters = iter(string.ascii_uppercase)
+FUNDS = [10, 60, 10]
+DEBTS = [(0, 1, 90), (1, 2, 85), (2, 0, 80), (0, 2, 50), (2, 1, 30)]
+
+
+def in_an_hour():
+    return (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=1)).isoformat()
+
+
+class NettingCase(BooksCase):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.house.add_file_bank(1000)
+
+    def setUp(self):
+        letter = next(letters)
+        self.banks = [f"NE{letter}{one}SNDA" for one in "ABC"]
+        self.vostros = [self.house.account(funds, kind="vostro", bank=bank) for bank, funds in zip(self.banks, FUNDS)]
+        self.debts = [{"obligation_id": f"{letter}-{place}", "from_bank": self.banks[payer], "to_bank": self.banks[payee],
+                       "amount": str(amount), "currency": "XOF"} for place, (payer, payee, amount) in enumerate(DEBTS)]
+
+    def net(self, **terms):
+        run = self.awa.post("nettings", **({} if "window" in terms else {"obligations": self.debts}), **terms).ok(202)
+        self.path, self.record = "netting-runs/" + run["id"], "netting_decision/" + run["id"]
+        return run
+
+    def propose(self, option, **terms):
+        return self.awa.post(self.path + "/decide", option=option, reason="the cut-off is near", **terms)
+
+    def decide(self, option, **terms):
+        self.propose(option, **terms).ok(202)
+        self.kofi.approve(self.record).ok()
+        return self.kofi.get(self.path)
+
+    def once(self, state):
+        return eventually(lambda: (run := self.kofi.get(self.path))["state"] == state and run)
+
+    def balances(self):
+        return [self.house.balance(one) for one in self.vostros]
+
+    def pay_in(self):
+        self.house.fund(self.vostros[0], 50, "late-" + self.banks[0])
+
+    def files_at_bank(self):
+        return [one for one in Path("bank/files/received").iterdir() if self.banks[0] in one.read_text()]
+
+    def validates(self, message):
+        schema = Path(os.environ.get("SETTLED_SHARED", ""), f"specs/iso20022/{message}.xsd")
+        if not schema.exists():
+            self.skipTest(f"all else has passed, but there is no {schema}")
+        subprocess.run(["xmllint", "--noout", "--schema", schema, *eventually(self.files_at_bank)], check=True)
+
+    def queue_orders(self):
+        self.awa.post("connectors", name="here", type="on_us", settings={"banks": self.banks}).ok()
+        self.kofi.approve("connector/here").ok()
+        eventually(lambda: self.awa.call("GET", "connectors/here").status == 200)
+        return [self.awa.post("settlements", **one, method="LOCAL_ACH", insufficient_funds="queue").ok()["id"] for one in self.debts]
+
+
+class Nettings(NettingCase):
+    def test_each_option_has_the_positions_of_the_worked_example(self):
+        options = {one["option"]: one for one in self.net(on_default="decide")["options"]}
+        for name, settles, after in (("wait", 335, [-50, 95, 35]), ("partial", 255, [0, 65, 15]), ("without", 115, [10, 5, 65])):
+            self.assertEqual([(int(one["before"]), int(one["after"])) for one in options[name]["positions"]], list(zip(FUNDS, after)))
+            self.assertEqual(int(options[name]["settles"]), settles)
+        self.refused(self.propose("all"), 422, "would be short by 50")
+        self.propose("without").ok(202)
+        self.awa.approve(self.record).ok(403)
+        self.assertEqual(self.balances(), FUNDS)
+        self.kofi.approve(self.record).ok()
+        self.assertEqual(self.balances(), [10, 5, 65])
+        self.assertIn("owed 220", self.awa.ctl("settlement", "netting", "show", self.path.split("/")[1]))
+        self.assertIn("netting", [one["kind"] for one in self.awa.get("concerns")["data"]])
+
+    def test_what_is_left_over_names_its_cause_and_settles_once_after_a_restart(self):
+        run = self.net(partial=True)
+        self.assertEqual([(one["amount"], one["held_up_by"]) for one in run["left_over"]], [("50", self.banks[0]), ("30", self.banks[0])])
+        self.assertEqual(self.balances(), [0, 65, 15])
+        self.house.start()
+        self.pay_in()
+        self.refused(self.awa.post("nettings", obligations=self.debts[3:]), 409, run["id"])
+        for repeat in (False, True):
+            self.refused(self.awa.post("settlements", **self.debts[3], method="LOCAL_ACH", allow_repeat=repeat), 409, run["id"])
+        self.assertEqual(self.awa.post(self.path + "/retry").ok()["state"], "ended")
+        self.awa.post(self.path + "/retry").ok(409)
+        self.assertEqual(self.balances(), [0, 95, 35])
+
+    def test_a_bank_that_pays_in_before_the_signature_is_not_left_out(self):
+        basis = self.net(on_default="decide")["options"][2]["basis"]
+        self.propose("without").ok(202)
+        self.pay_in()
+        for answer in (self.kofi.approve(self.record), self.propose("partial", basis=basis)):
+            self.refused(answer, 409, "have changed")
+
+    def test_a_second_default_is_named(self):
+        self.debts.pop()
+        self.net(on_default="decide")
+        self.refused(self.propose("without"), 422, self.banks[1] + " would be short by 25")
+
+    def test_a_netting_that_waits_settles_when_the_money_comes(self):
+        self.net(on_default="decide")
+        self.assertEqual(self.decide("wait", until=in_an_hour())["state"], "waiting")
+        self.pay_in()
+        self.awa.post("jobs/nettings/run").ok()
+        self.once("ended")
+        self.assertEqual(self.balances(), [0, 95, 35])
+
+    def test_a_release_frees_only_what_is_still_owed(self):
+        self.net(partial=True)
+        self.assertEqual(self.decide("release")["released"], "80")
+        self.pay_in()
+        self.awa.post("nettings", obligations=self.debts).ok(409)
+        self.awa.post("nettings", obligations=self.debts[3:]).ok(201)
+
+    def test_a_cancelled_order_voids_the_signature_and_the_window_resolves_the_rest(self):
+        orders = self.queue_orders()
+        self.net(window={"currency": "XOF"}, on_default="decide")
+        self.propose("without").ok(202)
+        self.awa.post(f"settlements/{orders[4]}/cancel", reason="withdrawn").ok()
+        self.refused(self.kofi.approve(self.record), 409, "have changed")
+        self.awa.call("PUT", "windows/always", self.awa.get("records/window/always")["current"]["value"] | {"resolves_gridlock": True}).ok(202)
+        self.kofi.approve("window/always").ok()
+        eventually(lambda: self.awa.post("jobs/nettings/run").ok() and self.balances() == [0, 65, 15])
+        self.assertEqual(self.kofi.get(self.path)["owed"], "50")
+
+    def test_a_pacs029_is_sent_again_only_after_its_refusal_and_touches_no_vostro(self):
+        self.net(settlement_bank={"message": "pacs.029", "connector": "files"})
+        self.house.bank_does_next("refuse", code="AM04")
+        self.decide("all")
+        self.assertIn("AM04", self.once("open")["instructions"][0]["note"])
+        self.decide("partial", funds=[{"bank": self.banks[0], "amount": "10"}])
+        self.assertEqual(self.once("open")["owed"], "50")
+        self.decide("all")
+        legs = [[int(leg["net"]) for leg in one["legs"]] for one in self.once("ended")["instructions"]]
+        self.assertEqual(legs, [[-60, 35, 25], [-10, 35, -25], [-50, 50]])
+        self.assertEqual(self.balances(), FUNDS)
+        self.validates("pacs.029.001.02")
+
+    def test_nobody_is_paid_and_nothing_is_netted_again_while_a_leg_has_no_verdict(self):
+        self.net(settlement_bank={"message": "pacs.009", "connector": "files", "account": "CLEARING-1"})
+        self.house.bank_does_next("silent")
+        self.decide("all")
+        eventually(self.files_at_bank)
+        self.house.start()
+        for option in ("all", "release"):
+            self.refused(self.propose(option), 409, "has no verdict")
+        sent = self.kofi.get(self.path)["instructions"]
+        self.assertEqual([one["state"] for one in sent], ["sent", "waiting", "waiting"])
+        self.decide("executed", instruction=sent[0]["id"], bank_reference="letter 7")
+        self.assertEqual([one["state"] for one in self.once("ended")["instructions"]], ["executed"] * 3)
+        self.validates("pacs.009.001.08")
+
+    def test_a_sheet_exists_only_between_its_approval_and_the_banks_word(self):
+        self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})
+        self.awa.call("GET", self.path + "/sheet").ok(409)
+        sent = self.decide("all")["instructions"][0]["id"]
+        self.assertEqual(self.awa.download(self.path + "/sheet").decode().splitlines()[1], f"{sent},{self.banks[0]},60,,XOF")
+        self.assertEqual(self.decide("not_executed", instruction=sent, bank_reference="letter 8")["owed"], "335")
+        self.awa.call("GET", self.path + "/sheet").ok(409)
+
+    def test_obligations_are_released_only_after_the_executed_legs_are_paid_back(self):
+        self.net(settlement_bank={"message": "pacs.009", "connector": "files", "account": "CLEARING-1"})
+        self.house.bank_does_next("duplicate")
+        self.house.bank_does_next("refuse", count=3)
+        for option in ("all", "release", "release"):
+            self.decide(option)
+            self.assertEqual(self.once("open")["owed"], "335")
+        run = self.decide("release")
+        self.assertEqual((run["state"], run["released"]), ("ended", "335"))
+        self.assertEqual([one["legs"][0]["net"] for one in run["instructions"] if one["state"] == "executed"], ["-60", "60"])
+
+    def test_a_freeze_ends_the_wait_and_is_named(self):
+        self.net(on_default="decide")
+        self.decide("wait", until=in_an_hour())
+        self.awa.post("freezes", account=self.vostros[1]["id"], reason="order 16").ok(201)
+        self.pay_in()
+        self.once("open")
+        self.refused(self.propose("all"), 409, self.banks[1])
+
+
+class Restored(NettingCase):
+    def test_each_leg_needs_the_banks_word(self):
+        self.net(settlement_bank={"message": "pacs.009", "connector": "files", "account": "CLEARING-1"})
+        self.house.bank_does_next("silent")
+        legs = [one["id"] for one in self.decide("all")["instructions"]]
+        eventually(self.files_at_bank)
+        self.house.back_up()
+        self.decide("executed", instruction=legs[0], bank_reference="letter")
+        self.once("ended")
+        self.house.restore_and_lift_quarantine()
+        for leg, word in zip(legs, ("executed", "executed", "not_executed")):
+            self.refused(self.propose("all"), 409, "has no verdict")
+            self.decide(word, instruction=leg, bank_reference="letter")
+        self.assertEqual(self.decide("all")["instructions"][-1]["state"], "stopped")
+
+
+unittest.main()

@@ -1,0 +1,19 @@
+# shellcheck shell=bash
+# Nettings in steps, and merchants' settlements. The cases are beside this file.
+cases() { PYTHONPATH=$SETTLED_SOURCE/tests/install/controls python3 -B "$SETTLED_SOURCE/tests/install/books/$1.py" "$2"; }
+
+test_a_netting_survives_a_default_and_settles_each_obligation_once() {
+  cases nettings Nettings
+}
+
+test_a_merchant_gets_each_franc_of_its_takings_once() {
+  cases merchants Merchants
+}
+
+test_a_restored_netting_sends_no_leg_again() {
+  cases nettings Restored
+}
+
+test_a_merchants_settlement_that_a_backup_has_lost_is_not_paid_again() {
+  cases merchants Restored
+}

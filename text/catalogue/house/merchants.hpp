@@ -1,0 +1,91 @@
+// Texts about merchants' settlements. text/catalogue/general.hpp says how a text is written.
+#pragma once
+
+#include "text/say.hpp"
+
+namespace settled {
+
+inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
+    {"own_price_name", "a name such as XOF-collect@shop, where shop is a participant",
+     "un nom tel que XOF-collect@shop, où shop est un participant"},
+    {"plan_pays_to",
+     "From now on, the money of {merchant} in the wallet {wallet} is paid by itself to {name}, account "
+     "{account} at {bank}.",
+     "Désormais, les fonds de {merchant} dans le portefeuille {wallet} sont versés d'office à {name}, compte "
+     "{account} chez {bank}."},
+    {"plan_terms",
+     "Time: {time}. Weekdays: {days}. Delay in days: {delay}. Minimum: {minimum}. Reserve: {reserve}.",
+     "Heure : {time}. Jours de la semaine : {days}. Délai en jours : {delay}. Minimum : {minimum}. Réserve : "
+     "{reserve}."},
+    {"plan_has_other_account",
+     "This is another bank account than before. The merchant is told, and it gets nothing for 48 hours.",
+     "Ce compte bancaire diffère du précédent. Le marchand est averti, et rien n'y est versé pendant 48 "
+     "heures."},
+    {"next_settlement_pays",
+     "This payout cannot be replayed: the merchant's next settlement pays its money again.",
+     "Ce virement ne peut pas être rejoué : le prochain règlement du marchand en reverse le montant."},
+    {"plan_has_changed", "Its plan has just changed. The next run takes the new one.",
+     "Son plan vient de changer. Le prochain passage prendra le nouveau."},
+    {"earlier_payout_may_be_paid",
+     "It has the money of {slice}, and no bank has shown that this has come back.",
+     "Il contient le montant de {slice}, dont aucune banque n'a montré le retour."},
+    {"no_merchants_wallet",
+     "{name} is no wallet of a participant. A plan has the id of its wallet as its name.",
+     "{name} n'est pas le portefeuille d'un participant. Un plan porte l'identifiant de son portefeuille."},
+    {"wallet_is_of", "For this wallet, merchant must be {merchant} and currency must be {currency}.",
+     "Pour ce portefeuille, merchant doit valoir {merchant} et currency {currency}."},
+    {"no_such_merchant", "There is no such merchant.", "Ce marchand n'existe pas."},
+    {"no_merchant_settlement", "No merchant's settlement has this id.",
+     "Aucun règlement de marchand n'a cet identifiant."},
+    {"merchant_has_no_plan", "No wallet of this merchant has a plan. Two people set a merchant_plan.",
+     "Aucun portefeuille de ce marchand n'a de plan. Deux personnes définissent un merchant_plan."},
+    {"new_account_waits", "Its bank account has changed, and gets nothing before {time}.",
+     "Son compte bancaire a changé, et rien n'y est versé avant {time}."},
+    {"not_settled_because", "{merchant} ({wallet}) is not settled: {why}",
+     "{merchant} ({wallet}) n'est pas réglé : {why}"},
+    {"job_merchants", "merchants' settlements made: {count}; held back: {held}",
+     "règlements de marchands effectués : {count} ; retenus : {held}"},
+    {"own_payrolls_max",
+     "A participant can have {count} drafts, and one file that is being checked. Stop a draft, or wait.",
+     "Un participant peut avoir {count} brouillons, et un fichier en cours de contrôle. Arrêtez un "
+     "brouillon, ou attendez."},
+    {"merchant_signs_first",
+     "{merchant} has its own rule of two people. Its second person signs this file first.",
+     "{merchant} a sa propre règle des deux personnes. Sa seconde personne signe d'abord ce fichier."},
+    {"house_approves_next", "This file is signed. The house approves it next.",
+     "Ce fichier est signé. L'établissement l'approuve ensuite."},
+    {"statement_titles", "time;kind;id;reference;gross;fee;tax;net;currency",
+     "heure;nature;identifiant;référence;brut;frais;taxe;net;devise"},
+    {"ctl_merchant_wallet", "{wallet} has {balance} {currency}. Collected since {time}: {gross}.",
+     "{wallet} a {balance} {currency}. Encaissé depuis {time} : {gross}."},
+    {"ctl_merchant_plan", "It is paid out at {time} UTC to {account} at {bank}.",
+     "Il est reversé à {time} UTC sur {account} chez {bank}."},
+    {"col_merchant_refunds", "refunds", "remboursements"},
+    {"col_merchant_fee", "fee", "frais"},
+    {"col_merchant_tax", "tax", "taxe"},
+    {"col_paid_out", "paid out", "versé"},
+    {"earlier_was_dismissed",
+     "It has the money of {slice}, which was dismissed. If that was paid another way, reject this and take "
+     "the sum out of the wallet.",
+     "Il contient l'argent de {slice}, qui a été écarté. S'il a été payé autrement, rejetez celui-ci et "
+     "retirez la somme du portefeuille."},
+    {"earlier_not_released",
+     "It has the money of {slice}, which was held and never released. Its timeline has the reason, which may "
+     "still apply.",
+     "Il contient l'argent de {slice}, retenu et jamais libéré. Son historique en donne le motif, qui peut "
+     "encore valoir."},
+    {"account_has_returned", "The same bank account has returned {slice}: {reason}.",
+     "Le même compte bancaire a retourné {slice} : {reason}."},
+    {"settlements_were_lost",
+     "A restored backup has lost earlier settlements, which a bank has paid. Reject this one, unless their "
+     "unknown_to_us breaks were closed to this wallet before it was made.",
+     "Une sauvegarde restaurée a perdu des reversements qu'une banque a payés. Rejetez celui-ci, sauf si "
+     "leurs écarts unknown_to_us ont été imputés à ce portefeuille avant sa création."},
+    {"plan_awaits_statements",
+     "A backup was restored. First each treasury account needs a later statement, which shows what was paid.",
+     "Une sauvegarde a été restaurée. Il faut d'abord un relevé postérieur de chaque compte de trésorerie, "
+     "qui montre ce qui a été payé."},
+});
+inline constexpr Says<merchant_catalogue> say_merchant;
+
+}  // namespace settled
