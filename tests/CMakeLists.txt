@@ -150,13 +150,13 @@ endforeach()
 set_tests_properties(install_archive install_evidence install_connectors install_vault install_cluster
                      install_cluster_guards install_patroni install_tries install_facts install_bank_word
                      install_late_news install_late_payments install_odd_debits install_chains install_controls
-                     install_own_books drill_world
+                     install_own_books install_settling drill_world
                      PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox settlectl)
-  set(console_tests console tokens browsers webhooks nats one_api examples office office_api unpaid team books compliance)
+  set(console_tests console tokens browsers webhooks nats one_api examples office office_api unpaid team books compliance settling)
   foreach(name ${console_tests})
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")

@@ -60,7 +60,7 @@ async function finish(page, verb) {
 }
 async function add(view, fields) {
   await follow(admin, "Settings", view);
-  await press(admin, "Add");
+  await press(admin, view === "Fees" ? "Add Fee schedule" : "Add");
   await type(admin, fields);
   await review(admin);
   assert.deepEqual(await barriers(admin), []);
@@ -452,7 +452,7 @@ test("orders that wait for their day are netted after a look at the positions", 
       currency: "NGN",
       settlement_date,
     });
-  await follow(admin, "Settings", "Netting");
+  await follow(admin, "Payments", "Netting");
   await press(admin, /^Net /);
   await type(admin, { Currency: "NGN", "Value date": settlement_date });
   assert.match(await review(admin), /1\s600\.00\sNGN.*200\.00\sNGN/);

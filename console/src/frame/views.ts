@@ -25,11 +25,12 @@ import { Cover } from "../views/house/cover";
 import { Entries } from "../views/house/entries";
 import { Treasury } from "../views/house/treasury";
 import { Hub } from "../views/hub";
+import { Merchants } from "../views/merchants/merchants";
+import { Netting } from "../views/netting/netting";
 import { Payments } from "../views/payments";
 import { Payouts } from "../views/payouts/payouts";
 import { Review } from "../views/review";
 import { Holidays } from "../views/settings/holidays";
-import { Netting } from "../views/settings/netting";
 import { settingsPage } from "../views/settings/records";
 import { Team } from "../views/settings/team";
 import { Shift } from "../views/shift";
@@ -71,13 +72,15 @@ const views = {
   today: { group: "today", show: Today, scope: "", key: "t" },
   shift: { group: "today", show: Shift, scope: operations, key: "0" },
   activity: { group: "payments", show: Activity, scope: "transfers:read", key: "l" },
-  files: { group: "payments", show: Files, scope: "transfers:read", key: "f", house: true },
+  files: { group: "payments", show: Files, scope: "transfers:read", key: "f" },
   wallets: { group: "payments", show: Wallets, scope: operations, also: () => !ofTheHouse(), key: "w", house: true },
   payouts: { group: "payments", show: Payouts, scope: "transfers:read", key: "p", house: true },
   payments: { group: "payments", show: Payments, scope: "settlements:read", key: "4", house: true },
   waiting: { group: "payments", show: Waiting, scope: operations, key: "3" },
+  netting: { group: "payments", show: Netting, scope: operations },
   find: { group: "payments", show: Find, scope: operations, key: "5" },
   accounts: { group: "accounts", show: Accounts, scope: "accounts:read", key: "b" },
+  merchants: { group: "accounts", show: Merchants, scope: "settings:read", also: () => !ofTheHouse() && may("accounts:read") },
   liquidity: { group: "accounts", show: Liquidity, scope: "accounts:read", key: "q", house: true },
   books: { group: "accounts", show: Books, scope: operations, key: "9" },
   todo: { group: "todo", show: ToDo, scope: "", key: "i" },
@@ -102,14 +105,13 @@ const views = {
   audit: { group: "developers", show: Audit, scope: "events:read", house: true },
   participants: setting(settingsPage("participants", ["participant"])),
   people: setting(settingsPage("people", ["client"])),
-  fees: setting(settingsPage("fees", ["fee_schedule"])),
+  fees: setting(settingsPage("fees", ["fee_schedule", "fee_tax"])),
   limits: setting(settingsPage("limits", ["wallet_limits", "bulk_limits", "rate_limit"])),
   fraud: setting(settingsPage("fraud", ["risk_rule"])),
   routing: setting(settingsPage("routing", ["routing"])),
   windows: setting(settingsPage("windows", ["window"])),
   team: { group: "settings", show: Team, scope: "none", also: () => !ofTheHouse() },
   holidays: setting(Holidays),
-  netting: setting(Netting),
 } satisfies Record<string, View>;
 
 const all = Object.entries<View>(views).map(([name, view]) => ({ ...view, name: name as keyof typeof views }));

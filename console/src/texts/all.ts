@@ -7,6 +7,7 @@ import { controlTexts } from "./controls";
 import { clusterTexts } from "./cluster";
 import { officeTexts } from "./office";
 import { settingTexts } from "./settings";
+import { settlingTexts } from "./settling";
 import { payoutTexts } from "./payouts";
 import { statementTexts } from "./statements";
 
@@ -1166,4 +1167,5 @@ export const all = {
   ...settingTexts,
   ...bookTexts,
   ...complianceTexts,
+  ...settlingTexts,
 } satisfies Record<string, Pair>;

@@ -5,12 +5,14 @@ import { type Account, post, type Refusal, session, type Shown } from "../api";
 import { at, count, lasting, money } from "../format";
 import { Answer, Dialog, Facts, Loaded, Mark, Money, Section, type Tone, Trouble, When } from "../kit/parts";
 import { go, Link, place, to } from "../route";
-import { may, now, useAsked, useList } from "../store";
+import { may, now, ofTheHouse, useAsked, useList } from "../store";
 import { Table } from "../kit/table";
 import { known, lang, t } from "../text";
 import { accountName } from "../kit/fields";
 import { canBeCorrected, Edits, PayDate, RowForm, RowVerbs } from "./file_edits";
 import { path, Upload } from "./file_upload";
+
+const maySend = (): boolean => may(ofTheHouse() ? "payroll:write" : "transfers:write");
 
 type State = Shown<"BulkState">;
 type Summary = Shown<"BulkSummary">;
@@ -46,7 +48,7 @@ function All() {
   return (
     <>
       <Answer>{list.loaded ? t(waiting ? "files_wait" : "files_none_wait", { count: waiting }) : t("view_files")}</Answer>
-      {may("payroll:write") && <Upload />}
+      {maySend() && <Upload />}
       <Trouble refusal={list.refusal} />
       <Table
         label={t("view_files")}
@@ -279,10 +281,11 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
           </button>
         )}
         {job.state === "CHECKED" && own && <span>{t("file_second_person")}</span>}
+        {job.state === "CHECKED" && !ofTheHouse() && <span>{t("file_house_approves")}</span>}
         {draft && (
           <button
             type="button"
-            disabled={!may("payroll:write")}
+            disabled={!maySend()}
             aria-expanded={open === "replace"}
             onClick={() => setOpen(open === "replace" ? null : "replace")}
           >
@@ -306,7 +309,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
           </button>
         )}
         {(moves || job.state === "PAUSED" || job.state === "CHECKED") && (
-          <button type="button" disabled={!may("payroll:write")} onClick={() => setOpen("stop")}>
+          <button type="button" disabled={!maySend()} onClick={() => setOpen("stop")}>
             {t("file_stop")}…
           </button>
         )}

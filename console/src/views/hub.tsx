@@ -5,6 +5,7 @@ import { Answer, Facts, Mark, Section, type Tone, Trouble, When } from "../kit/p
 import { filter, Link, place, to } from "../route";
 import { now, useAsked, useList } from "../store";
 import { known, t } from "../text";
+import { HubOptions } from "./netting/run";
 
 const toneOf: Record<HubParticipant["state"], Tone> = { notified: "good", missing: "wait", not_needed: "quiet" };
 
@@ -16,7 +17,9 @@ function Quorum({ participants }: { participants: HubParticipant[] }) {
         <li key={one.name + one.currency} class={one.state}>
           <Mark tone={toneOf[one.state]} /> <b>{one.name}</b>
           <span>{known(`hub_${one.state}`, one.state)}</span>
-          <small>{known(`hub_pays_${one.pays}`, one.pays)} {one.pays !== "nothing" && money(one.amount, one.currency)}</small>
+          <small>
+            {known(`hub_pays_${one.pays}`, one.pays)} {one.pays !== "nothing" && money(one.amount, one.currency)}
+          </small>
         </li>
       ))}
     </ul>
@@ -28,7 +31,11 @@ function TimeLeft({ one }: { one: HubSettlement }) {
   if (one.quorum) return <span>{t("hub_closing")}</span>;
   if (!one.cut_off) return null;
   const left = Date.parse(one.cut_off) - now.value;
-  return <span class={left < 0 ? "late" : ""}>{left < 0 ? t("hub_late", { time: lasting(-left) }) : t("hub_left", { time: countdown(left) })}</span>;
+  return (
+    <span class={left < 0 ? "late" : ""}>
+      {left < 0 ? t("hub_late", { time: lasting(-left) }) : t("hub_left", { time: countdown(left) })}
+    </span>
+  );
 }
 
 const missingOf = (one: HubSettlement): string[] => one.participants.filter((each) => each.state === "missing").map((each) => each.name);
@@ -63,6 +70,9 @@ function Details({ id }: { id: string }) {
           ]),
         ]}
       />
+      {[...new Set(one.participants.map(({ currency }) => currency))].map((currency) => (
+        <HubOptions key={currency} id={one.id} currency={currency} />
+      ))}
       {one.steps.length > 0 && (
         <ol class="story">
           {one.steps.map((step) => (
@@ -86,7 +96,11 @@ export function Hub() {
         {!list.loaded ? t("view_hub") : missing ? t("hub_answer", { count: missing }) : t("hub_none_missing")}
       </Answer>
       <Trouble refusal={list.refusal} />
-      {place.value.id ? <Details key={place.value.id} id={place.value.id} /> : list.rows.map((one) => <Settlement key={one.id} one={one} />)}
+      {place.value.id ? (
+        <Details key={place.value.id} id={place.value.id} />
+      ) : (
+        list.rows.map((one) => <Settlement key={one.id} one={one} />)
+      )}
       {list.loaded && !place.value.id && (
         <div class="actions">
           <span>{t("hub_count", { count: list.rows.length })}</span>
@@ -98,7 +112,9 @@ export function Hub() {
             </select>
           </label>
           {list.more && (
-            <button type="button" onClick={list.next}>{t("hub_more", { shown: count(list.rows.length) })}</button>
+            <button type="button" onClick={list.next}>
+              {t("hub_more", { shown: count(list.rows.length) })}
+            </button>
           )}
         </div>
       )}

@@ -20,7 +20,11 @@ export function recordTitle(id: string, value?: Record<string, unknown> | null):
   const [kind, name] = kindAndName(id);
   if (kind === "break_closing" && value?.amount)
     return `${t("record_break_closing")} · ${listed([{ amount: String(value.amount), currency: String(value.currency) }])}`;
-  if (["journal_entry", "own_account", "own_arrival", "namesake", "freeze", "customer_terms"].includes(kind))
+  if (
+    ["journal_entry", "own_account", "own_arrival", "namesake", "freeze", "customer_terms", "netting_decision", "merchant_plan"].includes(
+      kind,
+    )
+  )
     return `${known(`record_${kind}`, kind)} ${shortId(name)}`;
   return t("record_title", { kind: known(`record_${kind}`, kind), name: nameInWords(kind, name) });
 }
@@ -60,7 +64,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
   const described = useKind(kind);
   const { data, refusal, again } = useAsked<RecordStory>(path, 30, ["record."]);
   const newest = data?.history[0];
-  const accountId = kind === "account_terms" || kind === "own_account" ? name : kind === "funding" && newest?.value?.account;
+  const accountId = ["account_terms", "own_account", "merchant_plan"].includes(kind) ? name : kind === "funding" && newest?.value?.account;
   const account = useAsked<Account>(accountId ? `/api/v1/accounts/${accountId}` : null, 0).data;
   // A key can be read only while it waits.
   if (kind === "key" && refusal?.status === 404) return newest ? null : <p>{t("action_gone")}</p>;
@@ -99,6 +103,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
           newest.reason && [t("reason"), newest.reason],
           (newest.valid_from ?? "") > newest.at && [t("f_valid_from"), <When when={newest.valid_from} />],
           ["statement_acceptance", "statement_retraction"].includes(kind) && [t("file"), <Link href={to("statements", name)}>{name}</Link>],
+          kind === "netting_decision" && [t("view_netting"), <Link href={to("netting", name)}>{name}</Link>],
           kind === "key" && newest.value && [t("record_client"), String(newest.value.client)],
           closing && [t("what_it_is"), <Link href={to("breaks", name)}>{known(`break_${String(closing.kind)}`, name)}</Link>],
           closing && !!closing.settlement && [t("payment"), <PaymentLink id={String(closing.settlement)} />],

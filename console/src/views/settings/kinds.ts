@@ -15,7 +15,7 @@ export const byName = (all?: Page<Setting>): Option[] => all?.data.map(({ name, 
 export const useParticipants = (): Option[] => [["house", t("the_house")], ...byName(useRecords("participant").data)];
 
 export interface Kind {
-  /** The parts of a record's name, which hyphens join. */
+  /** The parts of a record's name, which hyphens join. An owner comes after "@". */
   naming: Spec[];
   fields: Spec[];
   /** The fields that have a column in the list. Left out: one column says all. */
@@ -32,7 +32,7 @@ const id: Spec = { name: "id", label: "f_id", hint: "f_id_hint", needed: true };
 const title: Spec = { name: "id", label: "f_name", needed: true };
 const name: Spec = { name: "name", label: "f_name", needed: true };
 const tier: Spec = { name: "tier", label: "f_tier", kind: "number", hint: "f_tier_hint" };
-const weekdays = (): Option[] =>
+export const weekdays = (): Option[] =>
   [1, 2, 3, 4, 5, 6, 7].map((day) => [day, new Date(2024, 0, day).toLocaleDateString(lang.value, { weekday: "short" })]);
 export const methodField = (): Spec => ({
   name: "method",
@@ -52,8 +52,12 @@ export const fundingFields: Spec[] = [
   { name: "value_date", label: "value_date", kind: "date" },
 ];
 
-const feeSchedule = (): Kind => ({
-  naming: [currencyField, { name: "charged", label: "f_charged", options: optionsOf("charged", ["collect", "payout", "transfer", ""]) }],
+const feeSchedule = (participants: Option[]): Kind => ({
+  naming: [
+    currencyField,
+    { name: "charged", label: "f_charged", options: optionsOf("charged", ["collect", "payout", "transfer", ""]) },
+    { name: "owner", label: "f_own_price", options: orAll(participants.filter(([one]) => one !== "house")) },
+  ],
   fields: [
     { name: "paid_by", label: "f_paid_by", options: optionsOf("paid_by", ["sender", "receiver"]) },
     {
@@ -127,6 +131,7 @@ const settlementWindow = (): Kind => ({
         },
       ]),
     },
+    { name: "resolves_gridlock", label: "f_resolves_gridlock", kind: "flag" },
     { name: "effective_from", label: "f_from_day", kind: "date" },
     { name: "effective_to", label: "f_to_day", kind: "date" },
   ],
@@ -184,7 +189,15 @@ export const kindsWith = (participants: Option[] = []) =>
       columns: ["participant", "role", "person"],
       start: { participant: "house", role: "operator", person: true },
     },
-    fee_schedule: feeSchedule(),
+    fee_schedule: feeSchedule(participants),
+    fee_tax: {
+      naming: [currencyField],
+      fields: [
+        { name: "percent", label: "f_percent", kind: "amount", needed: true },
+        { name: "included", label: "f_tax_included", kind: "flag" },
+      ],
+      dated: true,
+    },
     wallet_limits: {
       naming: [currencyField, { ...tier, needed: true }],
       fields: [
@@ -227,7 +240,8 @@ export const useKind = (kind: string): Kind | undefined => kindsWith(useParticip
 
 /** "XOF-collect" as "XOF, collections". */
 export function nameInWords(kind: string, recorded: string): string {
-  const [currency, rest = ""] = recorded.split("-");
-  if (kind === "fee_schedule") return `${currency} · ${optionsOf("charged", [rest])[0]![1]}`;
+  const [general, ...owner] = recorded.split("@");
+  const [currency, rest = ""] = general!.split("-");
+  if (kind === "fee_schedule") return [currency, optionsOf("charged", [rest])[0]![1], ...owner].join(" · ");
   return kind === "wallet_limits" ? `${currency} · ${t("f_tier")} ${rest}` : recorded;
 }

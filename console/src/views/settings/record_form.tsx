@@ -50,7 +50,8 @@ export function RecordForm({ kind, record, close }: { kind: KindName; record?: S
         { name: "valid_from", label: "f_valid_from", kind: "date", hint: "f_valid_from_hint", when: () => !!dated },
         { name: "reason", label: "reason" },
       ];
-  const nameIn = (values: Values) => opened?.name ?? Object.values(bodyOf(naming, values)).join("-");
+  const nameIn = ({ owner, ...values }: Values) =>
+    opened?.name ?? Object.values(bodyOf(naming, values)).join("-") + (owner ? `@${owner}` : "");
   const valueIn = (values: Values) => withChanges(fields, opened?.value ?? {}, values);
   const review = async (values: Values) => {
     const story = await storyOf(kind, nameIn(values));

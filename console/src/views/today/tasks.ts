@@ -48,6 +48,7 @@ const viewOfConcern: Record<string, string> = {
   funded_by_hand: "cover",
   connector: "banks",
   renewal: "connectors",
+  netting: "netting",
 };
 
 function taskOfConcern({ kind, severity, title, cause, sums, remedy, since }: Shown<"Concern">): Task | false {

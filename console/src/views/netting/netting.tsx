@@ -3,7 +3,7 @@ import { Scale } from "lucide";
 import { useRef } from "preact/hooks";
 import { post, Refusal, type Shown, tryOut } from "../../api";
 import { count, money } from "../../format";
-import { bodyOf, currencyField, type Spec, type Values } from "../../kit/fields";
+import { bodyOf, currencyField, optionsOf, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Empty, Named, Opens, PageHead } from "../../kit/page";
@@ -11,7 +11,9 @@ import { Trouble, usePayerNames, When } from "../../kit/parts";
 import { may, useList } from "../../store";
 import { Table } from "../../kit/table";
 import { t } from "../../text";
-import { methodField } from "./kinds";
+import { go, place, to } from "../../route";
+import { methodField } from "../settings/kinds";
+import { OneRun, Runs } from "./run";
 
 const path = "/api/v1/nettings";
 
@@ -23,13 +25,16 @@ function NewNetting({ close }: { close: () => void }) {
     methodField(),
     { name: "banks", label: "f_only_banks", kind: "list", hint: "f_list_hint" },
   ];
+  const ifShort: Spec = { name: "if_short", label: "run_if_short", options: optionsOf("run_if_short", ["", "decide", "partial"]) };
   const reviewed = useRef("");
   const trial = (values: Values) =>
     tryOut<Shown<"NettingDryRun">>(path, { window: bodyOf(specs, values), dry_run: true }, { "Idempotency-Key": `trial-${Date.now()}` });
   const book = async (values: Values, once: Record<string, string>) => {
     if (JSON.stringify((await trial(values)).positions) !== reviewed.current)
       throw new Refusal(409, "changed_meanwhile", t("netting_changed"));
-    return post(path, { window: bodyOf(specs, values) }, once);
+    const steps = values.if_short === "partial" ? { partial: true } : values.if_short ? { on_default: "decide" } : undefined;
+    const { id } = await post<{ id: string }>(path, { window: bodyOf(specs, values), ...steps }, once);
+    if (steps) go(to("netting", id));
   };
   const review = async (values: Values) => {
     const { totals, positions, feasible } = await trial(values);
@@ -50,14 +55,14 @@ function NewNetting({ close }: { close: () => void }) {
           heads={[t("bank"), t("net_position")]}
           rows={positions.map((one) => [one.bank, <Named name={bankName(one.bank)} code={one.bank} />, money(one.net, one.currency)])}
         />
-        {!feasible && <p class="trouble">{t("netting_infeasible")}</p>}
+        {!feasible && !values.if_short && <p class="trouble">{t("netting_infeasible")}</p>}
       </>
     );
   };
-  return <FormPanel title={t("net_now")} verb={t("book_netting")} specs={specs} review={review} close={close} act={book} />;
+  return <FormPanel title={t("net_now")} verb={t("book_netting")} specs={[...specs, ifShort]} review={review} close={close} act={book} />;
 }
 
-export function Netting() {
+function AllNettings() {
   const list = useList<Shown<"BookedNetting">>(path, 60);
   return (
     <>
@@ -69,6 +74,7 @@ export function Netting() {
         )}
       </PageHead>
       <Trouble refusal={list.refusal} />
+      <Runs />
       <Table
         label={t("view_netting")}
         list={list}
@@ -85,3 +91,5 @@ export function Netting() {
     </>
   );
 }
+
+export const Netting = () => (place.value.id ? <OneRun id={place.value.id} /> : <AllNettings />);

@@ -1,0 +1,130 @@
+// A merchant's page. The house and the merchant see the same.
+import { post, session, type Shown } from "../../api";
+import { at, grouped, money } from "../../format";
+import { inWords, type Values } from "../../kit/fields";
+import { Grid } from "../../kit/grid";
+import { Card, Downloads, Empty, Filters, filtersHere, More, Opens, PageHead } from "../../kit/page";
+import { Dialog, Facts, StageWord, Trouble } from "../../kit/parts";
+import { Link, place, to } from "../../route";
+import { may, useAsked, useList } from "../../store";
+import { known, lang, t } from "../../text";
+import { kindsWith, nameInWords, useRecords } from "../settings/kinds";
+import { Wallet } from "./wallet";
+
+const rows_max = 100;
+const sums = ["gross", "refunds", "fee", "tax", "net", "kept"] as const;
+
+function Settlements({ path }: { path: string }) {
+  const list = useList<Shown<"MerchantSettlement">>(`${path}/settlements`, 10);
+  return (
+    <Card title={t("takings_settlements")}>
+      <Trouble refusal={list.refusal} />
+      {list.rows.length ? (
+        <Grid
+          label={t("takings_settlements")}
+          heads={[t("f_date"), t("state"), ...sums.map((sum) => t(`takings_${sum}`)), t("takings_amount"), ""]}
+          numbersFrom={2}
+          rows={list.rows.map((one) => [
+            one.id,
+            <Link href={to("activity", one.id)}>{at(one.at)}</Link>,
+            <StageWord stage={one.stage} />,
+            ...sums.map((sum) => grouped(one[sum])),
+            <b>{money(one.amount, one.currency)}</b>,
+            <Downloads path={`/api/v1/merchant-settlements/${one.id}/statement?lang=${lang.value}`}>
+              {t("takings_statement", { number: one.number })}
+            </Downloads>,
+          ])}
+        />
+      ) : (
+        list.loaded && <Empty>{t("takings_none")}</Empty>
+      )}
+      <More of={list} />
+    </Card>
+  );
+}
+
+async function settle(path: string): Promise<void> {
+  const { settlements, held_back } = await post<Shown<"MerchantSettled">>(`${path}/settle`);
+  if (held_back.length || !settlements.length) throw new Error(held_back.map(({ detail }) => detail).join(" ") || t("settle_nothing_due"));
+}
+
+function OneMerchant({ id }: { id: string }) {
+  const path = `/api/v1/merchants/${encodeURIComponent(id)}`;
+  const { data: merchant, refusal } = useAsked<Shown<"Merchant">>(path, 60, ["record."]);
+  if (!merchant) return <PageHead title={t("view_merchants")} note={<Trouble refusal={refusal} />} />;
+  return (
+    <>
+      <PageHead title={merchant.name}>
+        {may("operations:write") && merchant.wallets.some(({ plan }) => plan) && (
+          <Opens label={t("settle_now")} look="primary">
+            {(close) => (
+              <Dialog
+                title={merchant.name}
+                verb={t("settle_now")}
+                effects={[t("settle_now_effect")]}
+                act={() => settle(path)}
+                close={close}
+              />
+            )}
+          </Opens>
+        )}
+      </PageHead>
+      <div class="cards">
+        {merchant.wallets.map((wallet) => (
+          <Wallet key={wallet.id} merchant={id} wallet={wallet} />
+        ))}
+        <Card title={t("takings_prices")} aside={may("settings:write") && <Link href={to("fees")}>{t("edit")}</Link>}>
+          <Facts
+            rows={merchant.prices.map(({ kind, name, value }) => [
+              kind === "fee_tax" ? `${name} · ${t("record_fee_tax")}` : nameInWords(kind, name),
+              inWords(kindsWith()[kind].fields, value as Values),
+            ])}
+          />
+          {!merchant.prices.length && <Empty>{t("nothing_set")}</Empty>}
+        </Card>
+      </div>
+      <Settlements path={path} />
+      {merchant.people.length > 0 && (
+        <Card title={t("view_people")}>
+          <Grid
+            label={t("view_people")}
+            heads={[t("f_name"), t("f_id"), t("f_role")]}
+            rows={merchant.people.map((one) => [one.id, one.name ?? one.id, one.id, known(`role_${one.role}`, one.role)])}
+          />
+        </Card>
+      )}
+    </>
+  );
+}
+
+function AllMerchants() {
+  const { data, refusal } = useRecords("participant");
+  const text = filtersHere().text?.toLowerCase() ?? "";
+  const found =
+    data?.data.filter(({ name, value }) => value?.kind === "merchant" && `${name} ${value.name}`.toLowerCase().includes(text)) ?? [];
+  return (
+    <>
+      <PageHead title={t("view_merchants")} note={t("about_merchants")} />
+      <Filters specs={[{ name: "text", label: "f_name" }]} />
+      <Trouble refusal={refusal} />
+      {found.length ? (
+        <Grid
+          label={t("view_merchants")}
+          heads={[t("f_name"), t("f_id")]}
+          rows={found
+            .slice(0, rows_max)
+            .map(({ name, value }) => [name, <Link href={to("merchants", name)}>{String(value?.name ?? name)}</Link>, name])}
+        />
+      ) : (
+        data && <Empty>{t(text ? "nothing_matches" : "merchants_none")}</Empty>
+      )}
+      {found.length > rows_max && <small>{t("only_first", { count: rows_max })}</small>}
+    </>
+  );
+}
+
+export function Merchants() {
+  const own = session.value?.participant;
+  const id = own === "house" ? place.value.id : own;
+  return id ? <OneMerchant id={id} /> : <AllMerchants />;
+}
