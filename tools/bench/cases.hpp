@@ -44,6 +44,8 @@ std::vector<Result> soak(Lab& lab);
 std::vector<Result> own_books(Lab& lab);
 std::vector<Result> takeover(Lab& lab);
 std::vector<Result> screening(Lab& lab);
+std::vector<Result> gridlock(Lab& lab);
+std::vector<Result> merchants(Lab& lab);
 
 void open_transfer_wallets(Stand& stand);
 RequestText transfer_request(Stand& stand);
@@ -66,6 +68,12 @@ std::string open_payroll_accounts(Stand& stand);
 /// Three rows in a hundred are wrong. Each file has other amounts, so that none is taken for an earlier one.
 std::string file_of(int number);
 PaidFile pay_file(Stand& stand, Cluster& cluster, const std::string& account, const std::string& text);
+
+/// A connector that signs files of payouts for this bank.
+std::string domestic_file_connector(const Bank& bank, const std::filesystem::path& folder);
+void open_paying_treasury(Stand& stand, const std::string& currency);
+/// With its second person.
+void put_record(Stand& stand, const std::string& path, const std::string& record, const std::string& body);
 
 // What names and books share.
 

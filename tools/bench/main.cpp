@@ -57,6 +57,8 @@ const std::vector<Case>& all_cases() {
       {"names", "Find by name, with 1,000,000 settlements and 100,000 wallets", false, find_by_name},
       {"books", "cover, trial balance and journal, with as many", false, own_books},
       {"screening", "names, transfers and wallets against real sanctions lists", false, screening},
+      {"gridlock", "a partial netting of 10,000 obligations, and of 100,000 waiting orders", false, gridlock},
+      {"merchants", "10,000 merchants with 1,000,000 collections are settled", false, merchants},
       {"many-wallets", "the start with 5,000,000 wallets", false, many_wallets},
       {"soak", "minutes at half the most, kill -9 after each", false, soak},
   };
@@ -76,9 +78,7 @@ constexpr const char* notes =
     "Exit codes: 0 every bar is met, 1 one is not, 64 wrong command line, 70 the bench itself cannot run.\n\n"
     "Examples:\n"
     "  settled-bench                          all cases but sustained, soak, history, pages, names, books, "
-    "screening "
-    "and "
-    "takeover\n"
+    "screening, merchants and takeover\n"
     "  settled-bench --quick                  the short list, four minutes\n"
     "  settled-bench http-single http-batch --rounds 5\n"
     "  settled-bench --json >result.json\n"
@@ -92,8 +92,8 @@ fs::path fresh_folder() {
   return pattern;
 }
 
-constexpr std::string_view long_cases[] = {"sustained", "soak",  "history", "takeover",
-                                           "pages",     "names", "books",   "screening"};
+constexpr std::string_view long_cases[] = {"sustained", "soak",  "history",   "takeover", "pages",
+                                           "names",     "books", "screening", "merchants"};
 
 std::vector<const Case*> chosen(const Options& options) {
   std::vector<const Case*> out;
@@ -157,9 +157,10 @@ int main(int argc, char** argv) {
   for (const Case& c : all_cases()) names.emplace_back(c.name);
   CLI::App app("settled-bench: measures settled next to what it stands on", "settled-bench");
   app.footer(notes);
-  app.add_option("case", options.cases,
-                 "cases to run (default: all but sustained, soak, history, pages, names, books, screening "
-                 "and takeover)")
+  app.add_option(
+         "case", options.cases,
+         "cases to run (default: all but sustained, soak, history, pages, names, books, screening, merchants "
+         "and takeover)")
       ->check(CLI::IsMember(names));
   app.add_flag("--quick", options.quick, "the short list in four minutes");
   app.add_option("--rounds", options.rounds, "rounds of each case (default 3)")->check(CLI::Range(1, 100));

@@ -28,14 +28,9 @@ gather_ms = 1000
 }
 
 RequestText payout_request(Stand& stand, const std::string& currency, const char* bank) {
-  const auto& key = stand.server().api_key();
-  must(stand.server().web()->send("PATCH",
-                                  "/api/v1/accounts/" + stand.open_account("treasury", "SANDSNDA", currency),
-                                  {{"X-API-Key", key}, {"Content-Type", "application/json"}},
-                                  R"({"external_id":"SBX-SANDSNDA-)" + currency + "\"}"),
-       200);
+  open_paying_treasury(stand, currency);
   return {
-      key, "/api/v1/payouts",
+      stand.server().api_key(), "/api/v1/payouts",
       fmt::format(
           R"({{"account":"{}","amount":"1###","currency":"{}","purpose":"Facture ######","beneficiary":)"
           R"({{"name":"Aïssatou Ndiaye","account_number":"0###########","bank":"{}","town":"Thiès","country":"SN"}}}})",
@@ -92,6 +87,18 @@ Result time_to_the_end(Lab& lab, Stand& stand, RequestText& text, const char* na
 }
 
 }  // namespace
+
+std::string domestic_file_connector(const Bank& bank, const std::filesystem::path& folder) {
+  return file_connector(bank, new_signing_key(folder), "LOCAL_ACH", "pain.001.001.09");
+}
+
+void open_paying_treasury(Stand& stand, const std::string& currency) {
+  must(stand.server().web()->send(
+           "PATCH", "/api/v1/accounts/" + stand.open_account("treasury", "SANDSNDA", currency),
+           {{"X-API-Key", stand.server().api_key()}, {"Content-Type", "application/json"}},
+           R"({"external_id":"SBX-SANDSNDA-)" + currency + "\"}"),
+       200);
+}
 
 std::vector<Result> payouts(Lab& lab) {
   const auto &programs = lab.options.program_folder, &folder = lab.options.folder;

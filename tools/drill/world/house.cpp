@@ -99,7 +99,8 @@ void House::set_record(const std::string& kind_and_name, const json& value) {
   const auto path = "/records/" + kind_and_name;
   const auto asked = granted(
       call("PUT", path, json{{"value", value}, {"reason", "for the drill"}}.dump(), clerk_key_), path);
-  granted(post_as_approver(path + "/approve", {{"digest", asked.at("proposal").at("digest")}}), path);
+  if (!asked.at("proposal").is_null())
+    granted(post_as_approver(path + "/approve", {{"digest", asked.at("proposal").at("digest")}}), path);
 }
 
 House::Decision House::act(const std::string& path, json body) {
@@ -132,6 +133,27 @@ House::Decision House::close_break(const std::string& id, const std::string& boo
   const auto in_force = (accepted(approved) ? approved.json() : get(record)).at("current");
   if (in_force.is_null()) return {false, answer_in_words(approved)};
   return {true, text_in(in_force.at("value"), "booking")};
+}
+
+std::string House::funded_account(const char* kind, const char* member, const std::string& holder,
+                                  std::int64_t francs) {
+  auto id = text_in(insist("/accounts", {{"kind", kind}, {member, holder}, {"currency", "XOF"}}), "id");
+  fund(id, francs);
+  return id;
+}
+
+void House::fund(const std::string& account, std::int64_t francs) {
+  insist("/accounts/" + account + "/fund", {{"amount", std::to_string(francs)}, {"currency", "XOF"}});
+}
+
+std::string lasting_difference(const std::function<std::string()>& difference) {
+  std::string wrong;
+  for (int second = 0, right = 0; second < 120 && right < 4; ++second) {
+    std::this_thread::sleep_for(1s);
+    wrong = difference();
+    right = wrong.empty() ? right + 1 : 0;
+  }
+  return wrong;
 }
 
 }  // namespace settled::drill::world

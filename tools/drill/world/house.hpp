@@ -5,6 +5,8 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include <functional>
+
 namespace settled::drill::world {
 using nlohmann::json;
 
@@ -30,6 +32,10 @@ class House {
   /// All pages. REQUIRES: `path` has a query.
   std::vector<json> list(const std::string& path);
   void set_record(const std::string& kind_and_name, const json& value);
+  /// In francs. Returns its id.
+  std::string funded_account(const char* kind, const char* member, const std::string& holder,
+                             std::int64_t francs);
+  void fund(const std::string& account, std::int64_t francs);
 
   /// What became of a request that a second person approves.
   struct Decision {
@@ -54,5 +60,9 @@ class House {
 bool accepted(const Reply& reply);
 /// "accepted", or the refusal.
 std::string answer_in_words(const Reply& reply);
+
+/// Looks each second, for two minutes at most. Empty if there was none several times in a row, because a
+/// second booking may come with the next reading.
+std::string lasting_difference(const std::function<std::string()>& difference);
 
 }  // namespace settled::drill::world

@@ -3,6 +3,7 @@
 #include "postgres/child_process.hpp"
 #include "tools/drill/plan.hpp"
 #include "tools/drill/world/house.hpp"
+#include "tools/drill/world/settling.hpp"
 #include "tools/sandbox/server.hpp"
 
 #include <fmt/format.h>
@@ -39,6 +40,21 @@ alias = "house"
 account = "1"
 read_every_s = 1
 {1}
+[[connector]]
+name = "files"
+type = "iso20022"
+message = "pacs.008.001.08"
+url = "{0}/files"
+banks = ["*"]
+paying_bank = "FILASNDA"
+holder_name = "The House"
+holder_town = "Dakar"
+holder_country = "SN"
+holder_bic = "SETLSNDA"
+refuses_duplicates = true
+gather_ms = 100
+poll_every_s = 1
+ask_after_s = 2
 )",
                      url, "send_timeout_ms = 2000\nnot_found_final_after_ms = 2000\ninquiry_pause_ms = 500");
 }
@@ -99,13 +115,6 @@ class RailPlay {
   }
 
  private:
-  std::string account(const char* kind, const char* member, const char* holder, std::int64_t francs) {
-    auto id =
-        text_in(house_.insist("/accounts", {{"kind", kind}, {member, holder}, {"currency", "XOF"}}), "id");
-    house_.insist("/accounts/" + id + "/fund", {{"amount", std::to_string(francs)}, {"currency", "XOF"}});
-    return id;
-  }
-
   void order(const std::string& wallet, bool collects, const char* member, const std::string& party,
              int amount) {
     house_.insist("/payments/initiate", {{"type", collects ? "collect" : "disburse"},
@@ -130,10 +139,10 @@ class RailPlay {
   std::mt19937_64 chance_;
   Web outside_{rails_.url()};
   House house_{site_, "rails"};
-  const std::string at_pawapay_ = account("nostro", "bank", "PAWA-SN", rail_float),
-                    at_pi_spi_ = account("nostro", "bank", "PISPI-WA", rail_float),
-                    of_pawapay_ = account("wallet", "msisdn", "+221771000001", wallet_at_first),
-                    of_pi_spi_ = account("wallet", "msisdn", "+221771000002", wallet_at_first);
+  const std::string at_pawapay_ = house_.funded_account("nostro", "bank", "PAWA-SN", rail_float),
+                    at_pi_spi_ = house_.funded_account("nostro", "bank", "PISPI-WA", rail_float),
+                    of_pawapay_ = house_.funded_account("wallet", "msisdn", "+221771000001", wallet_at_first),
+                    of_pi_spi_ = house_.funded_account("wallet", "msisdn", "+221771000002", wallet_at_first);
 };
 }  // namespace
 
@@ -151,14 +160,8 @@ std::string play_rails(const Options& options, std::uint64_t seed) try {
   site.await_ready();
   RailPlay play(site, rails, seed);
   play.play();
-  std::string wrong;
-  // Several times in a row, because a second booking may come with the next reading of the feed.
-  for (int second = 0, right = 0; second < 120 && right < 4; ++second) {
-    std::this_thread::sleep_for(std::chrono::seconds(1));
-    wrong = play.difference();
-    right = wrong.empty() ? right + 1 : 0;
-  }
-  if (!wrong.empty()) return wrong;
+  if (auto wrong = lasting_difference([&] { return play.difference(); }); !wrong.empty()) return wrong;
+  if (auto wrong = play_settling(site, rails, folder / "rails", seed); !wrong.empty()) return wrong;
   const auto verified = run_to_end({.command = {options.program_folder / "settlectl", "verify", "--sandbox",
                                                 "none", "--database-url", site.endpoint().database_url}});
   return verified.code == 0 ? "" : "verify says: " + verified.said;

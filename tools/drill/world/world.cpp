@@ -189,7 +189,7 @@ int run_world(const Options& options) {
     const auto first = options.first_seed + static_cast<std::uint64_t>(tally.seeds);
     world::Group(options, first, std::min(options.together, options.seeds - tally.seeds)).run(tally);
     if (const auto wrong = world::play_rails(options, first); !wrong.empty()) {
-      fmt::print("FAILED on the rails of wallets, in seed {}\n  {}\n", first, wrong);
+      fmt::print("FAILED with wallets, nettings or merchants, in seed {}\n  {}\n", first, wrong);
       ++tally.failed;
     }
     if (!options.quiet) fmt::print("{} of {} seeds, {} s\n", tally.seeds, options.seeds, seconds());

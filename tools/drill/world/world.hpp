@@ -1,4 +1,4 @@
-// The drill against the world (docs/inside/testing.md): wayward banks, simulated staff, and kills.
+// The drill against the world (tools/drill/README.md): wayward banks, simulated staff, and kills.
 #pragma once
 #include "tools/drill/options.hpp"
 
