@@ -57,7 +57,7 @@ class NettingCase(BooksCase):
         return [one for one in Path("bank/files/received").iterdir() if self.banks[0] in one.read_text()]
 
     def validates(self, message):
-        schema = Path(os.environ.get("SETTLED_SHARED", ""), f"specs/iso20022/{message}.xsd")
+        schema = Path(os.environ.get("SETTLED_SHARED") or Path(__file__).parents[4] / "shared", f"specs/iso20022/{message}.xsd")
         if not schema.exists():
             self.skipTest(f"all else has passed, but there is no {schema}")
         subprocess.run(["xmllint", "--noout", "--schema", schema, *eventually(self.files_at_bank)], check=True)
@@ -93,7 +93,7 @@ class Nettings(NettingCase):
         self.refused(self.awa.post("nettings", obligations=self.debts[3:]), 409, run["id"])
         for repeat in (False, True):
             self.refused(self.awa.post("settlements", **self.debts[3], method="LOCAL_ACH", allow_repeat=repeat), 409, run["id"])
-        self.assertEqual(self.awa.post(self.path + "/retry").ok()["state"], "ended")
+        self.assertEqual(self.kofi.post(self.path + "/retry").ok()["state"], "ended")
         self.awa.post(self.path + "/retry").ok(409)
         self.assertEqual(self.balances(), [0, 95, 35])
 
