@@ -70,7 +70,6 @@ BOOST_AUTO_TEST_CASE(a_schedule_is_read_from_its_record_and_everything_wrong_is_
   BOOST_CHECK(fee_for(records, {largest_balance + 1, xof}, 1'000).refusal().code == Errc::amount_overflow);
 }
 
-BOOST_AUTO_TEST_SUITE_END()
 BOOST_AUTO_TEST_CASE(a_tax_comes_on_top_of_a_fee_or_is_a_part_of_it) {
   FeeSchedule schedule{.currency = xof, .bands = {{.flat = 590}}, .tax_per_million = 180'000};
   BOOST_TEST(fee_and_tax_of(schedule, 1).minor == 696);
@@ -80,4 +79,5 @@ BOOST_AUTO_TEST_CASE(a_tax_comes_on_top_of_a_fee_or_is_a_part_of_it) {
   BOOST_TEST(fee_and_tax_of(schedule, 1).tax == 90);
 }
 
+BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled
