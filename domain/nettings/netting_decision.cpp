@@ -167,7 +167,7 @@ std::string value_of(const NettingRun& run, const NettingChoice& choice, const N
       .text("basis", digest);
   if (run.at_a_bank() && run.bank.message != NettingMessage::sheet && run.bank.connector.empty())
     out.flag("sends_nothing", true);
-  else if (run.at_a_bank() && run.restored_at != 0 && !choice.is_verdict())
+  if (run.at_a_bank() && run.restored_at != 0 && !choice.is_verdict())
     out.time("restored_at", run.restored_at)
         .text("next_instruction", run.instruction_id(run.instructions.size() + 1));
   out.open("positions", '{');

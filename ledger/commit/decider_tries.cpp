@@ -112,10 +112,17 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
       number_after_lost(made.wallet, made.number, restore.known.lost_references) != made.number)
     return {.refusal = {Errc::illegal_transition, "", say_merchant("plan_awaits_statements")}};
   Text doubt;
-  const auto key_before = settlement_key(made.wallet, made.number - 1);
-  if (const std::string_view keys[] = {key_before};
-      restore.known.was_restored && made.number > 1 && store_.find_keys(caller.client, keys).empty())
-    doubt = say_merchant("settlements_were_lost");
+  // Each one after a lost settlement is reviewed, until two people have let one be paid.
+  for (auto number = made.number - 1; restore.known.was_restored && number > 0 && doubt.empty(); --number) {
+    const auto key = settlement_key(made.wallet, number);
+    const std::string_view keys[] = {key};
+    const auto known = store_.find_keys(caller.client, keys);
+    if (known.empty())
+      doubt = say_merchant("settlements_were_lost");
+    else if (const auto earlier = recorded(known.front().settlement->id);
+             !earlier || (*earlier)->status == Status::COMPLETED)
+      break;
+  }
   for (const SettlementId id : made.carries)
     if (const auto slice = recorded(id))
       doubt = and_also(std::move(doubt), doubt_about_carried(past_of(*slice, false), item.order.order));

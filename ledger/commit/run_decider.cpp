@@ -10,6 +10,7 @@
 #include "text/catalogue/orders.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
+#include "text/time.hpp"
 
 #include <set>
 
@@ -150,6 +151,11 @@ Result<NettingOutlook> RunDecider::checked(const NettingChoice& choice) {
   if (auto refusal = run_.by_window ? Refusal{} : decider_.ordered_before({.obligations = outlook.settles});
       refusal.code != Errc::ok)
     return about_field("", std::move(refusal));
+  if (choice.option == NettingOption::release && run_.at_a_bank() && run_.restored_at != 0 &&
+      choice.bank_reference.empty())
+    return Refusal{Errc::missing_field, "/bank_reference",
+                   say_netting("ask_after_restore", rfc3339(run_.restored_at),
+                               run_.instruction_id(run_.instructions.size() + 1))};
   if (sends_nothing(run_)) return outlook;
   if (!run_.at_a_bank()) {
     for (std::set<std::string_view> payers; const Obligation& one : outlook.settles)

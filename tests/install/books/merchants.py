@@ -221,11 +221,18 @@ class Restored(MerchantCase):
         shown = self.house.ask_bank("GET", "/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053")
         self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.house.treasury["id"], shown).ok())
         (lost,) = eventually(lambda: [one for one in self.house.open_breaks() if one["kind"] == "unknown_to_us"])
+        too_early = [self.reviewed("has lost earlier settlements")]
+        self.house.fund(self.shop.wallet, 70, "more")
+        too_early.append(self.reviewed("has lost earlier settlements"))
+        for one in too_early:
+            self.two_people(f"settlements/{one['settlement']}/decide", verdict="reject")
         self.close(lost, book_to=self.shop.wallet["id"])
         held = self.reviewed("has lost earlier settlements")
-        self.assertEqual(held["amount"], "5000")
+        self.assertEqual(held["amount"], "5070")
         self.house.release(held["settlement"])
         eventually(lambda: self.house.balance(self.shop.wallet) == 0)
+        self.house.fund(self.shop.wallet, 30, "later")
+        self.assertEqual(self.settled()["status"], "COMPLETED")
 
 
 unittest.main()

@@ -203,6 +203,8 @@ class Restored(NettingCase):
         for leg, word in zip(legs, ("executed", "executed", "not_executed")):
             self.refused(self.propose("all"), 409, "has no verdict")
             self.decide(word, instruction=leg, bank_reference="letter")
+        self.refused(self.propose("release"), 422, "first ask the bank")
+        self.propose("release", bank_reference="letter").ok(202)
         self.assertEqual(self.decide("all")["instructions"][-1]["state"], "stopped")
 
 

@@ -23,6 +23,7 @@ function Choice({ run, chosen, funds, close }: { run: Run; chosen: NettingOption
   const { option, basis, without } = seen;
   const specs: Spec[] = [
     { name: "until", label: "run_until", kind: "datetime-local", needed: true, when: () => option === "wait" },
+    { name: "bank_reference", label: "bank_reference", when: () => option === "release" && !!run.settlement_bank },
     reasonField,
   ];
   const act = (values: Values) =>
