@@ -85,6 +85,11 @@ struct Running {
 
 Reply get(const std::string& key, const std::string& path) { return Http(Running::it->url(), key).get(path); }
 
+bool takes_a_payroll(const Route& route) {
+  return route.method == "POST" &&
+         (route.pattern.ends_with("/bulk") || route.pattern.starts_with("/bulk/upload"));
+}
+
 /// The path of a route, with things of the bank in Abidjan.
 std::string path_of(const Route& route) {
   std::string path(route.pattern);
@@ -100,14 +105,14 @@ std::string path_of(const Route& route) {
                                                                               : Running::abidjan_order;
     path.replace(path.find('{' + slot + '}'), slot.size() + 2, value);
   }
-  if (path.ends_with("/bulk") && route.method == "POST") return path + "?account=" + Running::abidjan_wallet;
+  if (takes_a_payroll(route)) return path + "?account=" + Running::abidjan_wallet;
   if (path.ends_with("/webhook-events")) return path + "?cursor=0";
   return path + (path.ends_with("/windows/next") ? "?currency=XOF" : "");
 }
 
 std::string body_of(const Route& route) {
   if (!route.takes_body()) return "";
-  if (route.pattern.ends_with("/bulk")) return "msisdn,amount\n+233551110002,5\n";
+  if (takes_a_payroll(route)) return "msisdn,amount\n+233551110002,5\n";
   if (route.body == "NewTransfer") return Running::transfer("+233551110001", "+233551110002");
   if (route.body == "NewPayment") return Running::collection(Running::abidjan_wallet);
   if (route.body == "NewPaymentToken")
