@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(the_demo_ends_green_although_bank_database_and_settled_are_
   BOOST_TEST(demo.code() == 0, demo.said());
   BOOST_TEST((demo.said().find("The books are right.") != std::string::npos), demo.said());
   BOOST_TEST((demo.said().find("bank_charge") != std::string::npos), demo.said());
-  BOOST_TEST((demo.said().find("settled 3,050,000, at the bank 0, owed 0") != std::string::npos),
+  BOOST_TEST((demo.said().find("settled 3 050 000, at the bank 0, owed 0") != std::string::npos),
              demo.said());
   BOOST_TEST(
       settled.http().get("/api/v1/merchants/fournil/settlements").json().at("data").at(0).at("amount") ==

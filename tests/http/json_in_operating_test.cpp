@@ -102,7 +102,7 @@ BOOST_AUTO_TEST_CASE(an_approval_is_sixty_four_hex_digits) {
          {R"({"digest":"x","action":"act_1"})", Errc::unknown_field, "/action"}},
         [](std::string& text) { return parse<approval_body>(text); });
   const auto digest = sha256("what was shown");
-  for (auto text : {hex_of(digest), std::string(64, 'F')}) {
+  for (const auto& text : {hex_of(digest), std::string(64, 'F')}) {
     auto body = R"({"digest":")" + text + "\"}";
     BOOST_TEST(!!parse<approval_body>(body));
   }
@@ -273,7 +273,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_window_of_a_netting_is_refused_by_name) {
   for (auto change :
        {+[](NettingWindow& w) { w.currency = *currency_from("GHS"); },
         +[](NettingWindow& w) { w.value_date.clear(); }, +[](NettingWindow& w) { w.one_method = false; },
-        +[](NettingWindow& w) { w.banks.push_back("NIAMNENE"); }}) {
+        +[](NettingWindow& w) { w.banks.emplace_back("NIAMNENE"); }}) {
     auto changed = window;
     change(changed);
     BOOST_TEST((netting_digest(changed) != netting_digest(window)));
