@@ -2,6 +2,8 @@
 
 #include "apps/settlectl/install/demo_clerk.hpp"
 
+#include <nlohmann/json.hpp>
+
 #include <thread>
 
 namespace settled::ctl {
