@@ -304,7 +304,7 @@ BOOST_AUTO_TEST_CASE(balance_whatever_they_are) {
         const Wait w{.key = std::to_string(i), .from = banks[from], .to = banks[to], .minor = 1 + pick(99)};
         orders.push_back(book.orders.open("test", item_of(w), batch).settlement->id);
       });
-    const auto found = book.netting.netting_window({.currency = xof});
+    const auto found = book.netting.netting_window({.window = {.currency = xof}});
     const auto plan = dry_run(found.obligations, found.means);
     std::map<std::string, std::int64_t> expected;
     for (const auto& bic : banks) expected[bic] = disk->accounts.at(vostro[bic]).balance;
