@@ -119,7 +119,7 @@ class NettingRound : BlockingAsker {
   /// The ledger writer reads and books in portions, so that other orders get their turn in between. An order
   /// from before a restore may have left since its backup, and only its bank can tell.
   std::size_t resolve(const WindowDefinition& definition, Micros restored_at) {
-    constexpr std::size_t page = 5'000, portion_size = 300;
+    constexpr std::size_t page = 2'000, portion_size = 100;
     NettingWindow window{.currency = definition.currency.value(), .since = restored_at};
     for (const Method method : {Method::SWIFT, Method::SEPA, Method::LOCAL_ACH, Method::MOCK})
       if (const auto now = ask<WindowFound>(settings_.intake, ReadWindow{window.currency, method}).answer;
