@@ -3,10 +3,13 @@
 #include "domain/access/access.hpp"
 #include "domain/merchants/settlement_key.hpp"
 #include "domain/payouts/bank_reasons.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/payer_charge.hpp"
 #include "ledger/bank_reference.hpp"
 #include "text/catalogue/house/merchants.hpp"
+
+#include <algorithm>
 
 namespace settled {
 Text doubt_about_carried(const Try& carried, const SettlementOrder& next) {
@@ -40,6 +43,44 @@ std::int64_t number_after_lost(AccountId wallet, std::int64_t next,
     }
   }
   return next;
+}
+
+std::optional<Refusal> check_merchants_wallet(const ChangeRecord& change, const LedgerCore& core) {
+  if (change.kind != merchant_plan_type.name || change.value.empty()) return std::nullopt;
+  const auto value = json_value_from(change.value).value_or(JsonValue{});
+  const AccountRow* wallet = core.accounts().find(AccountId::from(change.name).value_or(AccountId{}));
+  const auto owner = core.accounts().owner(wallet);
+  if (!wallet || owner.empty() || wallet->id.text() != change.name)
+    return Refusal{Errc::unknown_account, input::record_name,
+                   say_merchant("no_merchants_wallet", change.name)};
+  if (text_of(value, "merchant") == owner && text_of(value, "currency") == wallet->currency.code())
+    return std::nullopt;
+  return Refusal{Errc::invalid_value, input::value,
+                 say_merchant("wallet_is_of", owner, wallet->currency.code())};
+}
+
+bool is_further_account(const ChangeRecord& change, const Records& records, Micros now) {
+  if (change.kind != merchant_plan_type.name || change.value.empty() ||
+      records.in_force(change.kind, change.name, now))
+    return false;
+  const auto value = json_value_from(change.value).value();
+  const JsonValue* account = value.member("bank_account");
+  if (!account || value.member("new_account")) return false;
+  const auto is_its_plan = [merchant = text_of(value, "merchant")](const Record& one) {
+    return one.state == RecordState::in_force && !one.removed() &&
+           text_of(json_value_from(one.value).value(), "merchant") == merchant;
+  };
+  bool has_had_a_plan = false;
+  for (const auto wallet : records.names(change.kind)) {
+    if (wallet == change.name || std::ranges::none_of(records.history(change.kind, wallet), is_its_plan))
+      continue;
+    const auto other = merchant_plan(records, AccountId::from(wallet).value(), now);
+    if (other && other->pays_from <= now && other->payee.id.id == text_of(*account, "account_number") &&
+        other->payee.bank == text_of(*account, "bank"))
+      return false;
+    has_had_a_plan = true;
+  }
+  return has_had_a_plan;
 }
 
 }  // namespace settled
