@@ -74,6 +74,7 @@ std::string domestic_file_connector(const Bank& bank, const std::filesystem::pat
 void open_paying_treasury(Stand& stand, const std::string& currency);
 /// With its second person.
 void put_record(Stand& stand, const std::string& path, const std::string& record, const std::string& body);
+void approve_record(Stand& stand, const std::string& record, const tools::Reply& asked);
 
 // What names and books share.
 

@@ -12,25 +12,17 @@ namespace {
 void safeguard_with_statement(Stand& stand, const std::string& day) {
   const auto account = stand.open_account("treasury", "SAFESNDA", "XOF");
   const auto web = stand.server().web();
-  const auto send = [&](const char* method, const std::string& path, const char* type,
-                        const std::string& body) {
-    return web->send(method, "/api/v1/" + path,
-                     {{"X-API-Key", stand.server().api_key()}, {"Content-Type", type}}, body);
-  };
-  const auto approve = [&](const std::string& record, const tools::Reply& asked) {
-    must(tools::Web(web->url(), stand.server().approver_key())
-             .post("/api/v1/records/" + record + "/approve",
-                   nlohmann::json{{"digest", must(asked, 202).text("proposal/digest")}}.dump()),
-         200);
-  };
-  approve("own_account/" + account, send("PUT", "records/own_account/" + account, "application/json",
-                                         R"({"value":{"safeguarding":true}})"));
+  put_record(stand, "records/own_account/" + account, "own_account/" + account,
+             R"({"value":{"safeguarding":true}})");
   const auto statement = fmt::format(":20:1\n:25:SAFE\n:28C:1\n:60F:C{0}XOF7,\n:62F:C{0}XOF7,\n-\n",
                                      day.substr(2, 2) + day.substr(5, 2) + day.substr(8));
   const auto file =
-      must(send("POST", "bank-statements?account=" + account, "text/plain", statement), 201).text("id");
-  approve("statement_acceptance/" + file,
-          web->post("/api/v1/bank-statements/" + file + "/accept", R"({"reason":"bench"})"));
+      must(web->send("POST", "/api/v1/bank-statements?account=" + account,
+                     {{"X-API-Key", stand.server().api_key()}, {"Content-Type", "text/plain"}}, statement),
+           201)
+          .text("id");
+  approve_record(stand, "statement_acceptance/" + file,
+                 web->post("/api/v1/bank-statements/" + file + "/accept", R"({"reason":"bench"})"));
 }
 
 Result journal_memory(Stand& stand, const std::string& day) {

@@ -138,8 +138,11 @@ void put_record(Stand& stand, const std::string& path, const std::string& record
   const auto asked =
       web->send("PUT", "/api/v1/" + path,
                 {{"X-API-Key", stand.server().api_key()}, {"Content-Type", "application/json"}}, body);
-  if (asked.status == 200 || asked.status == 201) return;
-  must(tools::Web(web->url(), stand.server().approver_key())
+  if (asked.status != 200 && asked.status != 201) approve_record(stand, record, asked);
+}
+
+void approve_record(Stand& stand, const std::string& record, const tools::Reply& asked) {
+  must(tools::Web(stand.server().web()->url(), stand.server().approver_key())
            .post("/api/v1/records/" + record + "/approve",
                  json{{"digest", must(asked, 202).text("proposal/digest")}}.dump()),
        200);
