@@ -1,6 +1,7 @@
 #include "domain/nettings/netting_decision.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/nettings/restored_nettings.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/nettings.hpp"
@@ -165,8 +166,7 @@ std::string value_of(const NettingRun& run, const NettingChoice& choice, const N
       .text("settles", shown(sum_of_obligations(outlook.settles)))
       .text("left", shown(outlook.left))
       .text("basis", digest);
-  if (run.at_a_bank() && run.bank.message != NettingMessage::sheet && run.bank.connector.empty())
-    out.flag("sends_nothing", true);
+  if (sends_nothing(run)) out.flag("sends_nothing", true);
   if (run.at_a_bank() && run.restored_at != 0 && !choice.is_verdict())
     out.time("restored_at", run.restored_at)
         .text("next_instruction", run.instruction_id(run.instructions.size() + 1));

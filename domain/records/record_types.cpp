@@ -14,6 +14,7 @@
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
 #include "domain/nettings/netting_decision.hpp"
+#include "domain/nettings/restored_nettings.hpp"
 #include "domain/rails/connector_hold.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
@@ -75,7 +76,8 @@ std::span<const RecordType> record_types() {
                               customer_terms_type,
                               fee_tax_type,
                               merchant_plan_type,
-                              netting_decision_type};
+                              netting_decision_type,
+                              netting_hold_type};
   return all;
 }
 

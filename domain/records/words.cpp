@@ -7,6 +7,7 @@
 #include "domain/books/own_words.hpp"
 #include "domain/merchants/merchant_plan.hpp"
 #include "domain/nettings/netting_decision.hpp"
+#include "domain/nettings/restored_nettings.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
@@ -14,6 +15,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/nettings.hpp"
 
 namespace settled {
 namespace {
@@ -214,6 +216,7 @@ InWords booking_in_words(const Record& proposal, const AccountOf& account_of) {
 
 InWords setting_in_words(const Record& proposal, const Records& records) {
   const std::string& kind = proposal.kind;
+  if (kind == netting_hold_type.name && proposal.removed()) return {{say_netting("end_netting_hold")}};
   if (proposal.removed()) return {{say_approval("setting_removed", kind, proposal.name)}};
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
   if (kind == netting_decision_type.name) return netting_decision_in_words(proposal);

@@ -1,6 +1,7 @@
 #include "ledger/checks/screener.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/nettings/restored_nettings.hpp"
 #include "domain/payouts/beneficiary.hpp"
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
@@ -196,6 +197,8 @@ std::optional<Refusal> Screener::before_the_freezes() const {
   return customers_.lacks_freezes() ? std::optional(not_before_the_freezes()) : std::nullopt;
 }
 
+std::optional<Refusal> Screener::before_the_lost_nettings() const { return netting_hold(records_); }
+
 std::optional<Refusal> Screener::unless_lost(const std::string& what, const std::string& identity) const {
   const auto code = what + '-' + hex_of(sha256(identity)).substr(0, 16);
   if (records_.in_force(lost_request_type.name, code, at_any_time)) return std::nullopt;
@@ -210,6 +213,8 @@ std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
   };
   if (customers_.lacks_freezes() && is_a_customers(s.debit_account) && is_a_customers(s.credit_account))
     return not_before_the_freezes();
+  if (pays_obligation(s.order) && !s.order.obligation_id.empty())
+    if (auto refusal = before_the_lost_nettings()) return refusal;
   if (auto refusal = customers_.is_being_restored() ? std::nullopt : customers_.frozen(s)) return refusal;
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))

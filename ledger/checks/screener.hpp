@@ -39,6 +39,8 @@ class Screener {
   bool is_being_restored() const { return customers_.is_being_restored(); }
   /// Lost orders depend on one another, so none is taken until all can be.
   std::optional<Refusal> before_the_freezes() const;
+  /// No obligation is settled while a settlement bank may have settled it.
+  std::optional<Refusal> before_the_lost_nettings() const;
   /// For a request that cannot wait for a review, while `is_being_restored`: two people must have recorded it
   /// as lost. They read `what`; `identity` tells it from each other request.
   std::optional<Refusal> unless_lost(const std::string& what, const std::string& identity) const;

@@ -27,19 +27,6 @@ Caller with_second_person(Caller caller) {
   return caller;
 }
 
-/// A restored backup may have lost any of its instructions. So it gives up its connector for good, and each
-/// instruction needs the bank's word.
-bool sends_nothing(const NettingRun& run) {
-  return run.at_a_bank() && run.bank.message != NettingMessage::sheet && run.bank.connector.empty();
-}
-
-void stop_after_restore(NettingRun& run) {
-  run.bank.connector.clear();
-  for (NettingInstruction& one : run.instructions)
-    if (one.state == InstructionState::waiting) one.state = InstructionState::sent;
-  run.stop("a backup was restored: ask the bank");
-}
-
 Refusal netting_has_changed() {
   return {Errc::digest_mismatch, "", say_netting("netting_has_changed"), say_netting("look_at_options")};
 }
@@ -58,7 +45,7 @@ Objection RunDecider::load(JournalId id, const std::string& reference) {
   if (!found) return Refusal{Errc::not_found, input::subject, say_netting("no_such_run")};
   run_ = std::move(*found);
   stored_ = progress_of(run_);
-  const bool is_restored = run_.changed_at < run_.restored_at || book_.settings().quarantined();
+  const bool is_restored = run_.changed_at < run_.restored_at || is_being_restored_;
   if (run_.wait_until < now_ || is_restored) run_.wait_until = 0;
   if (run_.by_window) drop_orders_that_left();
   if (is_restored) stop_after_restore(run_);
@@ -115,6 +102,7 @@ Objection RunDecider::take_obligations(const BookNetting& request) {
   if (auto refusal = run_.take(std::move(found.obligations))) return refusal;
   if (auto refusal = book_.netting.barred(request)) return refusal;
   if (run_.at_a_bank()) return find_settlement_bank();
+  if (hold_) return hold_;
   for (const Funds funds = funds_for({}); const auto& [bank, net] : net_amounts(run_.obligations))
     if (!funds.contains(bank))
       return Refusal{Errc::unknown_bank, input::obligations,
@@ -157,6 +145,9 @@ Result<NettingOutlook> RunDecider::checked(const NettingChoice& choice) {
                    say_netting("ask_after_restore", rfc3339(run_.restored_at),
                                run_.instruction_id(run_.instructions.size() + 1))};
   if (sends_nothing(run_)) return outlook;
+  // A release frees obligations for the lost run that has settled them.
+  if (hold_ && (choice.option != NettingOption::release || (run_.at_a_bank() && !run_.legs_for({}).empty())))
+    return *hold_;
   if (!run_.at_a_bank()) {
     for (std::set<std::string_view> payers; const Obligation& one : outlook.settles)
       if (auto refusal = payers.insert(one.from).second
@@ -198,7 +189,7 @@ std::optional<RunFound> RunDecider::open(const OpenNettingRun& request) {
           .fair_order = request.fair_order,
           .bank = request.bank};
   if (auto refusal = take_obligations(netting)) return answer(refusal);
-  if (book_.settings().quarantined()) stop_after_restore(run_);
+  if (is_being_restored_) stop_after_restore(run_);
   const auto first =
       outlook_of(run_, {run_.partial ? NettingOption::partial : NettingOption::all}, funds_for({}));
   if (!run_.at_a_bank() && !first.first_short() && !first.settles.empty())

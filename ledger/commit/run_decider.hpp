@@ -1,6 +1,7 @@
 // Decides about nettings that take several steps. A run is read from the database for each request.
 #pragma once
 
+#include "domain/nettings/restored_nettings.hpp"
 #include "ledger/commit/decider.hpp"
 #include "messages/nettings.hpp"
 
@@ -37,6 +38,8 @@ class RunDecider : BatchView {
 
   Decider& decider_;
   const Micros now_ = book_.settings().clock();
+  const Objection hold_ = netting_hold(book_.records().records());
+  const bool is_being_restored_ = hold_ || book_.settings().quarantined();
   NettingRun run_;
   std::string stored_;  // its progress in the database
 };

@@ -228,6 +228,7 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan,
 
 NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetting& request,
                                               LedgerBatch& batch) {
+  if (auto refusal = screener_.before_the_lost_nettings()) return {.refusal = std::move(*refusal)};
   if (auto refusal = screener_.before_the_freezes()) return {.refusal = std::move(*refusal)};
   std::vector<Settlement> orders;
   if (request.by_window) {

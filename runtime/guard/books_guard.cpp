@@ -1,9 +1,13 @@
 #include "runtime/guard/books_guard.hpp"
 
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/nettings/netting_decision.hpp"
+#include "domain/nettings/restored_nettings.hpp"
 #include "storage/installation.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/house/compliance.hpp"
+
+#include <algorithm>
 
 namespace settled {
 
@@ -29,6 +33,8 @@ void BooksGuard::took_over(const LedgerSnapshot& books) {
 void BooksGuard::saw(const Records& records) {
   const Record* freeze = freeze_of_all(records);
   frozen_.set(freeze ? freeze->reason : "");
+  const auto hold = netting_hold(records);
+  nettings_.set(hold ? hold->detail.in(Lang::en) : "");
   records_seen_->saw(records);
 }
 
@@ -51,6 +57,22 @@ std::vector<ChangeRecord> BooksGuard::freezes_after_restore(const Records& recor
                          .reason = why.in(Lang::en)});
   }
   return missing;
+}
+
+std::optional<ChangeRecord> BooksGuard::netting_hold_after_restore(const Records& records) const {
+  const auto name = "restore-" + std::to_string(era_);
+  const auto is_at_a_bank = [&](std::string_view run) {
+    return may_have_instructed(records.history(netting_decision_type.name, run).back());
+  };
+  const bool may_lack =
+      records_seen_->may_have_lost_an_instruction() ||
+      (quarantined() && std::ranges::any_of(records.names(netting_decision_type.name), is_at_a_bank));
+  if (!may_lack || !records.history(netting_hold_type.name, name).empty()) return std::nullopt;
+  return ChangeRecord{.caller = std::string(runtime_client),
+                      .kind = std::string(netting_hold_type.name),
+                      .name = name,
+                      .value = "{}",
+                      .reason = "a backup was restored"};
 }
 
 void BooksGuard::lose(const std::string& why) {
@@ -84,7 +106,8 @@ void BooksGuard::unchecked(const std::string& why) {
 }
 
 std::string BooksGuard::sends_stopped() const {
-  for (const auto& why : {lost_.get(), why_quarantined(), wrong_.get(), unchecked_.get(), frozen_.get()})
+  for (const auto& why :
+       {lost_.get(), why_quarantined(), wrong_.get(), unchecked_.get(), nettings_.get(), frozen_.get()})
     if (!why.empty()) return why;
   return {};
 }

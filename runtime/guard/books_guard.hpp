@@ -42,6 +42,8 @@ class BooksGuard {
   void saw(const Records& records);
   /// The freezes of all accounts that a restore calls for, once for each quarantine.
   std::vector<ChangeRecord> freezes_after_restore(const Records& records) const;
+  /// The same for a house that has used a settlement bank.
+  std::optional<ChangeRecord> netting_hold_after_restore(const Records& records) const;
   /// REQUIRES: `look_for_older_books` has run.
   const RecordsSeen& records_seen() const { return *records_seen_; }
   /// Stops all sends and all restarts of actors, and calls `on_lost`.
@@ -75,6 +77,7 @@ class BooksGuard {
   SharedText unchecked_;    // why it cannot be checked; empty: it can
   SharedText first_check_;  // why nothing is sent before the first check; empty: the check is over
   SharedText quarantine_;   // the reason; empty: there is no quarantine
+  SharedText nettings_;     // why lost nettings hold all; empty: they do not
   SharedText frozen_;       // why all accounts are frozen; empty: they are not
   SharedText lost_;         // why the ledger is not ours any more; empty: it is
 };

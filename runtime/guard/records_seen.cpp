@@ -3,7 +3,7 @@
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/identity.hpp"
-#include "domain/nettings/netting_decision.hpp"
+#include "domain/nettings/restored_nettings.hpp"
 #include "runtime/process/data_folder.hpp"
 #include "telemetry/log.hpp"
 
@@ -16,8 +16,10 @@
 namespace settled {
 namespace {
 constexpr const char* key_was_revoked = "revoked";
+constexpr const char* decided_at_a_bank = "decided";
 
 const char* verb_of(const Record& record) {
+  if (may_have_instructed(record)) return decided_at_a_bank;
   if (record.state == RecordState::proposed) return "proposed";
   if (record.state == RecordState::rejected) return "rejected";
   if (record.removed()) return "removed";
@@ -39,9 +41,8 @@ std::string RecordsSeen::Change::sentence() const {
   const auto what = kind + ' ' + name + (client.empty() ? "" : " of client " + client);
   if (verb == key_was_revoked) return what + " was revoked after the backup; settled has revoked it again";
   return what + " was " + verb + " by " + by + " at " + rfc3339(at) +
-         (kind == netting_decision_type.name
-              ? "; a settlement bank may have executed it: read the runbook before you net its obligations"
-              : "; this must be done again");
+         (verb == decided_at_a_bank ? "; a settlement bank may have executed it"
+                                    : "; this must be done again");
 }
 
 // The file has the installation's id, and then a line for each change.
@@ -115,6 +116,11 @@ std::vector<std::string> RecordsSeen::lost() const {
 bool RecordsSeen::has_lost(std::string_view kind) const {
   const std::lock_guard lock(mutex_);
   return std::ranges::any_of(lost_, [&](const Change& one) { return one.kind == kind; });
+}
+
+bool RecordsSeen::may_have_lost_an_instruction() const {
+  const std::lock_guard lock(mutex_);
+  return std::ranges::count(lost_, decided_at_a_bank, &Change::verb) > 0;
 }
 
 std::vector<std::string> RecordsSeen::keys_that_came_back(const Records& records) const {

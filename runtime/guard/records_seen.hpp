@@ -23,6 +23,8 @@ class RecordsSeen {
   /// A sentence for each change that the restore has lost. Keys and clients come first.
   std::vector<std::string> lost() const;
   bool has_lost(std::string_view kind) const;
+  /// To a settlement bank.
+  bool may_have_lost_an_instruction() const;
   /// The ids of the keys that were revoked, and that are valid in these records.
   std::vector<std::string> keys_that_came_back(const Records& records) const;
   /// The names of the identities that hold in these records, and that were changed or removed later, or whose

@@ -1,6 +1,7 @@
 """Nettings in steps. Most cases use the worked example of docs/guides/netting.md."""
 import datetime
 import os
+import re
 import string
 import subprocess
 import unittest
@@ -206,6 +207,41 @@ class Restored(NettingCase):
         self.refused(self.propose("release"), 422, "first ask the bank")
         self.propose("release", bank_reference="letter").ok(202)
         self.assertEqual(self.decide("all")["instructions"][-1]["state"], "stopped")
+
+
+class Lost(NettingCase):
+    def test_no_obligation_is_settled_until_two_people_have_asked_the_bank(self):
+        at_bank = {"message": "pacs.029", "connector": "files"}
+        orders = self.queue_orders()
+        self.house.back_up()
+
+        def cancel_and_net():
+            for order in orders:
+                self.awa.post(f"settlements/{order}/cancel", reason="it is netted").ok()
+            self.net(settlement_bank=at_bank)
+            return self.decide("all")["instructions"][0]
+
+        cancel_and_net()
+        self.once("ended")
+        self.house.restore_and_lift_quarantine()
+        self.pay_in()
+        other = self.debts[0] | {"obligation_id": "perhaps-netted", "amount": "1"}
+        for terms in ({"obligations": [other]}, {"obligations": [other], "partial": True}, {"window": {"currency": "XOF"}}):
+            self.refused(self.awa.post("nettings", **terms), 409, "netting_hold")
+        self.refused(self.awa.post("settlements", **other, method="LOCAL_ACH"), 409, "netting_hold")
+        self.refused(self.awa.post("nettings", obligations=self.debts, settlement_bank=at_bank), 409, orders[0])
+
+        again = cancel_and_net()
+        self.assertEqual(again["state"], "stopped")
+        self.decide("executed", instruction=again["id"], bank_reference="letter")
+        hold = "netting_hold/" + re.search(r"netting_hold (restore-\d+)", str(self.awa.get("concerns")))[1]
+        self.awa.call("DELETE", "records/" + hold).ok(202)
+        self.awa.approve(hold).ok(403)
+        self.kofi.approve(hold).ok()
+        self.house.start()
+        self.refused(self.awa.post("nettings", obligations=self.debts), 409, "already")
+        self.assertEqual((self.balances(), len(self.files_at_bank())), ([60, 60, 10], 1))
+        self.awa.post("nettings", obligations=[other]).ok(201)
 
 
 unittest.main()

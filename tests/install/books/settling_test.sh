@@ -14,6 +14,10 @@ test_a_restored_netting_sends_no_leg_again() {
   cases nettings Restored
 }
 
+test_a_netting_that_a_backup_has_lost_is_not_settled_again() {
+  cases nettings Lost
+}
+
 test_a_merchants_settlement_that_a_backup_has_lost_is_not_paid_again() {
   cases merchants Restored
 }

@@ -151,6 +151,20 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "(or not_executed) --instruction …",
      "Sans compte rendu, deux personnes enregistrent la réponse de la banque : settlectl settlement netting "
      "decide {id} executed (ou not_executed) --instruction …"},
+    {"nettings_may_be_lost",
+     "A settlement bank may have executed a netting that the restored backup lacks. So nothing is sent, and "
+     "no obligation is settled. Ask that bank, and send each lost netting again. Then two people end this: "
+     "settlectl record remove netting_hold {name}",
+     "Une banque de règlement a peut-être exécuté une compensation absente de la sauvegarde restaurée. Rien "
+     "n'est donc envoyé, et aucune obligation n'est réglée. Interrogez cette banque, et renvoyez chaque "
+     "compensation perdue. Puis deux personnes y mettent fin : settlectl record remove netting_hold {name}"},
+    {"end_netting_hold",
+     "Obligations between banks are settled again. Approve only if each settlement bank has listed its "
+     "instructions since the backup, and a netting here holds the obligations of each. Any other can be paid "
+     "twice.",
+     "Les obligations entre banques sont de nouveau réglées. N'approuvez que si chaque banque de règlement a "
+     "listé ses instructions depuis la sauvegarde, et qu'une compensation détient ici les obligations de "
+     "chacune. Toute autre peut être payée deux fois."},
 });
 inline constexpr Says<netting_catalogue> say_netting;
 

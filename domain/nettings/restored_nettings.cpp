@@ -1,0 +1,43 @@
+#include "domain/nettings/restored_nettings.hpp"
+
+#include "domain/compliance/compliance_records.hpp"
+#include "domain/nettings/netting_decision.hpp"
+#include "domain/records/json_fields.hpp"
+#include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/nettings.hpp"
+
+namespace settled {
+
+const RecordType netting_hold_type{
+    .name = "netting_hold",
+    .purpose = "nothing is sent until a settlement bank has named the nettings that a restore has lost",
+    .check = [](const RecordCheck&) {},
+    .changed_with = Scope::operations_write,
+    .widens = [](const Record& change, const Records&) { return change.removed(); },
+    .is_a_limit = true,
+    .at_once = true};
+
+std::optional<Refusal> netting_hold(const Records& records) {
+  const auto holds = records.in_force(netting_hold_type.name, at_any_time);
+  if (holds.empty()) return std::nullopt;
+  return Refusal{Errc::account_unavailable, "", say_netting("nettings_may_be_lost", holds.front()->name),
+                 say_compliance("same_key_later")};
+}
+
+bool may_have_instructed(const Record& record) {
+  return record.kind == netting_decision_type.name &&
+         !text_of(json_value_from(record.value).value_or(JsonValue{}), "settlement_bank").empty();
+}
+
+void stop_after_restore(NettingRun& run) {
+  run.bank.connector.clear();
+  for (NettingInstruction& one : run.instructions)
+    if (one.state == InstructionState::waiting) one.state = InstructionState::sent;
+  run.stop("a backup was restored: ask the bank");
+}
+
+bool sends_nothing(const NettingRun& run) {
+  return run.at_a_bank() && run.bank.message != NettingMessage::sheet && run.bank.connector.empty();
+}
+
+}  // namespace settled
