@@ -338,14 +338,16 @@ void MojaloopSdk::inquire(const SettlementPtr& settlement, Done done) {
   auto request =
       line_->request("GET", may_have_moved ? "/transfers/" + percent_encoded(id) : "/", "", settlement);
   request.total_max = line_->settings.inquiry_max;
-  client_->perform(std::move(request),
-                   [line = line_, settlement, may_have_moved,
-                    done = line_->checked(settlement, std::move(done))](const HttpResponse& response) {
-                     auto answer = may_have_moved ? line->read_status(response, settlement)
-                                                  : line->read_presence(response, settlement);
-                     line->tell("inquiry", settlement, 0, answer, response);
-                     done(std::move(answer));
-                   });
+  client_->perform(std::move(request), [line = line_, settlement, may_have_moved,
+                                        done = std::move(done)](const HttpResponse& response) {
+    auto answer =
+        may_have_moved ? line->read_status(response, settlement) : line->read_presence(response, settlement);
+    line->tell("inquiry", settlement, 0, answer, response);
+    if (line->check && may_have_moved)
+      line->check->pass_on(settlement, std::move(answer), done, response.body);
+    else
+      done(std::move(answer));
+  });
 }
 
 void MojaloopSdk::ask_holder(const Party& wallet, Told told) {

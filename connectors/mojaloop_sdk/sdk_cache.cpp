@@ -22,16 +22,17 @@ std::string part_of_cache_url(const std::string& text, CURLUPart part) {
 }  // namespace
 
 bool SdkCache::is_url(const std::string& text) {
-  return text.starts_with("redis://") && !part_of_cache_url(text, CURLUPART_HOST).empty();
+  return text.starts_with("redis://") && !part_of_cache_url(text, CURLUPART_HOST).empty() &&
+         part_of_cache_url(text, CURLUPART_PATH).find_first_not_of("0123456789", 1) == std::string::npos;
 }
 
 void SdkCache::connect() {
   constexpr timeval patience{2, 0};
   const auto part = std::bind_front(part_of_cache_url, url_);
   const auto port = part(CURLUPART_PORT), user = part(CURLUPART_USER), password = part(CURLUPART_PASSWORD);
-  line_ = {
-      redisConnectWithTimeout(part(CURLUPART_HOST).c_str(), port.empty() ? 6379 : std::stoi(port), patience),
-      redisFree};
+  auto host = part(CURLUPART_HOST);
+  if (host.starts_with('[')) host = host.substr(1, host.size() - 2);
+  line_ = {redisConnectWithTimeout(host.c_str(), port.empty() ? 6379 : std::stoi(port), patience), redisFree};
   if (!line_) throw std::bad_alloc();
   if (line_->err == 0) redisSetTimeout(line_.get(), patience);
   if (!user.empty())
@@ -63,11 +64,11 @@ std::string SdkCache::get(const std::string& key) {
   return ask({"GET", key});
 }
 
-void SdkCache::expect_no_test_features(const std::string& key) {
-  if (!get(key).empty())
+void SdkCache::expect_no_test_features(const std::string& id) {
+  if (!get("callback_" + id).empty() || !get("request_" + id).empty())
     throw std::runtime_error(
         "the SDK runs with ENABLE_TEST_FEATURES, and then mixes up the hub's answers. Turn that off, and "
-        "delete the keys callback_* of its Redis");
+        "delete the keys callback_* and request_* of its Redis");
 }
 
 std::string SdkCache::model_of(const std::string& transfer, bool incoming) {
@@ -77,8 +78,16 @@ std::string SdkCache::model_of(const std::string& transfer, bool incoming) {
   return stored;
 }
 
+// Each question makes a new model, which the SDK stores before it answers.
+void SdkCache::expect_question(const std::string& transfer, const std::string& answer) {
+  const OperatorAnswer said(answer);
+  const auto asked_at = said.at("initiatedTimestamp") + said.at("transferState.initiatedTimestamp");
+  if (asked_at.empty() || OperatorAnswer(model_of(transfer, false)).at("initiatedTimestamp") < asked_at)
+    throw std::runtime_error("cache_url does not have our last question: it must be the SDK's CACHE_URL");
+}
+
 bool SdkCache::is_prepared_as(const SettlementOrder& order) {
-  expect_no_test_features("request_" + order.obligation_id);
+  expect_no_test_features(order.obligation_id);
   const OperatorAnswer model(model_of(order.obligation_id, true));
   return model.at("prepare.body.transferId") == order.obligation_id &&
          same_money(model.at("prepare.body.amount.amount"), model.at("prepare.body.amount.currency"),

@@ -18,8 +18,11 @@ class SdkCache {
   /// Blocks. Throws std::runtime_error with a sentence for operators.
   bool is_prepared_as(const SettlementOrder& order);
 
-  /// Throws in the same way if the SDK has kept this message, as it does with ENABLE_TEST_FEATURES.
-  void expect_no_test_features(const std::string& key);
+  /// Throws in the same way if the SDK has kept a message about this id, as it does with
+  /// ENABLE_TEST_FEATURES.
+  void expect_no_test_features(const std::string& id);
+  /// Throws unless the SDK that gave this answer to GET /transfers writes here.
+  void expect_question(const std::string& transfer, const std::string& answer);
   /// Throws if there is none.
   std::string model_of(const std::string& transfer, bool incoming);
 

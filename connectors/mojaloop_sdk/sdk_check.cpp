@@ -3,7 +3,7 @@
 #include <boost/asio/post.hpp>
 
 namespace settled {
-RailAnswer SdkCheck::believed(const Settlement& settlement, RailAnswer answer) {
+RailAnswer SdkCheck::believed(const Settlement& settlement, RailAnswer answer, const std::string& inquired) {
   const bool is_first = answer.code == payee_found;
   const Party& payee = settlement.order.payee;
   const std::string& transfer =
@@ -11,10 +11,14 @@ RailAnswer SdkCheck::believed(const Settlement& settlement, RailAnswer answer) {
   try {
     if (is_first) {
       cache_.model_of(transfer, false);
-      cache_.expect_no_test_features("callback_" + (payee.id ? payee.id.id : payee.phone.text().substr(1)));
+      cache_.expect_no_test_features(payee.id ? payee.id.id : payee.phone.text().substr(1));
     } else if (answer.outcome != Outcome::not_sent && answer.outcome != Outcome::unknown &&
                !transfer.empty()) {
-      cache_.expect_no_test_features("callback_" + transfer);
+      if (inquired.empty())
+        cache_.model_of(transfer, false);
+      else
+        cache_.expect_question(transfer, inquired);
+      cache_.expect_no_test_features(transfer);
     }
     return answer;
   } catch (const std::runtime_error& why) {
@@ -27,10 +31,11 @@ RailAnswer SdkCheck::believed(const Settlement& settlement, RailAnswer answer) {
   }
 }
 
-void SdkCheck::pass_on(const SettlementPtr& settlement, RailAnswer answer, Connector::Done done) {
-  boost::asio::post(worker_, [this, settlement, answer = std::move(answer), done = std::move(done)] {
-    done(believed(settlement, answer));
-  });
+void SdkCheck::pass_on(const SettlementPtr& settlement, RailAnswer answer, Connector::Done done,
+                       std::string inquired) {
+  boost::asio::post(worker_,
+                    [this, settlement, answer = std::move(answer), done = std::move(done),
+                     inquired = std::move(inquired)] { done(believed(settlement, answer, inquired)); });
 }
 
 }  // namespace settled

@@ -17,11 +17,13 @@ class SdkCheck {
   explicit SdkCheck(std::string cache_url) : cache_(std::move(cache_url)) {}
   ~SdkCheck() { worker_.join(); }
 
-  /// Such an SDK gets no acceptance, and its verdict becomes a doubt.
-  void pass_on(const SettlementPtr& settlement, RailAnswer answer, Connector::Done done);
+  /// Such an SDK gets no acceptance, and its verdict becomes a doubt. `inquired` is the body of its answer to
+  /// a question about a transfer.
+  void pass_on(const SettlementPtr& settlement, RailAnswer answer, Connector::Done done,
+               std::string inquired = {});
 
  private:
-  RailAnswer believed(const Settlement& settlement, RailAnswer answer);
+  RailAnswer believed(const Settlement& settlement, RailAnswer answer, const std::string& inquired);
 
   SdkCache cache_;
   boost::asio::thread_pool worker_{1};

@@ -4,6 +4,7 @@
 #include "runtime/incoming/incoming.hpp"
 #include "security/hmac.hpp"
 #include "telemetry/log.hpp"
+#include "text/catalogue/house/incoming.hpp"
 #include "text/json/json_text.hpp"
 
 #include <caf/send.hpp>
@@ -21,7 +22,9 @@ void decline(const Responder& responder, Errc why) {
 class SdkBackend {
  public:
   SdkBackend(SdkBackendActor::pointer self, IncomingSettings settings)
-      : self_(self), settings_(std::move(settings)) {}
+      : self_(self), settings_(std::move(settings)) {
+    settings_.on_concerns({});
+  }
 
   void take(const Request& request, const Responder& responder) {
     std::string_view path = request.path;
@@ -115,9 +118,21 @@ class SdkBackend {
         return refuse(order, {Errc::changed_meanwhile}, responder);
     } catch (const std::runtime_error& e) {
       log_warning("incoming_not_checked", {{"connector", rail.name()}, {"why", e.what()}});
+      note_trouble(rail, e.what());
       return decline(responder, Errc::overloaded);
     }
+    if (!concerns_.empty()) note_trouble(rail, "");
     reserve(rail, order, responder);
+  }
+
+  /// An empty `why` ends it.
+  void note_trouble(const Rail& rail, const std::string& why) {
+    const auto subject = rail.name() + " incoming";
+    std::erase_if(concerns_, [&](const Concern& one) { return one.subject == subject; });
+    if (!why.empty())
+      concerns_.push_back(
+          {ConcernKind::connector, subject, say_incoming("incoming_is_refused", rail.name(), why)});
+    settings_.on_concerns(concerns_);
   }
 
   void reserve(const Rail& rail, const SettlementOrder& order, const Responder& responder) {
@@ -153,6 +168,7 @@ class SdkBackend {
   std::unordered_map<std::string, SettlementPtr> awaited_;
   std::deque<std::string> in_turn_;
   std::map<std::string, SdkCache> caches_;
+  std::vector<Concern> concerns_;
 };
 
 SdkBackendActor::behavior_type sdk_backend(SdkBackendActor::pointer self, const IncomingSettings& settings) {

@@ -47,6 +47,7 @@ void start_concerns(PartContext& context) {
       add_proposals(*context.records.get(), all);
       add_screening_concerns(context, all);
       std::ranges::copy(*context.feed_concerns.get(), std::back_inserter(all));
+      std::ranges::copy(*context.inbound_concerns.get(), std::back_inserter(all));
       if (context.believed.has_jumped())
         all.push_back(
             {ConcernKind::clock, "jump",

@@ -69,6 +69,7 @@ struct PartContext {
   Published<Records> records{Records()};
   Published<std::vector<Concern>> screening_concerns{std::vector<Concern>()};
   Published<std::vector<Concern>> feed_concerns{std::vector<Concern>()};
+  Published<std::vector<Concern>> inbound_concerns{std::vector<Concern>()};
   LogReaders log_readers;
   const std::shared_ptr<SealGap> seal_gap = std::make_shared<SealGap>();
 

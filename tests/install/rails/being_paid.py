@@ -62,6 +62,9 @@ class BeingPaid(RailCase):
         threading.Thread(target=line.serve_forever, daemon=True).start()
         self.connect("mojaloop_sdk", url=os.environ["PAYEE_SDK_URL"], cache_url="env:CONNECTOR_PAYEE_CACHE", inbound_token="env:CONNECTOR_INBOUND")
         position, wallets = self.house.account(0, kind="nostro", bank="MOJA-CI"), [self.house.wallet(name="Awa Diop") for _ in range(5)]
+        unknown = {"transferId": "3f2c1f0e-5b7a-4c58-9d0e-6a1b2c3d4e5f", "amount": "5", "currency": "XOF", "amountType": "SEND", "transactionType": "TRANSFER",
+                   "from": {"idType": "MSISDN", "idValue": "2250512345678"}, "to": {"idType": "MSISDN", "idValue": wallets[0]["msisdn"][1:]}}
+        eventually(lambda: call("POST", self.backend + "/transfers", unknown)[0] != 200 and "CACHE_URL" in str(self.kofi.get("concerns")))
         pay(wallets[0]["msisdn"], SHORT_PAID)
         self.assertEqual([(one["amount"], one["state"]) for one in journal()], [("1", "ABORTED")])
         for turn in range(1, ROUNDS + 1):

@@ -55,6 +55,8 @@ inline constexpr auto incoming_catalogue = std::to_array<Phrase>({
      "account allows it. See that it has ended, or else take the money from whoever has it.",
      "Le réseau indique que {payment} est retourné au payeur, sans remboursement ici. Il en est créé un si "
      "le compte le permet. Vérifiez qu'il a abouti, sinon reprenez la somme à qui la détient."},
+    {"incoming_is_refused", "The last transfer that came in over {connector} was refused: {why}",
+     "Le dernier transfert entrant par {connector} a été refusé : {why}"},
 });
 inline constexpr Says<incoming_catalogue> say_incoming;
 
