@@ -2,7 +2,6 @@
 
 #include "actors/blocking_asker.hpp"
 #include "domain/access/access.hpp"
-#include "domain/merchants/settlement_key.hpp"
 #include "domain/settlements/holds.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
@@ -63,6 +62,13 @@ class MerchantRound : BlockingAsker {
   }
 
  private:
+  /// Its reference at the bank follows from it, and must not be that of a settlement which a restore has
+  /// lost.
+  std::string key_of(const MerchantSettlement& one) const {
+    return "settlement " + std::to_string(one.number) + " of " + one.wallet.text() +
+           (settings_.restored_at == 0 ? "" : " after " + std::to_string(settings_.restored_at));
+  }
+
   void hold_back(const MerchantPlan& plan, Refusal why) {
     done_.refusals.push_back(
         {why.code, "",
@@ -76,7 +82,7 @@ class MerchantRound : BlockingAsker {
     };
     SubmitSettlements request{standing_order(), {}};
     for (const MerchantSettlement& one : drafts)
-      request.orders.push_back({.idempotency_key = settlement_key(one.wallet, one.number),
+      request.orders.push_back({.idempotency_key = key_of(one),
                                 .order = payout_for(one, plan_of(one)),
                                 .trace_id = {},
                                 .covers = std::make_shared<const MerchantSettlement>(one)});

@@ -19,6 +19,7 @@ struct SettlerSettings {
   std::function<std::shared_ptr<const Records>()> records;
   std::function<bool()> sends_stopped;
   Clock clock;
+  Micros restored_at = 0;  // of the last backup
 };
 
 SettlerActor::behavior_type settler(SettlerActor::pointer self, const SettlerSettings& settings);

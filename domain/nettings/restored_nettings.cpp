@@ -6,6 +6,8 @@
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/nettings.hpp"
 
+#include <algorithm>
+
 namespace settled {
 
 const RecordType netting_hold_type{
@@ -22,6 +24,13 @@ std::optional<Refusal> netting_hold(const Records& records) {
   if (holds.empty()) return std::nullopt;
   return Refusal{Errc::account_unavailable, "", say_netting("nettings_may_be_lost", holds.front()->name),
                  say_compliance("same_key_later")};
+}
+
+bool is_from_before_a_hold_ended(const Record& proposal, const Records& records) {
+  return std::ranges::any_of(records.names(netting_hold_type.name), [&](std::string_view name) {
+    const Record& last = records.history(netting_hold_type.name, name).back();
+    return last.state == RecordState::in_force && last.at > proposal.at;
+  });
 }
 
 bool may_have_instructed(const Record& record) {

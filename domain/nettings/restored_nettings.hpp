@@ -14,6 +14,8 @@ extern const RecordType netting_hold_type;
 
 /// Why no obligation may be settled now.
 std::optional<Refusal> netting_hold(const Records& records);
+/// Its approval would now hand out a sheet, where it was only meant to record one.
+bool is_from_before_a_hold_ended(const Record& proposal, const Records& records);
 /// It decides about a run at a settlement bank.
 bool may_have_instructed(const Record& record);
 

@@ -13,6 +13,7 @@
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/nettings/netting_decision.hpp"
 #include "domain/nettings/restored_nettings.hpp"
 #include "domain/rails/connector_hold.hpp"
@@ -77,7 +78,8 @@ std::span<const RecordType> record_types() {
                               fee_tax_type,
                               merchant_plan_type,
                               netting_decision_type,
-                              netting_hold_type};
+                              netting_hold_type,
+                              merchants_restored_type};
   return all;
 }
 

@@ -6,6 +6,7 @@
 #include "domain/access/mandate.hpp"
 #include "domain/books/own_words.hpp"
 #include "domain/merchants/merchant_plan.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/nettings/netting_decision.hpp"
 #include "domain/nettings/restored_nettings.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
@@ -15,6 +16,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 
 namespace settled {
@@ -220,6 +222,7 @@ InWords setting_in_words(const Record& proposal, const Records& records) {
   if (proposal.removed()) return {{say_approval("setting_removed", kind, proposal.name)}};
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
   if (kind == netting_decision_type.name) return netting_decision_in_words(proposal);
+  if (kind == merchants_restored_type.name) return {{say_merchant("plans_go_on")}};
   if (kind == merchant_plan_type.name) return merchant_plan_in_words(proposal, records);
   if (kind == client_type.name)
     return {{say_approval("client_becomes", client_in_words(proposal.name, value))}};

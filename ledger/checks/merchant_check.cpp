@@ -1,12 +1,9 @@
 #include "ledger/checks/merchant_check.hpp"
 
-#include "domain/access/access.hpp"
-#include "domain/merchants/settlement_key.hpp"
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/payer_charge.hpp"
-#include "ledger/bank_reference.hpp"
 #include "text/catalogue/house/merchants.hpp"
 
 #include <algorithm>
@@ -26,23 +23,6 @@ Text doubt_about_carried(const Try& carried, const SettlementOrder& next) {
       (s.fee > 0 || s.return_reason.starts_with("AC")))
     return say_merchant("account_has_returned", id, reason_in_words(s.return_reason));
   return {};
-}
-
-std::int64_t number_after_lost(AccountId wallet, std::int64_t next,
-                               const std::set<std::string>& lost_references) {
-  constexpr int unpaid_in_a_row_max = 30, tries_max = 4;
-  const auto is_lost = [&](const std::string& reference) {
-    return lost_references.contains(reference.substr(0, 16));
-  };
-  for (auto number = next; !lost_references.empty() && number <= next + unpaid_in_a_row_max; ++number) {
-    Settlement slice{.reference = bank_reference_of(runtime_client, settlement_key(wallet, number))};
-    if (is_lost(bank_reference_of(runtime_client, slice_key(2, slice.reference)))) next = number + 1;
-    for (int n = 0; n < tries_max; ++n) {
-      if (is_lost(slice.reference)) next = number + 1;
-      slice.reference = bank_reference_of(runtime_client, successor_key(slice));
-    }
-  }
-  return next;
 }
 
 std::optional<Refusal> check_merchants_wallet(const ChangeRecord& change, const LedgerCore& core) {

@@ -6,16 +6,10 @@
 #include "ledger/state/ledger_core.hpp"
 #include "messages/records.hpp"
 
-#include <set>
-
 namespace settled {
 
 /// Why two people review `next`, which pays the money of `carried` again. Empty: they need not.
 Text doubt_about_carried(const Try& carried, const SettlementOrder& next);
-
-/// `next`, or the number after the last settlement that a bank has shown and a restored backup has lost.
-std::int64_t number_after_lost(AccountId wallet, std::int64_t next,
-                               const std::set<std::string>& lost_references);
 
 /// Refuses a plan whose wallet is not its merchant's. Other records pass.
 std::optional<Refusal> check_merchants_wallet(const ChangeRecord& change, const LedgerCore& core);

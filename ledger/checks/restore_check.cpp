@@ -1,9 +1,12 @@
 #include "ledger/checks/restore_check.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/merchants/merchant_settlement.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
+#include "text/catalogue/house/merchants.hpp"
 
 #include <algorithm>
 
@@ -13,6 +16,7 @@ constexpr int later_tries_max = 6;  // next banks and replays
 }
 
 bool RestoreCheck::awaits_statements(const Settlement& s) const {
+  if (settles_a_merchant(s) && !lets_plans_pay()) return true;
   if (known.without_statement.empty()) return false;
   if (!from_treasury(s.order))
     return pays_obligation(s.order) && known.without_statement.contains(s.credit_account) &&
@@ -49,4 +53,21 @@ bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& con
       return true;
   return false;
 }
+bool RestoreCheck::lets_plans_pay() const { return may_settle_merchants(records_, known.at); }
+
+std::optional<Refusal> RestoreCheck::cannot_let_plans_pay(const std::string& name) const {
+  const auto refuse = [](Text why) { return Refusal{Errc::illegal_transition, "", std::move(why)}; };
+  if (const auto last = std::to_string(known.at); name != last || settings_.quarantined())
+    return refuse(say_merchant("not_the_last_restore", last));
+  for (const AccountRow& ours : core_.accounts().rows()) {
+    if (ours.kind != AccountKind::treasury || ours.status != AccountStatus::open) continue;
+    if (known.without_statement.contains(ours.id))
+      return refuse(say_merchant("plan_awaits_statement", ours.id.text(), ours.bank()));
+    if (const auto debits = breaks_.unbooked_debits(ours.id); !debits.empty())
+      return refuse(say_merchant("debit_may_be_settlement", format_for_people(debits.front(), ours.currency),
+                                 ours.id.text()));
+  }
+  return std::nullopt;
+}
+
 }  // namespace settled

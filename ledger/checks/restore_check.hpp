@@ -3,14 +3,16 @@
 #pragma once
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/ledger_book_settings.hpp"
+#include "ledger/state/breaks.hpp"
 #include "ledger/state/ledger_core.hpp"
 
 namespace settled {
 
 class RestoreCheck {
  public:
-  RestoreCheck(const LedgerBookSettings& settings, const LedgerCore& core)
-      : settings_(settings), core_(core) {}
+  RestoreCheck(const LedgerBookSettings& settings, const LedgerCore& core, const Records& records,
+               const Breaks& breaks)
+      : settings_(settings), core_(core), records_(records), breaks_(breaks) {}
 
   /// A payout may have left by any treasury account, and an order between banks by its own nostro.
   bool awaits_statements(const Settlement& s) const;
@@ -19,11 +21,17 @@ class RestoreCheck {
   /// people.
   bool may_have_left(const Settlement& slice, const std::string& connector) const;
 
+  bool lets_plans_pay() const;
+  /// Why the record `merchants_restored` of this name cannot be approved yet.
+  std::optional<Refusal> cannot_let_plans_pay(const std::string& name) const;
+
   AfterRestore known;
 
  private:
   const LedgerBookSettings& settings_;
   const LedgerCore& core_;
+  const Records& records_;
+  const Breaks& breaks_;
 };
 
 }  // namespace settled

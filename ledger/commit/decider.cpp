@@ -3,6 +3,7 @@
 #include "domain/access/access_key.hpp"
 #include "domain/archived.hpp"
 #include "domain/books/own_words.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/commit/run_decider.hpp"
@@ -290,6 +291,11 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
       request.approve ? book_.records().records().proposed(request.kind, request.name) : nullptr;
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
+  if (open && request.kind == merchants_restored_type.name && !open->removed()) {
+    store_.bring_up_to_date(book_.restore.known);
+    if (auto refusal = book_.restore.cannot_let_plans_pay(request.name))
+      return RecordsFound{{}, {std::move(*refusal)}};
+  }
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))

@@ -1,5 +1,4 @@
 // What the decider looks up about the other tries of an obligation, and about the facts of a payment.
-#include "domain/merchants/settlement_key.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/settlements/holds.hpp"
 #include "ledger/bank_reference.hpp"
@@ -107,22 +106,10 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
                                                           book_.settings().clock());
   if (!plan || plan->version != made.plan_version)
     return {.refusal = {Errc::changed_meanwhile, "", say_merchant("plan_has_changed")}};
-  const RestoreCheck& restore = book_.restore;
-  if (restore.awaits_statements({.order = item.order.order}) ||
-      number_after_lost(made.wallet, made.number, restore.known.lost_references) != made.number)
-    return {.refusal = {Errc::illegal_transition, "", say_merchant("plan_awaits_statements")}};
+  if (!book_.restore.lets_plans_pay())
+    return {.refusal = {Errc::illegal_transition, "",
+                        say_merchant("settlements_may_be_lost", std::to_string(book_.restore.known.at))}};
   Text doubt;
-  // Each one after a lost settlement is reviewed, until two people have let one be paid.
-  for (auto number = made.number - 1; restore.known.was_restored && number > 0 && doubt.empty(); --number) {
-    const auto key = settlement_key(made.wallet, number);
-    const std::string_view keys[] = {key};
-    const auto known = store_.find_keys(caller.client, keys);
-    if (known.empty())
-      doubt = say_merchant("settlements_were_lost");
-    else if (const auto earlier = recorded(known.front().settlement->id);
-             !earlier || (*earlier)->status == Status::COMPLETED)
-      break;
-  }
   for (const SettlementId id : made.carries)
     if (const auto slice = recorded(id))
       doubt = and_also(std::move(doubt), doubt_about_carried(past_of(*slice, false), item.order.order));

@@ -144,10 +144,9 @@ Result<NettingOutlook> RunDecider::checked(const NettingChoice& choice) {
     return Refusal{Errc::missing_field, "/bank_reference",
                    say_netting("ask_after_restore", rfc3339(run_.restored_at),
                                run_.instruction_id(run_.instructions.size() + 1))};
-  if (sends_nothing(run_)) return outlook;
+  if (only_records()) return outlook;
   // A release frees obligations for the lost run that has settled them.
-  if (hold_ && (choice.option != NettingOption::release || (run_.at_a_bank() && !run_.legs_for({}).empty())))
-    return *hold_;
+  if (hold_ && choice.option != NettingOption::release) return *hold_;
   if (!run_.at_a_bank()) {
     for (std::set<std::string_view> payers; const Obligation& one : outlook.settles)
       if (auto refusal = payers.insert(one.from).second
@@ -156,9 +155,6 @@ Result<NettingOutlook> RunDecider::checked(const NettingChoice& choice) {
         return std::move(*refusal);
     return outlook;
   }
-  if (book_.settings().quarantined())
-    return Refusal{Errc::illegal_transition, "", say_netting("no_instruction_in_quarantine"),
-                   say_decision("after_quarantine")};
   if (outlook.settles.empty() && run_.legs_for({}).empty()) return outlook;
   if (auto refusal = barred_at_bank(outlook.settles)) return std::move(*refusal);
   if (auto refusal = find_settlement_bank()) return std::move(*refusal);
@@ -263,7 +259,7 @@ std::optional<RecordsFound> RunDecider::approve(const DecideRecord& request, con
   const NettingChoice choice = netting_choice_from(proposal);
   if (auto refusal = book_.records().cannot_decide(request)) return refuse(std::move(*refusal));
   if (auto refusal = load(JournalId::from(proposal.name).value())) return refuse(std::move(*refusal));
-  if (proposal.at < run_.restored_at ||
+  if (proposal.at < run_.restored_at || is_from_before_a_hold_ended(proposal, book_.records().records()) ||
       basis_digest_in(proposal) != hex_of(sha256(outlook_of(run_, choice, funds_for(choice)).basis)))
     return refuse(netting_has_changed());
   const auto outlook = checked(choice);
@@ -281,7 +277,7 @@ std::optional<RecordsFound> RunDecider::approve(const DecideRecord& request, con
   if (choice.option == NettingOption::release && run_.legs_for({}).empty())
     run_.mark(run_.with_fate(NettingFate::owed), NettingFate::released);
   if (settles && run_.at_a_bank()) run_.instruct(outlook->settles);
-  if (sends_nothing(run_)) stop_after_restore(run_);
+  if (only_records()) stop_after_restore(run_);
   if (choice.is_verdict())
     run_.hear(choice.instruction, choice.option == NettingOption::executed, choice.bank_reference, true);
   store();

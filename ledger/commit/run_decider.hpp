@@ -20,6 +20,8 @@ class RunDecider : BatchView {
  private:
   /// The database has all that a run depends on.
   bool is_stored() const { return batch_.rows.netting_runs.empty() && batch_.rows.nettings.empty(); }
+  /// A decision repeats one that a restore has lost, so no instruction leaves.
+  bool only_records() const { return sends_nothing(run_) || (run_.at_a_bank() && is_being_restored_); }
   /// Reads `run_`, and applies what has happened since it was stored.
   Objection load(JournalId id, const std::string& reference = {});
   void drop_orders_that_left();

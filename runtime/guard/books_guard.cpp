@@ -1,13 +1,11 @@
 #include "runtime/guard/books_guard.hpp"
 
 #include "domain/compliance/compliance_records.hpp"
-#include "domain/nettings/netting_decision.hpp"
 #include "domain/nettings/restored_nettings.hpp"
+#include "storage/books/pg_netting_runs.hpp"
 #include "storage/installation.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/house/compliance.hpp"
-
-#include <algorithm>
 
 namespace settled {
 
@@ -59,20 +57,25 @@ std::vector<ChangeRecord> BooksGuard::freezes_after_restore(const Records& recor
   return missing;
 }
 
-std::optional<ChangeRecord> BooksGuard::netting_hold_after_restore(const Records& records) const {
+std::optional<ChangeRecord> BooksGuard::netting_hold_after_restore(const Records& records,
+                                                                   const std::string& database_url) const {
   const auto name = "restore-" + std::to_string(era_);
-  const auto is_at_a_bank = [&](std::string_view run) {
-    return may_have_instructed(records.history(netting_decision_type.name, run).back());
-  };
-  const bool may_lack =
-      records_seen_->may_have_lost_an_instruction() ||
-      (quarantined() && std::ranges::any_of(records.names(netting_decision_type.name), is_at_a_bank));
+  const bool may_lack = records_seen_->may_have_lost_an_instruction() ||
+                        records_seen_->has_lost(netting_hold_type.name) ||
+                        (quarantined() && has_run_at_a_bank(database_url));
   if (!may_lack || !records.history(netting_hold_type.name, name).empty()) return std::nullopt;
   return ChangeRecord{.caller = std::string(runtime_client),
                       .kind = std::string(netting_hold_type.name),
                       .name = name,
                       .value = "{}",
                       .reason = "a backup was restored"};
+}
+
+std::vector<std::string> BooksGuard::lost_in_restore() const {
+  if (!quarantined()) return {};
+  auto lost = records_seen_->lost();
+  if (auto hold = nettings_.get(); !hold.empty()) lost.insert(lost.begin(), std::move(hold));
+  return lost;
 }
 
 void BooksGuard::lose(const std::string& why) {

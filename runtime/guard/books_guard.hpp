@@ -43,7 +43,12 @@ class BooksGuard {
   /// The freezes of all accounts that a restore calls for, once for each quarantine.
   std::vector<ChangeRecord> freezes_after_restore(const Records& records) const;
   /// The same for a house that has used a settlement bank.
-  std::optional<ChangeRecord> netting_hold_after_restore(const Records& records) const;
+  std::optional<ChangeRecord> netting_hold_after_restore(const Records& records,
+                                                         const std::string& database_url) const;
+  /// What people must do again. Empty after the quarantine.
+  std::vector<std::string> lost_in_restore() const;
+  /// 0: no backup was ever restored.
+  Micros restored_at() const { return era_; }
   /// REQUIRES: `look_for_older_books` has run.
   const RecordsSeen& records_seen() const { return *records_seen_; }
   /// Stops all sends and all restarts of actors, and calls `on_lost`.

@@ -78,11 +78,7 @@ void start_health(PartContext& context) {
                         .sends_wait = [&context] { return context.books.waits_for_first_check(); },
                         .disk_trouble = [&context] { return disk_trouble(context.config.storage.data_dir); },
                         .secrets_trouble = [&context] { return context.process.secrets_trouble.get(); },
-                        .lost_in_restore =
-                            [&context] {
-                              return context.books.quarantined() ? context.books.records_seen().lost()
-                                                                 : std::vector<std::string>();
-                            },
+                        .lost_in_restore = [&context] { return context.books.lost_in_restore(); },
                         .parked_actors = [&context] { return context.supervision.tree().parked(); },
                         .clock = context.clock,
                         .ending = [&context] { return context.ending.load(); }};

@@ -17,7 +17,8 @@ void start_settler(PartContext& context) {
   actors.settler = context.supervision.start<caf::detached>(
       {ActorKind::reconciler, "settler"}, settler,
       SettlerSettings{actors.ledger, actors.intake, start_reader("settler_reader"), sources.records,
-                      [&context] { return !context.books.sends_held().empty(); }, context.clock});
+                      [&context] { return !context.books.sends_held().empty(); }, context.clock,
+                      context.books.restored_at()});
 }
 
 }  // namespace settled

@@ -2,7 +2,6 @@
 
 #include "domain/access/access.hpp"
 #include "domain/records/json_fields.hpp"
-#include "ledger/checks/merchant_check.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/payouts/pg_payout_reader.hpp"
 #include "storage/pg/pg_array.hpp"
@@ -10,7 +9,6 @@
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
-#include "storage/write/pg_decision_reader.hpp"
 
 #include <fmt/format.h>
 
@@ -127,8 +125,6 @@ SettlementDrafts draft_settlements(pqxx::work& tx, const DraftSettlements& quest
     wallets.uuid(plan.wallet.uuid);
     cut_offs.timestamptz(plan.cut_off(now));
   }
-  AfterRestore restore;
-  read_after_restore(tx, restore);
   SettlementDrafts drafts;
   for (const auto& row : tx.exec_params(
            funds_of_wallets, pqxx::binarystring(wallets.bytes()), pqxx::binarystring(cut_offs.bytes()),
@@ -140,7 +136,6 @@ SettlementDrafts draft_settlements(pqxx::work& tx, const DraftSettlements& quest
     if (amount == 0 || amount < plan.minimum) continue;
     MerchantSettlement& one = drafts.all.emplace_back(stretch_in(row));
     one.wallet = plan.wallet;
-    one.number = number_after_lost(plan.wallet, one.number, restore.lost_references);
     one.merchant = plan.merchant;
     one.amount = {amount, plan.currency};
     one.plan_version = plan.version;

@@ -2,6 +2,7 @@
 
 #include "domain/records/json_fields.hpp"
 #include "storage/pg/pg_array.hpp"
+#include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "text/words.hpp"
@@ -59,6 +60,12 @@ RunPage list_netting_runs(pqxx::transaction_base& tx, const ListNettingRuns& que
   if (const auto* last = cut_to(page.items, question.limit)) page.next = last->id.uuid;
   page.restored_at = tx.exec1("select era from installation")[0].as<Micros>();
   return page;
+}
+
+bool has_run_at_a_bank(const std::string& database_url) {
+  return !pqxx::nontransaction(*pg_connect(database_url))
+              .exec("select from netting_runs where progress::json ->> 'message' <> '' limit 1")
+              .empty();
 }
 
 }  // namespace settled

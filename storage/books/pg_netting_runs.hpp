@@ -12,5 +12,6 @@ std::optional<NettingRun> read_netting_run(pqxx::transaction_base& tx, JournalId
 /// REQUIRES: `nettings` has its row.
 void write_netting_run(pqxx::transaction_base& tx, const NettingRun& run);
 RunPage list_netting_runs(pqxx::transaction_base& tx, const ListNettingRuns& question);
+bool has_run_at_a_bank(const std::string& database_url);
 
 }  // namespace settled

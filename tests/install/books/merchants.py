@@ -1,6 +1,7 @@
 """Merchants' prices, settlements and payrolls. A sale costs 2 %, and 18 % of tax on that."""
 import datetime
 import itertools
+import re
 import subprocess
 import unittest
 from pathlib import Path
@@ -216,23 +217,29 @@ class Restored(MerchantCase):
         self.assertEqual([self.settled()["status"] for _ in range(2)], ["FAILED", "COMPLETED"])
         self.house.restore_and_lift_quarantine()
         self.house.fund(self.shop.wallet, 5_000, "takings")
-        self.refused(self.settle(), 200, "needs a later statement")
+        record = "merchants_restored/" + re.search(r"merchants_restored (\d+)", str(self.settle()))[1]
+        self.awa.put(record).ok(202)
+        self.refused(self.kofi.approve(record), 409, "needs a later statement")
         subprocess.run(["psql", self.house.endpoint["database_url"], "-qc", "update restored_accounts set since = since - interval '1 day'"], check=True)
         shown = self.house.ask_bank("GET", "/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053")
         self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.house.treasury["id"], shown).ok())
         (lost,) = eventually(lambda: [one for one in self.house.open_breaks() if one["kind"] == "unknown_to_us"])
-        too_early = [self.reviewed("has lost earlier settlements")]
-        self.house.fund(self.shop.wallet, 70, "more")
-        too_early.append(self.reviewed("has lost earlier settlements"))
-        for one in too_early:
-            self.two_people(f"settlements/{one['settlement']}/decide", verdict="reject")
+        self.refused(self.kofi.approve(record), 409, "may be a lost settlement")
         self.close(lost, book_to=self.shop.wallet["id"])
-        held = self.reviewed("has lost earlier settlements")
-        self.assertEqual(held["amount"], "5070")
-        self.house.release(held["settlement"])
-        eventually(lambda: self.house.balance(self.shop.wallet) == 0)
-        self.house.fund(self.shop.wallet, 30, "later")
-        self.assertEqual(self.settled()["status"], "COMPLETED")
+        self.refused(self.settle(), 200, "may lack settlements")
+        self.awa.approve(record).ok(403)
+        self.kofi.approve(record).ok()
+        paid = self.settled()
+        self.assertEqual((paid["status"], paid["amount"], self.house.balance(self.shop.wallet)), ("COMPLETED", "5000", 0))
+
+    def test_the_plan_of_a_new_wallet_waits_too_and_after_each_restore(self):
+        self.house.back_up()
+        self.house.fund(self.shop.wallet, 1, "lost")
+        self.house.restore_and_lift_quarantine()
+        self.setUp()
+        self.plan()
+        self.house.fund(self.shop.wallet, 5_000, "takings-again")
+        self.refused(self.settle(), 200, "may lack settlements")
 
 
 unittest.main()

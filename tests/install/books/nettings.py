@@ -223,7 +223,8 @@ class Lost(NettingCase):
 
         cancel_and_net()
         self.once("ended")
-        self.house.restore_and_lift_quarantine()
+        for _ in range(2):
+            self.house.restore_and_lift_quarantine()
         self.pay_in()
         other = self.debts[0] | {"obligation_id": "perhaps-netted", "amount": "1"}
         for terms in ({"obligations": [other]}, {"obligations": [other], "partial": True}, {"window": {"currency": "XOF"}}):
@@ -234,12 +235,16 @@ class Lost(NettingCase):
         again = cancel_and_net()
         self.assertEqual(again["state"], "stopped")
         self.decide("executed", instruction=again["id"], bank_reference="letter")
+        lost, self.debts = self.debts, [other | {"obligation_id": "on-a-sheet"}]
+        self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})
+        self.assertEqual(self.decide("all")["instructions"][0]["state"], "stopped")
+        self.awa.call("GET", self.path + "/sheet").ok(409)
         hold = "netting_hold/" + re.search(r"netting_hold (restore-\d+)", str(self.awa.get("concerns")))[1]
         self.awa.call("DELETE", "records/" + hold).ok(202)
         self.awa.approve(hold).ok(403)
         self.kofi.approve(hold).ok()
         self.house.start()
-        self.refused(self.awa.post("nettings", obligations=self.debts), 409, "already")
+        self.refused(self.awa.post("nettings", obligations=lost), 409, "already")
         self.assertEqual((self.balances(), len(self.files_at_bank())), ([60, 60, 10], 1))
         self.awa.post("nettings", obligations=[other]).ok(201)
 

@@ -6,6 +6,7 @@ import json
 import os
 import re
 import ssl
+import shutil
 import subprocess
 import time
 import unittest
@@ -132,15 +133,16 @@ class House:
 
     def back_up(self):
         self.stop()
+        shutil.rmtree("backup", ignore_errors=True)
         subprocess.run(["cp", "-a", self.data / "postgres", "backup"], check=True)
         self.start()
 
     def restore_and_lift_quarantine(self):
         self.stop()
-        (self.data / "postgres").rename("lost")
-        Path("backup").rename(self.data / "postgres")
+        shutil.rmtree(self.data / "postgres")
+        subprocess.run(["cp", "-a", "backup", self.data / "postgres"], check=True)
         self.start()
-        self.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[1])
+        self.start(settlement_lift_quarantine=re.findall(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[-1])
         self.awa.post("connectors/files/release", reason="restored")
 
     def line(self):

@@ -76,15 +76,30 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "encore valoir."},
     {"account_has_returned", "The same bank account has returned {slice}: {reason}.",
      "Le même compte bancaire a retourné {slice} : {reason}."},
-    {"settlements_were_lost",
-     "A restored backup has lost earlier settlements, which a bank has paid. Reject this one, unless their "
-     "unknown_to_us breaks were closed to this wallet before it was made.",
-     "Une sauvegarde restaurée a perdu des reversements qu'une banque a payés. Rejetez celui-ci, sauf si "
-     "leurs écarts unknown_to_us ont été imputés à ce portefeuille avant sa création."},
-    {"plan_awaits_statements",
-     "A backup was restored. First each treasury account needs a later statement, which shows what was paid.",
-     "Une sauvegarde a été restaurée. Il faut d'abord un relevé postérieur de chaque compte de trésorerie, "
-     "qui montre ce qui a été payé."},
+
+    {"settlements_may_be_lost",
+     "A restored backup may lack settlements that were paid. Import the statements, and close each such "
+     "debit to its merchant's wallet. Then two people set the record merchants_restored {name}.",
+     "Une sauvegarde restaurée peut ignorer des reversements payés. Importez les relevés, et imputez chacun "
+     "de ces débits au portefeuille de son marchand. Puis deux personnes définissent l'enregistrement "
+     "merchants_restored {name}."},
+    {"plans_go_on",
+     "Merchants' plans pay again what their wallets show. Approve only if the banks have no lost settlement "
+     "still to execute, and each one that they have paid was closed to its wallet. Any other is paid twice.",
+     "Les plans des marchands reversent de nouveau ce que montrent leurs portefeuilles. N'approuvez que si "
+     "les banques n'ont plus de reversement perdu à exécuter, et que chacun de ceux qu'elles ont payés a été "
+     "imputé à son portefeuille. Tout autre est payé deux fois."},
+    {"not_the_last_restore",
+     "The name must be {name}, that of the last restore, and its quarantine must have ended.",
+     "Le nom doit être {name}, celui de la dernière restauration, et sa quarantaine doit être levée."},
+    {"plan_awaits_statement",
+     "The treasury account {account} at {bank} needs a later statement than the day of the restore.",
+     "Il faut au compte de trésorerie {account} chez {bank} un relevé postérieur au jour de la "
+     "restauration."},
+    {"debit_may_be_settlement",
+     "A debit of {amount} on {account} has an open break, and may be a lost settlement. Close it first.",
+     "Un débit de {amount} sur {account} a un écart ouvert, et peut être un reversement perdu. Clôturez-le "
+     "d'abord."},
 });
 inline constexpr Says<merchant_catalogue> say_merchant;
 

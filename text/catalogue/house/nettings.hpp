@@ -87,9 +87,6 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "Le connecteur {name} ne prend pas d'instruction pour cette banque de règlement."},
     {"iso_connector_or_sheet", "a connector of the type iso20022 with holder_bic, or the message sheet",
      "un connecteur de type iso20022 avec holder_bic, ou le message sheet"},
-    {"no_instruction_in_quarantine",
-     "A backup was restored, so the settlement bank may have had this netting already.",
-     "Une sauvegarde a été restaurée : la banque de règlement a peut-être déjà reçu cette compensation."},
     {"instruction_needs_two", "Two people decide each instruction to a settlement bank.",
      "Deux personnes décident de chaque instruction à une banque de règlement."},
     {"taken_by_run",
@@ -151,20 +148,22 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "(or not_executed) --instruction …",
      "Sans compte rendu, deux personnes enregistrent la réponse de la banque : settlectl settlement netting "
      "decide {id} executed (ou not_executed) --instruction …"},
+
     {"nettings_may_be_lost",
      "A settlement bank may have executed a netting that the restored backup lacks. So nothing is sent, and "
-     "no obligation is settled. Ask that bank, and send each lost netting again. Then two people end this: "
-     "settlectl record remove netting_hold {name}",
+     "no obligation is settled. Ask that bank, enter each lost netting again, and record its word. Then two "
+     "people end this: settlectl record remove netting_hold {name}",
      "Une banque de règlement a peut-être exécuté une compensation absente de la sauvegarde restaurée. Rien "
-     "n'est donc envoyé, et aucune obligation n'est réglée. Interrogez cette banque, et renvoyez chaque "
-     "compensation perdue. Puis deux personnes y mettent fin : settlectl record remove netting_hold {name}"},
+     "n'est donc envoyé, et aucune obligation n'est réglée. Interrogez cette banque, ressaisissez chaque "
+     "compensation perdue, et enregistrez sa réponse. Puis deux personnes y mettent fin : settlectl record "
+     "remove netting_hold {name}"},
     {"end_netting_hold",
      "Obligations between banks are settled again. Approve only if each settlement bank has listed its "
-     "instructions since the backup, and a netting here holds the obligations of each. Any other can be paid "
-     "twice.",
+     "instructions since the backup, and a netting here shows each of them. A lost netting that is entered "
+     "later is paid twice.",
      "Les obligations entre banques sont de nouveau réglées. N'approuvez que si chaque banque de règlement a "
-     "listé ses instructions depuis la sauvegarde, et qu'une compensation détient ici les obligations de "
-     "chacune. Toute autre peut être payée deux fois."},
+     "listé ses instructions depuis la sauvegarde, et qu'une compensation montre ici chacune d'elles. Une "
+     "compensation perdue, saisie plus tard, est payée deux fois."},
 });
 inline constexpr Says<netting_catalogue> say_netting;
 
