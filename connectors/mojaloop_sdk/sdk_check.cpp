@@ -1,5 +1,7 @@
 #include "connectors/mojaloop_sdk/sdk_check.hpp"
 
+#include "telemetry/log.hpp"
+
 #include <boost/asio/post.hpp>
 
 namespace settled {
@@ -22,6 +24,7 @@ RailAnswer SdkCheck::believed(const Settlement& settlement, RailAnswer answer, c
     }
     return answer;
   } catch (const std::runtime_error& why) {
+    log_warning("sdk_not_trusted", {{"reference", settlement.reference}, {"why", why.what()}});
     return {.outcome = is_first ? Outcome::not_sent : Outcome::unknown,
             .bank_reference = is_first ? "" : transfer,
             .code = "sdk_not_trusted",

@@ -55,6 +55,11 @@ bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& con
 }
 bool RestoreCheck::lets_plans_pay() const { return may_settle_merchants(records_, known.at); }
 
+bool RestoreCheck::may_be_paid_out(AccountId wallet) const {
+  return known.at != 0 && !records_.history(merchant_plan_type.name, wallet.text()).empty() &&
+         !lets_plans_pay();
+}
+
 std::optional<Refusal> RestoreCheck::cannot_let_plans_pay(const std::string& name) const {
   const auto refuse = [](Text why) { return Refusal{Errc::illegal_transition, "", std::move(why)}; };
   if (const auto last = std::to_string(known.at); name != last || settings_.quarantined())

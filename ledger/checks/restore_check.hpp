@@ -22,6 +22,8 @@ class RestoreCheck {
   bool may_have_left(const Settlement& slice, const std::string& connector) const;
 
   bool lets_plans_pay() const;
+  /// Until then, a wallet with a plan may show money that it has not.
+  bool may_be_paid_out(AccountId wallet) const;
   /// Why the record `merchants_restored` of this name cannot be approved yet.
   std::optional<Refusal> cannot_let_plans_pay(const std::string& name) const;
 

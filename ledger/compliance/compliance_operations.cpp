@@ -2,6 +2,7 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/input.hpp"
+#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "security/digest.hpp"
@@ -86,8 +87,14 @@ RecordsFound ComplianceOperations::following(const std::function<RecordsFound()>
 }
 
 Count ComplianceOperations::screen_again(const ScreenAgain&, LedgerBatch& batch) {
-  // As for those that open in the quarantine (ledger/operations/successors.cpp).
-  if (settings_.quarantined()) steps_.stop_quietly(is_second_leg, Stop::superfluous, batch);
+  // As for those that open in the quarantine (ledger/operations/successors.cpp). And a lost settlement may
+  // have taken the place of a merchant's unsent one.
+  const auto may_be_replaced = [](const Settlement& s) {
+    return is_second_leg(s) || (settles_a_merchant(s) && !holds_nothing(s.status));
+  };
+  if (settings_.quarantined())
+    for (const SettlementId id : steps_.stop_quietly(may_be_replaced, Stop::superfluous, batch))
+      steps_.note_stop(open_.at(id), batch);
   const auto stopped = batch.stopped.size();
   const auto before = open_hits();
   lists_.file = settings_.blocked_file();

@@ -1,5 +1,6 @@
 #include "ledger/operations/settlement_steps.hpp"
 
+#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/reconciliation/differences.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
@@ -8,6 +9,7 @@
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/time.hpp"
@@ -51,6 +53,8 @@ void take_answer(Settlement& s, const Attempt& attempt) {
 AdvanceSettlement in_place_of_send(AdvanceSettlement step, const Settlement& s) {
   Refusal refusal = refusal_of(s.stopped);
   if (s.stopped == Stop::superfluous && is_second_leg(s)) refusal.detail = say_compliance("leg_not_paid_on");
+  if (s.stopped == Stop::superfluous && settles_a_merchant(s) && !s.order.parent)
+    refusal.detail = say_merchant("settlement_not_sent_after_restore");
   step.path.back() = Event::cancel;
   step.failure_code = to_string(refusal.code);
   step.failure_detail = refusal.detail;

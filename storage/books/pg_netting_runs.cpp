@@ -1,6 +1,7 @@
 #include "storage/books/pg_netting_runs.hpp"
 
 #include "domain/records/json_fields.hpp"
+#include "domain/written/written_amount.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"

@@ -217,7 +217,11 @@ class Restored(MerchantCase):
         self.assertEqual([self.settled()["status"] for _ in range(2)], ["FAILED", "COMPLETED"])
         self.house.restore_and_lift_quarantine()
         self.house.fund(self.shop.wallet, 5_000, "takings")
-        record = "merchants_restored/" + re.search(r"merchants_restored (\d+)", str(self.settle()))[1]
+        record = "merchants_restored/" + re.search(r"merchants_restored (\d+)", str(self.awa.get("concerns")))[1]
+        self.shop.transfer(self.shop.wallet, self.house.wallet(), 15_000).ok()
+        (held,) = self.house.held()
+        self.assertIn("may have paid out", held["why"])
+        self.two_people(f"settlements/{held['settlement']}/decide", verdict="reject")
         self.awa.put(record).ok(202)
         self.refused(self.kofi.approve(record), 409, "needs a later statement")
         subprocess.run(["psql", self.house.endpoint["database_url"], "-qc", "update restored_accounts set since = since - interval '1 day'"], check=True)
@@ -240,6 +244,26 @@ class Restored(MerchantCase):
         self.plan()
         self.house.fund(self.shop.wallet, 5_000, "takings-again")
         self.refused(self.settle(), 200, "may lack settlements")
+
+
+class Replaced(MerchantCase):
+    def test_an_unsent_settlement_of_the_backup_is_not_sent(self):
+        self.house.account(1_000_000, kind="treasury", bank="DAKRSNDA", external_id="SBX-DAKRSNDA-XOF")
+        self.awa.post("connectors", name="api", type="rest_bank", settings={
+            "url": self.house.bank_url, "ca_file": self.house.bank_settings()["ca_file"], "key_id": "settled",
+            "secret": "env:CONNECTOR_KEY", "banks": ["*"], "paying_bank": "DAKRSNDA", "not_found_final_after_ms": 1000}).ok()
+        self.kofi.approve("connector/api").ok()
+        for name in ("api", "files"):
+            eventually(lambda name=name: self.awa.post(f"connectors/{name}/hold", reason="not yet").status == 200)
+        self.plan()
+        self.house.fund(self.shop.wallet, 10_000, "takings")
+        (made,) = self.settle()["settlements"]
+        self.house.back_up()
+        self.awa.post(f"settlements/{slice_of(made)}/cancel", reason="the next one pays it").ok()
+        self.house.restore_and_lift_quarantine()
+        self.awa.post("connectors/api/release", reason="restored").ok()
+        self.assertIn("waits for the next settlement", str(self.ended("payouts/" + made)))
+        self.assertEqual(self.house.balance(self.shop.wallet), 10_000)
 
 
 unittest.main()

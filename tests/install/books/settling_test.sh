@@ -21,3 +21,7 @@ test_a_netting_that_a_backup_has_lost_is_not_settled_again() {
 test_a_merchants_settlement_that_a_backup_has_lost_is_not_paid_again() {
   cases merchants Restored
 }
+
+test_a_merchants_settlement_that_a_lost_one_may_have_replaced_is_not_sent() {
+  cases merchants Replaced
+}

@@ -100,6 +100,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "A debit of {amount} on {account} has an open break, and may be a lost settlement. Close it first.",
      "Un débit de {amount} sur {account} a un écart ouvert, et peut être un reversement perdu. Clôturez-le "
      "d'abord."},
+    {"wallet_may_be_paid_out",
+     "a backup was restored, and a lost settlement may have paid out this wallet's money",
+     "une sauvegarde a été restaurée, et un reversement perdu a pu vider ce portefeuille"},
+    {"settlement_not_sent_after_restore", "a backup was restored, so its money waits for the next settlement",
+     "une sauvegarde a été restaurée : son montant attend le prochain reversement"},
 });
 inline constexpr Says<merchant_catalogue> say_merchant;
 
