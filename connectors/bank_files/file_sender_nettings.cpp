@@ -2,7 +2,6 @@
 // still may.
 #include "connectors/bank_files/file_sender.hpp"
 #include "domain/bank.hpp"
-#include "telemetry/failpoint.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
 
 namespace settled {
@@ -26,7 +25,6 @@ void FileSender::write_instructions() {
     }
     auto fresh = new_file(head, {links_.ids()}, std::move(*written));
     fresh.file.payments = std::ssize(run->instruction(id)->legs);
-    failpoint("before_file_commit");
     store_->add(fresh);
     delivery_.hurry();
   }
