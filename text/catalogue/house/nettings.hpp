@@ -99,7 +99,7 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
     {"not_with_this_message", "This message does not use it. Leave it out.",
      "Ce message ne l'utilise pas. Omettez-le."},
     {"order_needs_partial", "The order matters only if a part can settle. Add \"partial\": true.",
-     "L'ordre ne compte que si une partie peut être réglée. Ajoutez \"partial\": true."},
+     "L'ordre ne compte que si une partie peut être réglée. Mettez « partial » à true."},
     {"bank_takes_listed",
      "A settlement bank takes a list of obligations, and two people decide which part of it leaves. Leave "
      "out window and partial.",
