@@ -3,6 +3,7 @@
 #include "connectors/bank_files/file_sender.hpp"
 #include "domain/bank.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
+#include "text/encoding/utf8.hpp"
 
 namespace settled {
 namespace {
