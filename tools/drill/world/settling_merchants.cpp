@@ -79,8 +79,8 @@ std::string MerchantPlay::difference_of(const Shop& shop) {
 }
 
 std::string MerchantPlay::difference() {
-  if (const auto open = house_.list("/activity?outcome=pending"); !open.empty())
-    return "a payment stays: " + open.front().dump();
+  for (const char* path : {"/activity?outcome=pending", "/refunds?outcome=pending"})
+    if (const auto open = house_.list(path); !open.empty()) return "a payment stays: " + open.front().dump();
   // A last sale fills each reserve, so that a settlement covers the last refund, too.
   if (!std::exchange(has_closed_, true))
     for (Shop& shop : shops_) sell(shop, 100);
