@@ -117,16 +117,16 @@ class NettingRound : BlockingAsker {
     } while (page.next);
     for (const auto found = ask<RulesFound>(settings_.ledger, ReadRules{});
          const WindowDefinition& window : found.rules.windows)
-      if (window.resolves_gridlock && !settings_.sends_stopped()) netted += resolve(window, page.restored_at);
+      if (window.resolves_gridlock && !settings_.sends_stopped()) netted += resolve(window);
     return {trouble_.empty(), and_also(trouble_, say_netting("job_nettings", open, netted))};
   }
 
  private:
   /// The ledger writer reads and books in portions, so that other orders get their turn in between. An order
   /// from before a restore may have left since its backup, and only its bank can tell.
-  std::size_t resolve(const WindowDefinition& definition, Micros restored_at) {
+  std::size_t resolve(const WindowDefinition& definition) {
     constexpr std::size_t page = 2'000, portion_size = 100;
-    NettingWindow window{.currency = definition.currency.value(), .since = restored_at};
+    NettingWindow window{.currency = definition.currency.value(), .since = settings_.restored_at};
     for (const Method method : {Method::SWIFT, Method::SEPA, Method::LOCAL_ACH, Method::MOCK})
       if (const auto now = ask<WindowFound>(settings_.intake, ReadWindow{window.currency, method}).answer;
           now.state == WindowState::open && now.window == definition.name)
@@ -156,7 +156,7 @@ class NettingRound : BlockingAsker {
       }
       // Orders or funds have changed since they were read.
       if (refusal.code == Errc::nothing_to_net || refusal.code == Errc::netting_infeasible)
-        return netted + (--readings_left_ > 0 ? resolve(definition, restored_at) : 0);
+        return netted + (--readings_left_ > 0 ? resolve(definition) : 0);
       trouble_ = refusal.detail;
       break;
     }

@@ -77,9 +77,7 @@ struct RunSummary {
   RunState state = RunState::open;
   Money owed;
 };
-struct RunPage : Page<RunSummary> {
-  Micros restored_at = 0;
-};
+struct RunPage : Page<RunSummary> {};
 
 using SettlerReaderActor =
     caf::typed_actor<caf::replies_to<DraftSettlements>::with<SettlementDrafts>,

@@ -59,7 +59,6 @@ RunPage list_netting_runs(pqxx::transaction_base& tx, const ListNettingRuns& que
                           named<RunState>(run_states, row[1].c_str()).value(),
                           {row[2].as<std::int64_t>(), *currency_from(row[3].c_str())}});
   if (const auto* last = cut_to(page.items, question.limit)) page.next = last->id.uuid;
-  page.restored_at = tx.exec1("select era from installation")[0].as<Micros>();
   return page;
 }
 
