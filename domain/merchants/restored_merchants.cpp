@@ -1,20 +1,33 @@
 #include "domain/merchants/restored_merchants.hpp"
 
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/merchants/merchant_plan.hpp"
+#include "text/catalogue/house/merchants.hpp"
+
+#include <algorithm>
 
 namespace settled {
-
-const RecordType merchants_restored_type{
-    .name = "merchants_restored",
-    .purpose = "the settlements that a restore has lost are booked, so merchants' plans go on",
+const RecordType merchant_hold_type{
+    .name = "merchant_hold",
+    .purpose = "merchants' money stays until the settlements that a restore has lost are booked",
     .check = [](const RecordCheck&) {},
     .changed_with = Scope::operations_write,
-    .two_people = true,
+    .widens = [](const Record& change, const Records&) { return change.removed(); },
+    .is_a_limit = true,
     .at_once = true};
 
-bool may_settle_merchants(const Records& records, Micros restored_at) {
-  return restored_at == 0 ||
-         records.in_force(merchants_restored_type.name, std::to_string(restored_at), at_any_time);
+Text merchant_hold(const Records& records) {
+  const auto holds = records.in_force(merchant_hold_type.name, at_any_time);
+  return holds.empty() ? Text() : say_merchant("settlements_may_be_lost", holds.front()->name);
+}
+
+bool is_known_to_use_plans(const Records& records) {
+  // One person can change a hold's value, so its first version counts.
+  const auto is_for_a_lost_plan = [&](const Record* hold) {
+    return records.history(hold->kind, hold->name).front().value == hold_for_lost_plan;
+  };
+  return !records.names(merchant_plan_type.name).empty() ||
+         std::ranges::any_of(records.in_force(merchant_hold_type.name, at_any_time), is_for_a_lost_plan);
 }
 
 }  // namespace settled

@@ -1,15 +1,19 @@
-// A restored backup shows takings that lost settlements have paid out. So no plan pays until two people have
-// said that each wallet is right again.
+// A restored backup shows takings that lost settlements have paid out, and may lack their plans, too. So a
+// hold keeps the money in all merchants' wallets until two people have said that each is right again.
 #pragma once
 
 #include "domain/records/record.hpp"
 
 namespace settled {
 
-/// Its name is the time of the restore, in microseconds. So it never counts for a later one.
-extern const RecordType merchants_restored_type;
+/// A restore sets it, or one person. Two people remove it.
+extern const RecordType merchant_hold_type;
+/// Its value if the data folder knows of a plan that the backup lacks.
+inline constexpr const char* hold_for_lost_plan = R"({"lost_plan":true})";
 
-/// `restored_at` is 0 if no backup was ever restored.
-bool may_settle_merchants(const Records& records, Micros restored_at);
+/// Why no plan pays now. Empty: there is no hold.
+Text merchant_hold(const Records& records);
+/// Then people's word does not end a hold before the banks' statements have come.
+bool is_known_to_use_plans(const Records& records);
 
 }  // namespace settled

@@ -79,7 +79,7 @@ std::span<const RecordType> record_types() {
                               merchant_plan_type,
                               netting_decision_type,
                               netting_hold_type,
-                              merchants_restored_type};
+                              merchant_hold_type};
   return all;
 }
 

@@ -219,10 +219,10 @@ InWords booking_in_words(const Record& proposal, const AccountOf& account_of) {
 InWords setting_in_words(const Record& proposal, const Records& records) {
   const std::string& kind = proposal.kind;
   if (kind == netting_hold_type.name && proposal.removed()) return {{say_netting("end_netting_hold")}};
+  if (kind == merchant_hold_type.name && proposal.removed()) return {{say_merchant("end_merchant_hold")}};
   if (proposal.removed()) return {{say_approval("setting_removed", kind, proposal.name)}};
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
   if (kind == netting_decision_type.name) return netting_decision_in_words(proposal);
-  if (kind == merchants_restored_type.name) return {{say_merchant("plans_go_on")}};
   if (kind == merchant_plan_type.name) return merchant_plan_in_words(proposal, records);
   if (kind == client_type.name)
     return {{say_approval("client_becomes", client_in_words(proposal.name, value))}};

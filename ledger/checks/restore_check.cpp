@@ -16,7 +16,7 @@ constexpr int later_tries_max = 6;  // next banks and replays
 }
 
 bool RestoreCheck::awaits_statements(const Settlement& s) const {
-  if (settles_a_merchant(s) && !lets_plans_pay()) return true;
+  if (settles_a_merchant(s) && may_be_paid_out(s.debit_account)) return true;
   if (known.without_statement.empty()) return false;
   if (!from_treasury(s.order))
     return pays_obligation(s.order) && known.without_statement.contains(s.credit_account) &&
@@ -53,17 +53,15 @@ bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& con
       return true;
   return false;
 }
-bool RestoreCheck::lets_plans_pay() const { return may_settle_merchants(records_, known.at); }
 
 bool RestoreCheck::may_be_paid_out(AccountId wallet) const {
-  return known.at != 0 && !records_.history(merchant_plan_type.name, wallet.text()).empty() &&
-         !lets_plans_pay();
+  return !merchant_hold(records_).empty() && !core_.accounts().owner(core_.accounts().find(wallet)).empty();
 }
 
-std::optional<Refusal> RestoreCheck::cannot_let_plans_pay(const std::string& name) const {
+std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold() const {
+  if (!is_known_to_use_plans(records_)) return std::nullopt;
   const auto refuse = [](Text why) { return Refusal{Errc::illegal_transition, "", std::move(why)}; };
-  if (const auto last = std::to_string(known.at); name != last || settings_.quarantined())
-    return refuse(say_merchant("not_the_last_restore", last));
+  if (settings_.quarantined()) return refuse(say_merchant("hold_outlasts_quarantine"));
   for (const AccountRow& ours : core_.accounts().rows()) {
     if (ours.kind != AccountKind::treasury || ours.status != AccountStatus::open) continue;
     if (known.without_statement.contains(ours.id))
@@ -73,6 +71,11 @@ std::optional<Refusal> RestoreCheck::cannot_let_plans_pay(const std::string& nam
                                  ours.id.text()));
   }
   return std::nullopt;
+}
+
+std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings) {
+  if (!settings.two_people || settings.by_effect()) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "", say_merchant("needs_hold_after_restore")};
 }
 
 }  // namespace settled

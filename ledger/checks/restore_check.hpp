@@ -21,11 +21,9 @@ class RestoreCheck {
   /// people.
   bool may_have_left(const Settlement& slice, const std::string& connector) const;
 
-  bool lets_plans_pay() const;
-  /// Until then, a wallet with a plan may show money that it has not.
+  /// A merchant's wallet may show money that it has not.
   bool may_be_paid_out(AccountId wallet) const;
-  /// Why the record `merchants_restored` of this name cannot be approved yet.
-  std::optional<Refusal> cannot_let_plans_pay(const std::string& name) const;
+  std::optional<Refusal> cannot_end_merchant_hold() const;
 
   AfterRestore known;
 
@@ -35,5 +33,9 @@ class RestoreCheck {
   const Records& records_;
   const Breaks& breaks_;
 };
+
+/// Refuses merchants' plans and settlement banks in production at level 1. A backup from before their first
+/// use has no trace of them, and only level 2 may hold the money after every restore.
+std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings);
 
 }  // namespace settled

@@ -207,14 +207,18 @@ std::optional<Refusal> Screener::unless_lost(const std::string& what, const std:
 }
 
 std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
+  if (pays_obligation(s.order) && !s.order.obligation_id.empty())
+    if (auto refusal = before_the_lost_nettings()) return refusal;
+  return frozen_or_suspended(s);
+}
+
+std::optional<Refusal> Screener::frozen_or_suspended(const Settlement& s) const {
   const auto is_a_customers = [this](AccountId id) {
     const AccountRow* account = core_.accounts().find(id);
     return account && of_a_customer(account->kind);
   };
   if (customers_.lacks_freezes() && is_a_customers(s.debit_account) && is_a_customers(s.credit_account))
     return not_before_the_freezes();
-  if (pays_obligation(s.order) && !s.order.obligation_id.empty())
-    if (auto refusal = before_the_lost_nettings()) return refusal;
   if (auto refusal = customers_.is_being_restored() ? std::nullopt : customers_.frozen(s)) return refusal;
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))

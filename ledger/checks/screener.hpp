@@ -35,6 +35,8 @@ class Screener {
   /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen. After a restore a
   /// frozen one is held instead, because it may have been paid before its freeze.
   std::optional<Refusal> barred_party(const Settlement& s) const;
+  /// The same without the hold for lost nettings.
+  std::optional<Refusal> frozen_or_suspended(const Settlement& s) const;
   std::optional<Refusal> frozen(const Posting& posting) const { return customers_.frozen(posting); }
   bool is_being_restored() const { return customers_.is_being_restored(); }
   /// Lost orders depend on one another, so none is taken until all can be.

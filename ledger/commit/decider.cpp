@@ -291,9 +291,9 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
       request.approve ? book_.records().records().proposed(request.kind, request.name) : nullptr;
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
-  if (open && request.kind == merchants_restored_type.name && !open->removed()) {
+  if (open && request.kind == merchant_hold_type.name && open->removed()) {
     store_.bring_up_to_date(book_.restore.known);
-    if (auto refusal = book_.restore.cannot_let_plans_pay(request.name))
+    if (auto refusal = book_.restore.cannot_end_merchant_hold())
       return RecordsFound{{}, {std::move(*refusal)}};
   }
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);

@@ -1,4 +1,5 @@
 // What the decider looks up about the other tries of an obligation, and about the facts of a payment.
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/settlements/holds.hpp"
 #include "ledger/bank_reference.hpp"
@@ -106,9 +107,9 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
                                                           book_.settings().clock());
   if (!plan || plan->version != made.plan_version)
     return {.refusal = {Errc::changed_meanwhile, "", say_merchant("plan_has_changed")}};
-  if (!book_.restore.lets_plans_pay())
-    return {.refusal = {Errc::illegal_transition, "",
-                        say_merchant("settlements_may_be_lost", std::to_string(book_.restore.known.at))}};
+  if (auto refusal = needs_hold_after_restore(book_.settings())) return {.refusal = std::move(*refusal)};
+  if (auto why = merchant_hold(book_.records().records()); !why.empty())
+    return {.refusal = {Errc::illegal_transition, "", std::move(why)}};
   Text doubt;
   for (const SettlementId id : made.carries)
     if (const auto slice = recorded(id))

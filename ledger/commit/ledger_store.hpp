@@ -45,7 +45,6 @@ struct AfterRestore {
   /// References of ours that banks have shown while the books had no payment with them. Some formats keep
   /// only their first 16 characters, and so does this. None is ever taken out.
   std::set<std::string> lost_references = {};
-  Micros at = 0;  // of the last restore
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {

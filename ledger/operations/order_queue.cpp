@@ -154,8 +154,8 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   // Only money that goes back waits without a connector. The next reversal looks for one again.
   if (s.connector.empty()) return {.next = Next::fail, .refusal = no_connector(s.order)};
   // A suspension or a freeze may end, so the order does not. It holds nothing, and no other order waits
-  // behind it.
-  if (auto refusal = screener_.barred_party(s))
+  // behind it. Only a quarantine asks its bank first, so the hold for lost nettings must not hinder that.
+  if (auto refusal = settings_.quarantined() ? screener_.frozen_or_suspended(s) : screener_.barred_party(s))
     return {.next = Next::wait, .waiting = Waiting::window, .why = std::move(refusal->detail)};
   if (const AccountRow* account = funds_.account_to_wait_for(s, awaited)) {
     if (!s.queue_if_short) return {.next = Next::fail, .refusal = funds_.insufficient(*account, s)};

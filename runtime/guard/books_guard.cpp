@@ -1,6 +1,8 @@
 #include "runtime/guard/books_guard.hpp"
 
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/merchants/merchant_plan.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/nettings/restored_nettings.hpp"
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/installation.hpp"
@@ -57,25 +59,32 @@ std::vector<ChangeRecord> BooksGuard::freezes_after_restore(const Records& recor
   return missing;
 }
 
-std::optional<ChangeRecord> BooksGuard::netting_hold_after_restore(const Records& records,
-                                                                   const std::string& database_url) const {
+std::vector<ChangeRecord> BooksGuard::holds_after_restore(const Records& records,
+                                                          const std::string& database_url,
+                                                          bool always) const {
+  std::vector<ChangeRecord> missing;
+  // The start that has begun the quarantine may have failed before it came here.
+  if (!quarantined() && !seen_.has_lifted()) return missing;
   const auto name = "restore-" + std::to_string(era_);
-  const bool may_lack = records_seen_->may_have_lost_an_instruction() ||
-                        records_seen_->has_lost(netting_hold_type.name) ||
-                        (quarantined() && has_run_at_a_bank(database_url));
-  if (!may_lack || !records.history(netting_hold_type.name, name).empty()) return std::nullopt;
-  return ChangeRecord{.caller = std::string(runtime_client),
-                      .kind = std::string(netting_hold_type.name),
-                      .name = name,
-                      .value = "{}",
-                      .reason = "a backup was restored"};
+  const auto hold = [&](const RecordType& type, bool has_trace, const char* value) {
+    if ((always || has_trace || records_seen_->has_lost(type.name)) &&
+        records.history(type.name, name).empty())
+      missing.push_back({.caller = std::string(runtime_client),
+                         .kind = std::string(type.name),
+                         .name = name,
+                         .value = value,
+                         .reason = "a backup was restored"});
+  };
+  const bool lost_a_plan = records_seen_->has_lost(merchant_plan_type.name);
+  hold(netting_hold_type, records_seen_->may_have_lost_an_instruction() || has_run_at_a_bank(database_url),
+       "{}");
+  hold(merchant_hold_type, lost_a_plan || is_known_to_use_plans(records),
+       lost_a_plan ? hold_for_lost_plan : "{}");
+  return missing;
 }
 
 std::vector<std::string> BooksGuard::lost_in_restore() const {
-  if (!quarantined()) return {};
-  auto lost = records_seen_->lost();
-  if (auto hold = nettings_.get(); !hold.empty()) lost.insert(lost.begin(), std::move(hold));
-  return lost;
+  return quarantined() ? records_seen_->lost() : std::vector<std::string>();
 }
 
 void BooksGuard::lose(const std::string& why) {

@@ -42,9 +42,11 @@ class BooksGuard {
   void saw(const Records& records);
   /// The freezes of all accounts that a restore calls for, once for each quarantine.
   std::vector<ChangeRecord> freezes_after_restore(const Records& records) const;
-  /// The same for a house that has used a settlement bank.
-  std::optional<ChangeRecord> netting_hold_after_restore(const Records& records,
-                                                         const std::string& database_url) const;
+  /// The same for the holds for lost nettings and merchants' settlements. Neither a backup nor a data folder
+  /// proves that there was none. Without `always`, they are set only where one of the two has a trace of
+  /// them.
+  std::vector<ChangeRecord> holds_after_restore(const Records& records, const std::string& database_url,
+                                                bool always) const;
   /// What people must do again. Empty after the quarantine.
   std::vector<std::string> lost_in_restore() const;
   /// 0: no backup was ever restored.

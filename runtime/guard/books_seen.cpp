@@ -50,6 +50,7 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
   if ((begun || changed || found.restored) && !note_quarantine(database_url, found, books))
     return std::nullopt;
   if (first) remember_lift();
+  if (changed && !books.quarantine) has_lifted_ = true;
 
   const auto why = books.quarantine ? books.quarantine->why : "";
   if (!why.empty() && why != quarantine_.get()) log_error("quarantine", {{"why", why}});

@@ -5,6 +5,7 @@
 #include "runtime/guard/records_seen.hpp"
 #include "runtime/shared_value.hpp"
 
+#include <atomic>
 #include <functional>
 #include <memory>
 
@@ -28,6 +29,8 @@ class BooksSeen {
   Installation look_at(const std::string& database_url);
   /// As of the last look. Empty: there is no quarantine.
   std::string why_quarantined() const { return quarantine_.get(); }
+  /// This process has ended one.
+  bool has_lifted() const { return has_lifted_; }
 
   SeenEvent last_event() const;
   /// REQUIRES: the event was acknowledged. What a reader finds in the database may still be lost in a
@@ -60,5 +63,6 @@ class BooksSeen {
   SharedValue<std::shared_ptr<HighWater>> high_water_;
   SharedValue<std::shared_ptr<RecordsSeen>> records_;
   SharedText quarantine_;
+  std::atomic<bool> has_lifted_ = false;
 };
 }  // namespace settled

@@ -185,10 +185,10 @@ void wait_for_the_books(PartContext& context) {
   for (const auto& freeze : context.books.freezes_after_restore(*context.records.get()))
     if (!has_recorded(context.supervision.system(), context.actors.ledger, freeze))
       throw StartFailure(EX_UNAVAILABLE, "the accounts cannot be frozen after this restore.");
-  if (const auto hold =
-          context.books.netting_hold_after_restore(*context.records.get(), context.database_url.text());
-      hold && !has_recorded(context.supervision.system(), context.actors.ledger, *hold))
-    throw StartFailure(EX_UNAVAILABLE, "the obligations cannot be held after this restore.");
+  for (const auto& hold : context.books.holds_after_restore(
+           *context.records.get(), context.database_url.text(), controls_by_effect(context.config)))
+    if (!has_recorded(context.supervision.system(), context.actors.ledger, hold))
+      throw StartFailure(EX_UNAVAILABLE, "the " + hold.kind + " cannot be set after this restore.");
   note_environment(context.database_url.text(), to_string(context.config.environment), context.clock());
   note_whether_backups_are_encrypted(context.database_url.text(),
                                      !context.config.storage.encrypt_for.empty());

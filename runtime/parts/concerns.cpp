@@ -1,13 +1,12 @@
 #include "actors/concerns.hpp"
 
-#include "domain/merchants/merchant_plan.hpp"
 #include "domain/merchants/restored_merchants.hpp"
+#include "domain/nettings/restored_nettings.hpp"
 #include "runtime/parts/compliance.hpp"
 #include "runtime/parts/own_books.hpp"
 #include "runtime/parts/parts.hpp"
 #include "storage/read/pg_concerns.hpp"
 #include "text/catalogue/concerns.hpp"
-#include "text/catalogue/house/merchants.hpp"
 
 namespace settled {
 namespace {
@@ -51,11 +50,11 @@ void start_concerns(PartContext& context) {
       add_screening_concerns(context, all);
       std::ranges::copy(*context.feed_concerns.get(), std::back_inserter(all));
       std::ranges::copy(*context.inbound_concerns.get(), std::back_inserter(all));
-      if (const auto records = context.records.get();
-          !may_settle_merchants(*records, context.books.restored_at()) &&
-          !records->names(merchant_plan_type.name).empty())
-        all.push_back({ConcernKind::job, "merchants_restored",
-                       say_merchant("settlements_may_be_lost", std::to_string(context.books.restored_at()))});
+      // After the quarantine, health names it as the reason why sends are stopped.
+      if (auto hold = netting_hold(*context.records.get()); hold && context.books.quarantined())
+        all.push_back({ConcernKind::job, std::string(netting_hold_type.name), std::move(hold->detail)});
+      if (auto why = merchant_hold(*context.records.get()); !why.empty())
+        all.push_back({ConcernKind::job, std::string(merchant_hold_type.name), std::move(why)});
       if (context.believed.has_jumped())
         all.push_back(
             {ConcernKind::clock, "jump",

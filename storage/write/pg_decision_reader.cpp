@@ -269,7 +269,6 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
        tx.exec("select beneficiary, settlement_id from refused_slices order by settlement_id"))
     snapshot.refused_slices.emplace_back(recorded_party_id(row[0].c_str()), SettlementId{uuid_in(row[1])});
   read_after_restore(tx, snapshot.after_restore);
-  snapshot.after_restore.at = tx.exec1("select era from installation")[0].as<Micros>();
   for (const auto& row : tx.exec(R"(
          select s.id, a.shown
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id

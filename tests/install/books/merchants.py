@@ -1,7 +1,6 @@
 """Merchants' prices, settlements and payrolls. A sale costs 2 %, and 18 % of tax on that."""
 import datetime
 import itertools
-import re
 import subprocess
 import unittest
 from pathlib import Path
@@ -217,13 +216,13 @@ class Restored(MerchantCase):
         self.assertEqual([self.settled()["status"] for _ in range(2)], ["FAILED", "COMPLETED"])
         self.house.restore_and_lift_quarantine()
         self.house.fund(self.shop.wallet, 5_000, "takings")
-        record = "merchants_restored/" + re.search(r"merchants_restored (\d+)", str(self.awa.get("concerns")))[1]
+        self.house.end_hold("netting_hold").ok()
+        record = self.house.hold("merchant_hold")
         self.shop.transfer(self.shop.wallet, self.house.wallet(), 15_000).ok()
         (held,) = self.house.held()
         self.assertIn("may have paid out", held["why"])
         self.two_people(f"settlements/{held['settlement']}/decide", verdict="reject")
-        self.awa.put(record).ok(202)
-        self.refused(self.kofi.approve(record), 409, "needs a later statement")
+        self.refused(self.house.end_hold("merchant_hold"), 409, "needs a later statement")
         subprocess.run(["psql", self.house.endpoint["database_url"], "-qc", "update restored_accounts set since = since - interval '1 day'"], check=True)
         shown = self.house.ask_bank("GET", "/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053")
         self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.house.treasury["id"], shown).ok())
@@ -246,13 +245,37 @@ class Restored(MerchantCase):
         self.refused(self.settle(), 200, "may lack settlements")
 
 
+class LostPlan(MerchantCase):
+    def test_its_wallet_is_not_spent_again(self):
+        customer = self.house.wallet(100)
+        self.house.fund(self.shop.wallet, 10_000, "takings")
+        self.house.back_up()
+        self.plan()
+        self.assertEqual(self.settled()["status"], "COMPLETED")
+        for with_new_folder in (False, True):
+            self.house.restore_and_lift_quarantine(with_new_folder)
+            self.shop.transfer(self.shop.wallet, customer, 10_000).ok()
+            self.awa.transfer(customer, self.shop.wallet, 100).ok()
+            self.assertEqual(self.house.balance(self.shop.wallet), 10_100)
+            self.assertIn("may have paid out", self.house.held()[0]["why"])
+            if with_new_folder:
+                self.plan()
+            self.awa.put(self.house.hold("merchant_hold")).ok()
+            self.refused(self.house.end_hold("merchant_hold"), 409, "needs a later statement")
+
+    def test_level_1_takes_no_plan_and_pays_none(self):
+        self.plan()
+        self.house.fund(self.shop.wallet, 10_000, "takings-at-level-1")
+        self.house.start(security_controls=1)
+        self.refused(self.settle(), 200, "security.controls = 2")
+        self.refused(self.awa.put(self.record, **self.terms(delay_days=1)), 409, "security.controls = 2")
+        self.awa.call("DELETE", "records/" + self.record).ok(200)
+
+
 class Replaced(MerchantCase):
     def test_an_unsent_settlement_of_the_backup_is_not_sent(self):
         self.house.account(1_000_000, kind="treasury", bank="DAKRSNDA", external_id="SBX-DAKRSNDA-XOF")
-        self.awa.post("connectors", name="api", type="rest_bank", settings={
-            "url": self.house.bank_url, "ca_file": self.house.bank_settings()["ca_file"], "key_id": "settled",
-            "secret": "env:CONNECTOR_KEY", "banks": ["*"], "paying_bank": "DAKRSNDA", "not_found_final_after_ms": 1000}).ok()
-        self.kofi.approve("connector/api").ok()
+        self.house.add_api_bank(banks=["*"], paying_bank="DAKRSNDA")
         for name in ("api", "files"):
             eventually(lambda name=name: self.awa.post(f"connectors/{name}/hold", reason="not yet").status == 200)
         self.plan()
@@ -261,6 +284,7 @@ class Replaced(MerchantCase):
         self.house.back_up()
         self.awa.post(f"settlements/{slice_of(made)}/cancel", reason="the next one pays it").ok()
         self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
         self.awa.post("connectors/api/release", reason="restored").ok()
         self.assertIn("waits for the next settlement", str(self.ended("payouts/" + made)))
         self.assertEqual(self.house.balance(self.shop.wallet), 10_000)

@@ -1,7 +1,6 @@
 """Nettings in steps. Most cases use the worked example of docs/guides/netting.md."""
 import datetime
 import os
-import re
 import string
 import subprocess
 import unittest
@@ -223,8 +222,8 @@ class Lost(NettingCase):
 
         cancel_and_net()
         self.once("ended")
-        for _ in range(2):
-            self.house.restore_and_lift_quarantine()
+        for with_new_folder in (False, True):
+            self.house.restore_and_lift_quarantine(with_new_folder)
         self.pay_in()
         other = self.debts[0] | {"obligation_id": "perhaps-netted", "amount": "1"}
         for terms in ({"obligations": [other]}, {"obligations": [other], "partial": True}, {"window": {"currency": "XOF"}}):
@@ -239,7 +238,7 @@ class Lost(NettingCase):
         self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})
         self.assertEqual(self.decide("all")["instructions"][0]["state"], "stopped")
         self.awa.call("GET", self.path + "/sheet").ok(409)
-        hold = "netting_hold/" + re.search(r"netting_hold (restore-\d+)", str(self.awa.get("concerns")))[1]
+        hold = self.house.hold("netting_hold")
         self.awa.call("DELETE", "records/" + hold).ok(202)
         self.awa.approve(hold).ok(403)
         self.kofi.approve(hold).ok()
@@ -247,6 +246,32 @@ class Lost(NettingCase):
         self.refused(self.awa.post("nettings", obligations=lost), 409, "already")
         self.assertEqual((self.balances(), len(self.files_at_bank())), ([60, 60, 10], 1))
         self.awa.post("nettings", obligations=[other]).ok(201)
+
+
+class Levels(NettingCase):
+    def test_level_1_takes_no_run_at_a_bank_and_gives_no_instruction(self):
+        at_bank = {"message": "sheet", "bank": "BCAOSNDA"}
+        self.net(settlement_bank=at_bank)
+        self.propose("all").ok(202)
+        self.house.start(security_controls=1)
+        self.refused(self.kofi.approve(self.record), 409, "security.controls = 2")
+        self.decide("release")
+        self.refused(self.awa.post("nettings", obligations=self.debts, settlement_bank=at_bank), 409, "security.controls = 2")
+        self.net(partial=True)
+
+    def test_the_hold_lets_a_quarantine_ask_about_an_order_that_waited(self):
+        self.house.start()
+        self.house.account(1000, kind="nostro", bank="DAKRSNDA", default=True)
+        self.house.add_api_bank(banks=self.banks)
+        path = "settlements/" + self.awa.post("settlements", **self.debts[3], method="LOCAL_ACH", insufficient_funds="queue").ok()["id"]
+        self.house.back_up()
+        self.pay_in()
+        eventually(lambda: self.awa.get(path)["status"] == "COMPLETED")
+        self.house.restore()
+        self.house.hold("netting_hold")
+        self.pay_in()
+        eventually(lambda: self.awa.get(path)["status"] == "COMPLETED")
+        self.house.lift_quarantine()
 
 
 unittest.main()

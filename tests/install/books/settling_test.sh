@@ -25,3 +25,11 @@ test_a_merchants_settlement_that_a_backup_has_lost_is_not_paid_again() {
 test_a_merchants_settlement_that_a_lost_one_may_have_replaced_is_not_sent() {
   cases merchants Replaced
 }
+
+test_a_wallet_that_a_lost_plan_has_paid_out_is_not_spent_again() {
+  cases merchants LostPlan
+}
+
+test_a_settlement_bank_needs_level_2_whose_hold_hinders_no_inquiry() {
+  cases nettings Levels
+}

@@ -137,6 +137,8 @@ class Compliance(Case):
         (self.house.data / "postgres").rename("lost")
         Path("backup").rename(self.house.data / "postgres")
         self.restart()
+        for kind in ("netting_hold", "merchant_hold"):
+            self.house.end_hold(kind).ok()
         freeze, inside = sorted(one["id"] for one in self.officer.get("freezes")["data"] if "restore" in one["id"])
         self.refused(self.shop.transfer(wallet, self.shop.wallet, 100), 409, "backup was restored")
         self.officer.post("freezes", account=wallet["id"], reason="order 16").ok(201)

@@ -137,11 +137,30 @@ class House:
         subprocess.run(["cp", "-a", self.data / "postgres", "backup"], check=True)
         self.start()
 
-    def restore_and_lift_quarantine(self):
+    def restore(self, with_new_folder=False):
         self.stop()
         shutil.rmtree(self.data / "postgres")
         subprocess.run(["cp", "-a", "backup", self.data / "postgres"], check=True)
+        if with_new_folder:
+            for name in ("high_water", "records_seen", "last_seal", "last_lift"):
+                (self.data / name).unlink(missing_ok=True)
+            self.awa.ctl("server", "quarantine")
         self.start()
+
+    def hold(self, kind):
+        """The record that a concern names."""
+        return kind + "/" + eventually(lambda: re.search(kind + r" (restore-\d+)", str(self.awa.get("concerns"))))[1]
+
+    def end_hold(self, kind):
+        hold = self.hold(kind)
+        self.awa.call("DELETE", "records/" + hold).ok(202)
+        return self.kofi.approve(hold)
+
+    def restore_and_lift_quarantine(self, with_new_folder=False):
+        self.restore(with_new_folder)
+        self.lift_quarantine()
+
+    def lift_quarantine(self):
         self.start(settlement_lift_quarantine=re.findall(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[-1])
         self.awa.post("connectors/files/release", reason="restored")
 
@@ -234,6 +253,14 @@ class House:
                                                 "sessions": [{"opens": "00:00", "cut_off": "23:59", "closes": "23:59"}]}).ok()
         for name in self.proposed("window"):
             self.kofi.approve("window/" + name).ok()
+
+    def add_api_bank(self, **settings):
+        """The sandbox of `add_file_bank` also answers as the connector api."""
+        self.awa.post("connectors", name="api", type="rest_bank", settings={
+            "url": self.bank_url, "ca_file": self.bank_settings()["ca_file"], "key_id": "settled",
+            "secret": "env:CONNECTOR_KEY", "not_found_final_after_ms": 1000} | settings).ok()
+        self.kofi.approve("connector/api").ok()
+        eventually(lambda: self.awa.call("GET", "connectors/api").status == 200)
 
     def bank_settings(self, **changed):
         return {"url": self.bank_url + "/files", "ca_file": str(Path("bank/certificate.pem").resolve()),

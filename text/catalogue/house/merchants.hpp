@@ -77,21 +77,6 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"account_has_returned", "The same bank account has returned {slice}: {reason}.",
      "Le même compte bancaire a retourné {slice} : {reason}."},
 
-    {"settlements_may_be_lost",
-     "A restored backup may lack settlements that were paid. Import the statements, and close each such "
-     "debit to its merchant's wallet. Then two people set the record merchants_restored {name}.",
-     "Une sauvegarde restaurée peut ignorer des reversements payés. Importez les relevés, et imputez chacun "
-     "de ces débits au portefeuille de son marchand. Puis deux personnes définissent l'enregistrement "
-     "merchants_restored {name}."},
-    {"plans_go_on",
-     "Merchants' plans pay again what their wallets show. Approve only if the banks have no lost settlement "
-     "still to execute, and each one that they have paid was closed to its wallet. Any other is paid twice.",
-     "Les plans des marchands reversent de nouveau ce que montrent leurs portefeuilles. N'approuvez que si "
-     "les banques n'ont plus de reversement perdu à exécuter, et que chacun de ceux qu'elles ont payés a été "
-     "imputé à son portefeuille. Tout autre est payé deux fois."},
-    {"not_the_last_restore",
-     "The name must be {name}, that of the last restore, and its quarantine must have ended.",
-     "Le nom doit être {name}, celui de la dernière restauration, et sa quarantaine doit être levée."},
     {"plan_awaits_statement",
      "The treasury account {account} at {bank} needs a later statement than the day of the restore.",
      "Il faut au compte de trésorerie {account} chez {bank} un relevé postérieur au jour de la "
@@ -105,6 +90,30 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "une sauvegarde a été restaurée, et un reversement perdu a pu vider ce portefeuille"},
     {"settlement_not_sent_after_restore", "a backup was restored, so its money waits for the next settlement",
      "une sauvegarde a été restaurée : son montant attend le prochain reversement"},
+    {"settlements_may_be_lost",
+     "A restored backup may lack settlements that were paid to merchants, so their orders need a review and "
+     "no plan pays. If any merchant had a plan, enter the lost plans again, import the statements, and close "
+     "each such debit to its wallet. Then two people end this: settlectl record remove merchant_hold {name}",
+     "Une sauvegarde restaurée peut ignorer des reversements payés aux marchands : leurs ordres sont donc à "
+     "examiner, et aucun plan ne paie. Si un marchand avait un plan, ressaisissez les plans perdus, importez "
+     "les relevés, et imputez chacun de ces débits à son portefeuille. Puis deux personnes y mettent fin : "
+     "settlectl record remove merchant_hold {name}"},
+    {"end_merchant_hold",
+     "Merchants can spend what their wallets show, and their plans pay it out. Approve only if no merchant "
+     "has had a plan, even after the backup; or if each lost settlement was closed to its wallet, and no "
+     "bank has one still to execute. Any other is paid twice.",
+     "Les marchands peuvent dépenser ce que montrent leurs portefeuilles, et leurs plans le reversent. "
+     "N'approuvez que si aucun marchand n'a eu de plan, même après la sauvegarde ; ou si chaque reversement "
+     "perdu a été imputé à son portefeuille, et qu'aucune banque n'en a encore à exécuter. Tout autre est "
+     "payé deux fois."},
+    {"hold_outlasts_quarantine", "Merchants have had plans, so lift the quarantine first.",
+     "Des marchands ont eu des plans : levez d'abord la quarantaine."},
+    {"needs_hold_after_restore",
+     "Merchants' plans and settlement banks need security.controls = 2, because only that level keeps a "
+     "restored backup from paying them again. Set it, restart, and back up the configuration.",
+     "Les plans des marchands et les banques de règlement exigent security.controls = 2, car seul ce niveau "
+     "empêche une sauvegarde restaurée de les payer de nouveau. Réglez-le, redémarrez, et sauvegardez la "
+     "configuration."},
 });
 inline constexpr Says<merchant_catalogue> say_merchant;
 

@@ -151,19 +151,20 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
 
     {"nettings_may_be_lost",
      "A settlement bank may have executed a netting that the restored backup lacks. So nothing is sent, and "
-     "no obligation is settled. Ask that bank, enter each lost netting again, and record its word. Then two "
-     "people end this: settlectl record remove netting_hold {name}",
+     "no obligation is settled. If you use such a bank, ask it, enter each lost netting again, and record "
+     "its word. Then two people end this: settlectl record remove netting_hold {name}",
      "Une banque de règlement a peut-être exécuté une compensation absente de la sauvegarde restaurée. Rien "
-     "n'est donc envoyé, et aucune obligation n'est réglée. Interrogez cette banque, ressaisissez chaque "
-     "compensation perdue, et enregistrez sa réponse. Puis deux personnes y mettent fin : settlectl record "
-     "remove netting_hold {name}"},
+     "n'est donc envoyé, et aucune obligation n'est réglée. Si vous avez une telle banque, interrogez-la, "
+     "ressaisissez chaque compensation perdue, et enregistrez sa réponse. Puis deux personnes y mettent fin "
+     ": settlectl record remove netting_hold {name}"},
     {"end_netting_hold",
-     "Obligations between banks are settled again. Approve only if each settlement bank has listed its "
-     "instructions since the backup, and a netting here shows each of them. A lost netting that is entered "
-     "later is paid twice.",
-     "Les obligations entre banques sont de nouveau réglées. N'approuvez que si chaque banque de règlement a "
-     "listé ses instructions depuis la sauvegarde, et qu'une compensation montre ici chacune d'elles. Une "
-     "compensation perdue, saisie plus tard, est payée deux fois."},
+     "Obligations between banks are settled again. Approve only if you have used no settlement bank, even "
+     "after the backup; or if each has listed its instructions since then, and a netting here shows each of "
+     "them. A lost netting that is entered later is paid twice.",
+     "Les obligations entre banques sont de nouveau réglées. N'approuvez que si vous n'avez utilisé aucune "
+     "banque de règlement, même après la sauvegarde ; ou si chacune a listé ses instructions depuis lors, et "
+     "qu'une compensation montre ici chacune d'elles. Une compensation perdue, saisie plus tard, est payée "
+     "deux fois."},
 });
 inline constexpr Says<netting_catalogue> say_netting;
 
