@@ -225,13 +225,14 @@ class House:
 
     def upload(self, account, opening, lines, **more):
         file = self.awa.call("POST", "bank-statements?account=" + account["id"], statement(account["external_id"], opening, lines, **more)).ok()
-        self.awa.post("reconciliations").ok()
+        self.awa.post("reconciliations", account=account["id"]).ok()
         return file
 
     def accept(self, file):
         self.awa.post(f"bank-statements/{file['id']}/accept", reason="from the portal").ok()
         self.kofi.approve("statement_acceptance/" + file["id"]).ok()
-        self.awa.post("reconciliations").ok()
+        for account in {one["our_account"] for one in self.awa.get("bank-statements/" + file["id"])["statements"]}:
+            self.awa.post("reconciliations", account=account).ok()
 
     def theft_on_statement(self, amount):
         """A debit to a stranger, and an unrelated credit of the same size. Returns what one needs to hide them."""
