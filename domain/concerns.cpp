@@ -47,6 +47,8 @@ std::span<const ConcernRow> concern_rows() {
        say_concern("remedy_signatures")},
       {K::screening, "screening", attention, "screening", say_compliance("concern_screening"),
        say_compliance("remedy_screening")},
+      {K::restore_hold, "restore_hold", attention, "backup", say_netting("concern_restore_hold"),
+       say_netting("remedy_restore_hold")},
       {K::netting, "netting", attention, "netting", say_netting("concern_netting"),
        say_netting("remedy_netting")},
       {K::hub, "hub", attention, "upkeep", say_concern("concern_hub"), say_concern("remedy_hub")},

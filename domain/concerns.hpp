@@ -36,6 +36,7 @@ enum class ConcernKind : std::uint8_t {
   in_doubt,
   signatures,
   screening,
+  restore_hold,
   netting,
   hub,
   clock,

@@ -2,7 +2,6 @@
 
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
-#include "text/catalogue/house/merchants.hpp"
 
 #include <algorithm>
 
@@ -16,9 +15,9 @@ const RecordType merchant_hold_type{
     .is_a_limit = true,
     .at_once = true};
 
-Text merchant_hold(const Records& records) {
+std::string merchant_hold(const Records& records) {
   const auto holds = records.in_force(merchant_hold_type.name, at_any_time);
-  return holds.empty() ? Text() : say_merchant("settlements_may_be_lost", holds.front()->name);
+  return holds.empty() ? "" : std::ranges::max(holds, {}, &Record::at)->name;
 }
 
 bool is_known_to_use_plans(const Records& records) {

@@ -11,8 +11,8 @@ extern const RecordType merchant_hold_type;
 /// Its value if the data folder knows of a plan that the backup lacks.
 inline constexpr const char* hold_for_lost_plan = R"({"lost_plan":true})";
 
-/// Why no plan pays now. Empty: there is no hold.
-Text merchant_hold(const Records& records);
+/// The name of the newest hold that stands. Empty: there is none.
+std::string merchant_hold(const Records& records);
 /// Then people's word does not end a hold before the banks' statements have come.
 bool is_known_to_use_plans(const Records& records);
 

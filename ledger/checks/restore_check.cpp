@@ -1,7 +1,6 @@
 #include "ledger/checks/restore_check.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/settlements/kinds.hpp"
@@ -16,7 +15,6 @@ constexpr int later_tries_max = 6;  // next banks and replays
 }
 
 bool RestoreCheck::awaits_statements(const Settlement& s) const {
-  if (settles_a_merchant(s) && may_be_paid_out(s.debit_account)) return true;
   if (known.without_statement.empty()) return false;
   if (!from_treasury(s.order))
     return pays_obligation(s.order) && known.without_statement.contains(s.credit_account) &&
@@ -52,10 +50,6 @@ bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& con
         is_lost(other) || a_later_try_is_lost(other))
       return true;
   return false;
-}
-
-bool RestoreCheck::may_be_paid_out(AccountId wallet) const {
-  return !merchant_hold(records_).empty() && !core_.accounts().owner(core_.accounts().find(wallet)).empty();
 }
 
 std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold() const {

@@ -21,8 +21,6 @@ class RestoreCheck {
   /// people.
   bool may_have_left(const Settlement& slice, const std::string& connector) const;
 
-  /// A merchant's wallet may show money that it has not.
-  bool may_be_paid_out(AccountId wallet) const;
   std::optional<Refusal> cannot_end_merchant_hold() const;
 
   AfterRestore known;

@@ -1,6 +1,7 @@
 #include "ledger/checks/screener.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/nettings/restored_nettings.hpp"
 #include "domain/payouts/beneficiary.hpp"
 #include "domain/settlements/holds.hpp"
@@ -8,6 +9,7 @@
 #include "domain/settlements/order_fields.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
@@ -43,9 +45,14 @@ Digest digest_of_party(const ScreenedName& name) {
   return sha256(json_string(name.party) + json_strings(words));
 }
 
-/// A release is known by this sentence. No text of the order can quote it, because the id is made later.
+/// A release is known by a sentence with this id. No text of the order can quote it, because it is made
+/// later.
+std::string id_in_review(const Settlement& s) {
+  return is_slice(s.order) ? s.order.payout.id.text() : s.id.text();
+}
+
 Text frozen_after_restore(const Settlement& s) {
-  return say_compliance("frozen_lost_order", is_slice(s.order) ? s.order.payout.id.text() : s.id.text());
+  return say_compliance("frozen_lost_order", id_in_review(s));
 }
 
 Refusal not_before_the_freezes() {
@@ -198,6 +205,13 @@ std::optional<Refusal> Screener::before_the_freezes() const {
 }
 
 std::optional<Refusal> Screener::before_the_lost_nettings() const { return netting_hold(records_); }
+
+Text Screener::wallet_may_be_paid_out(const Settlement& s, std::string_view approved) const {
+  const auto hold = merchant_hold(records_);
+  if (hold.empty() || core_.accounts().owner(core_.accounts().find(s.debit_account)).empty()) return {};
+  const Text why = say_merchant("wallet_may_be_paid_out", id_in_review(s), hold);
+  return was_shown(why, approved) ? Text() : why;
+}
 
 std::optional<Refusal> Screener::unless_lost(const std::string& what, const std::string& identity) const {
   const auto code = what + '-' + hex_of(sha256(identity)).substr(0, 16);

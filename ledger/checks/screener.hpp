@@ -43,6 +43,9 @@ class Screener {
   std::optional<Refusal> before_the_freezes() const;
   /// No obligation is settled while a settlement bank may have settled it.
   std::optional<Refusal> before_the_lost_nettings() const;
+  /// Why it must not leave under the hold for merchants' lost settlements. Empty: it takes no merchant's
+  /// money, or two people have read this in `approved`.
+  Text wallet_may_be_paid_out(const Settlement& s, std::string_view approved = {}) const;
   /// For a request that cannot wait for a review, while `is_being_restored`: two people must have recorded it
   /// as lost. They read `what`; `identity` tells it from each other request.
   std::optional<Refusal> unless_lost(const std::string& what, const std::string& identity) const;

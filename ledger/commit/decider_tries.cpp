@@ -107,9 +107,8 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
                                                           book_.settings().clock());
   if (!plan || plan->version != made.plan_version)
     return {.refusal = {Errc::changed_meanwhile, "", say_merchant("plan_has_changed")}};
-  if (auto refusal = needs_hold_after_restore(book_.settings())) return {.refusal = std::move(*refusal)};
-  if (auto why = merchant_hold(book_.records().records()); !why.empty())
-    return {.refusal = {Errc::illegal_transition, "", std::move(why)}};
+  if (const auto hold = merchant_hold(book_.records().records()); !hold.empty())
+    return {.refusal = {Errc::illegal_transition, "", say_merchant("settlements_may_be_lost", hold)}};
   Text doubt;
   for (const SettlementId id : made.carries)
     if (const auto slice = recorded(id))

@@ -2,7 +2,6 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/input.hpp"
-#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "security/digest.hpp"
@@ -87,14 +86,15 @@ RecordsFound ComplianceOperations::following(const std::function<RecordsFound()>
 }
 
 Count ComplianceOperations::screen_again(const ScreenAgain&, LedgerBatch& batch) {
-  // As for those that open in the quarantine (ledger/operations/successors.cpp). And a lost settlement may
-  // have taken the place of a merchant's unsent one.
-  const auto may_be_replaced = [](const Settlement& s) {
-    return is_second_leg(s) || (settles_a_merchant(s) && !holds_nothing(s.status));
+  // In the quarantine, as for the legs that open in it (ledger/operations/successors.cpp). Afterwards: a
+  // merchant's unsent order may have ended in the lost time, and a lost settlement may have paid out its
+  // money.
+  const auto may_be_replaced = [this, quarantined = settings_.quarantined()](const Settlement& s) {
+    if (quarantined) return is_second_leg(s);
+    return !holds_nothing(s.status) && !screener_.wallet_may_be_paid_out(s, open_.approved_of(s.id)).empty();
   };
-  if (settings_.quarantined())
-    for (const SettlementId id : steps_.stop_quietly(may_be_replaced, Stop::superfluous, batch))
-      steps_.note_stop(open_.at(id), batch);
+  for (const SettlementId id : steps_.stop_quietly(may_be_replaced, Stop::superfluous, batch))
+    steps_.note_stop(open_.at(id), batch);
   const auto stopped = batch.stopped.size();
   const auto before = open_hits();
   lists_.file = settings_.blocked_file();

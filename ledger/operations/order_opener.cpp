@@ -10,7 +10,6 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/compliance.hpp"
-#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -128,11 +127,11 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
     if (auto refusal = own_.cannot_open(s)) return refusal;
     found.hold(own_.held_because(caller, s));
   }
-  if (restore_.may_be_paid_out(s.debit_account)) {
+  if (auto why = screener_.wallet_may_be_paid_out(s); !why.empty()) {
     if (s.order.flow == Flow::refund)
-      return Refusal{Errc::account_unavailable, input::subject, say_merchant("wallet_may_be_paid_out"),
+      return Refusal{Errc::account_unavailable, input::subject, std::move(why),
                      say_compliance("same_key_later")};
-    found.hold(say_merchant("wallet_may_be_paid_out"));
+    found.hold(std::move(why));
   }
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
   found.whose = on_behalf_.in_whose_name(caller, s);

@@ -144,6 +144,10 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
     return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
+  // A quarantine only asks its bank. If that has not paid, `screen_again` stops it afterwards.
+  if (auto why = screener_.wallet_may_be_paid_out(s, open_.approved_of(s.id));
+      !why.empty() && !settings_.quarantined())
+    return {.next = Next::review, .why = std::move(why)};
   if (!open_.is_released(s.id) && restore_.awaits_statements(s))
     return {.next = Next::review, .why = say_try("awaits_statements")};
   if (!open_.is_released(s.id) && from_treasury(s.order) &&

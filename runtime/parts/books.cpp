@@ -1,16 +1,19 @@
 #include "actors/figures.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/identity.hpp"
+#include "domain/merchants/merchant_plan.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "runtime/money_figures.hpp"
 #include "runtime/parts/connectors.hpp"
 #include "runtime/policy.hpp"
+#include "storage/books/pg_netting_runs.hpp"
 #include "storage/installation.hpp"
 #include "storage/migrate.hpp"
 #include "storage/pg/pg_ownership.hpp"
 #include "storage/read/pg_reader.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "telemetry/log.hpp"
+#include "text/catalogue/house/merchants.hpp"
 
 #include <caf/scoped_actor.hpp>
 #include <caf/send.hpp>
@@ -41,6 +44,14 @@ void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const Re
   if (!has_recorded(actors, ledger, revocation))
     throw StartFailure(EX_UNAVAILABLE, "the " + revocation.kind + ' ' + name +
                                            " was revoked after this backup, and cannot be revoked again.");
+}
+
+/// So the configuration of a house that may lose their payments sets the holds, whichever backup it restores.
+void keep_level_of_plans_and_settlement_banks(const PartContext& context) {
+  if (!has_production_rules(context.config.environment) || controls_by_effect(context.config)) return;
+  if (!context.records.get()->names(merchant_plan_type.name).empty() ||
+      has_run_at_a_bank(context.database_url.text()))
+    throw StartFailure(EX_CONFIG, say_merchant("needs_hold_after_restore").in(Lang::en));
 }
 }  // namespace
 
@@ -170,6 +181,7 @@ void wait_for_the_books(PartContext& context) {
       .receive([](const InFlight&) {},
                [&](const caf::error& e) { why = context.supervision.system().render(e); });
   if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the books cannot be opened: " + why + '.');
+  keep_level_of_plans_and_settlement_banks(context);
   context.database_url.fenced = true;  // for all actors that start from now on
   outlast_former_owners(context.database_url);
   const auto end = read_installation(context.database_url.text());

@@ -7,6 +7,7 @@
 #include "runtime/parts/parts.hpp"
 #include "storage/read/pg_concerns.hpp"
 #include "text/catalogue/concerns.hpp"
+#include "text/catalogue/house/merchants.hpp"
 
 namespace settled {
 namespace {
@@ -50,11 +51,12 @@ void start_concerns(PartContext& context) {
       add_screening_concerns(context, all);
       std::ranges::copy(*context.feed_concerns.get(), std::back_inserter(all));
       std::ranges::copy(*context.inbound_concerns.get(), std::back_inserter(all));
-      // After the quarantine, health names it as the reason why sends are stopped.
-      if (auto hold = netting_hold(*context.records.get()); hold && context.books.quarantined())
-        all.push_back({ConcernKind::job, std::string(netting_hold_type.name), std::move(hold->detail)});
-      if (auto why = merchant_hold(*context.records.get()); !why.empty())
-        all.push_back({ConcernKind::job, std::string(merchant_hold_type.name), std::move(why)});
+      if (auto hold = netting_hold(*context.records.get()))
+        all.push_back(
+            {ConcernKind::restore_hold, std::string(netting_hold_type.name), std::move(hold->detail)});
+      if (const auto hold = merchant_hold(*context.records.get()); !hold.empty())
+        all.push_back({ConcernKind::restore_hold, std::string(merchant_hold_type.name),
+                       say_merchant("settlements_may_be_lost", hold)});
       if (context.believed.has_jumped())
         all.push_back(
             {ConcernKind::clock, "jump",

@@ -204,8 +204,8 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "restart settled.",
      "Il n'y en a aucun, et sans connecteur le serveur n'est pas prêt. Ajoutez un [[connector]] à la "
      "configuration, et redémarrez settled."},
-    {"connector_held", "{name} is held. To release it: settlectl bank release {name}",
-     "{name} est suspendu. Pour le libérer : settlectl bank release {name}"},
+    {"connector_held", "{name} is held. To release it: settlectl bank release {name} --reason …",
+     "{name} est suspendu. Pour le libérer : settlectl bank release {name} --reason …"},
     {"connector_fails",
      "{name}: {state} {error} Check its url, ca_file and secret; then: settlectl bank check {name}",
      "{name} : {state} {error} Vérifiez url, ca_file et secret ; ensuite : settlectl bank check {name}"},

@@ -263,13 +263,33 @@ class LostPlan(MerchantCase):
             self.awa.put(self.house.hold("merchant_hold")).ok()
             self.refused(self.house.end_hold("merchant_hold"), 409, "needs a later statement")
 
-    def test_level_1_takes_no_plan_and_pays_none(self):
-        self.plan()
-        self.house.fund(self.shop.wallet, 10_000, "takings-at-level-1")
+
+class OpenOrders(MerchantCase):
+    def test_orders_that_had_ended_in_the_lost_time_do_not_leave(self):
+        customer = self.house.wallet()
+        self.house.fund(self.shop.wallet, 10_000, "takings-of-" + self.name)
+        self.awa.post("connectors/pawapay/hold", reason="not yet").ok()
+        unsent = "payments/" + self.shop.post("payments/initiate", type="disburse", account=self.shop.wallet["id"],
+                                              payee_msisdn="+221773000001", amount="5000", currency="XOF").ok()["id"]
+        in_review = self.awa.transfer(self.shop.wallet, customer, 4_000).ok(202)["id"]
+        self.house.back_up()
+        self.shop.post(unsent + "/cancel", reason="the plan pays it").ok()
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        self.awa.post("connectors/pawapay/release", reason="restored").ok()
+        self.assertEqual(self.ended(unsent)["outcome"], "failed")
+        self.house.release(in_review)
+        eventually(lambda: "may have paid out" in str(self.house.held()))
+        self.assertEqual(self.house.balance(self.shop.wallet), 10_000)
+        self.house.release(in_review)
+        eventually(lambda: self.house.balance(customer) == 4_000)
+
+    def test_plans_need_level_2_for_good(self):
         self.house.start(security_controls=1)
-        self.refused(self.settle(), 200, "security.controls = 2")
-        self.refused(self.awa.put(self.record, **self.terms(delay_days=1)), 409, "security.controls = 2")
-        self.awa.call("DELETE", "records/" + self.record).ok(200)
+        self.refused(self.awa.put(self.record, **self.terms()), 409, "security.controls = 2")
+        self.house.start()
+        self.plan()
+        self.house.refuses_level_1()
 
 
 class Replaced(MerchantCase):

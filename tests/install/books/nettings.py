@@ -249,18 +249,15 @@ class Lost(NettingCase):
 
 
 class Levels(NettingCase):
-    def test_level_1_takes_no_run_at_a_bank_and_gives_no_instruction(self):
+    def test_a_run_at_a_bank_needs_level_2_for_good(self):
         at_bank = {"message": "sheet", "bank": "BCAOSNDA"}
-        self.net(settlement_bank=at_bank)
-        self.propose("all").ok(202)
         self.house.start(security_controls=1)
-        self.refused(self.kofi.approve(self.record), 409, "security.controls = 2")
-        self.decide("release")
         self.refused(self.awa.post("nettings", obligations=self.debts, settlement_bank=at_bank), 409, "security.controls = 2")
-        self.net(partial=True)
+        self.house.start()
+        self.net(settlement_bank=at_bank)
+        self.house.refuses_level_1()
 
     def test_the_hold_lets_a_quarantine_ask_about_an_order_that_waited(self):
-        self.house.start()
         self.house.account(1000, kind="nostro", bank="DAKRSNDA", default=True)
         self.house.add_api_bank(banks=self.banks)
         path = "settlements/" + self.awa.post("settlements", **self.debts[3], method="LOCAL_ACH", insufficient_funds="queue").ok()["id"]

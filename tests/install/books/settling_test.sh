@@ -33,3 +33,7 @@ test_a_wallet_that_a_lost_plan_has_paid_out_is_not_spent_again() {
 test_a_settlement_bank_needs_level_2_whose_hold_hinders_no_inquiry() {
   cases nettings Levels
 }
+
+test_no_open_order_and_no_lower_level_passes_the_merchants_hold() {
+  cases merchants OpenOrders
+}

@@ -86,8 +86,10 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Un débit de {amount} sur {account} a un écart ouvert, et peut être un reversement perdu. Clôturez-le "
      "d'abord."},
     {"wallet_may_be_paid_out",
-     "a backup was restored, and a lost settlement may have paid out this wallet's money",
-     "une sauvegarde a été restaurée, et un reversement perdu a pu vider ce portefeuille"},
+     "a lost settlement may have paid out the money that {id} takes from this wallet, because a backup was "
+     "restored ({name})",
+     "un reversement perdu a pu payer la somme que {id} prend à ce portefeuille, car une sauvegarde a été "
+     "restaurée ({name})"},
     {"settlement_not_sent_after_restore", "a backup was restored, so its money waits for the next settlement",
      "une sauvegarde a été restaurée : son montant attend le prochain reversement"},
     {"settlements_may_be_lost",

@@ -165,6 +165,10 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "banque de règlement, même après la sauvegarde ; ou si chacune a listé ses instructions depuis lors, et "
      "qu'une compensation montre ici chacune d'elles. Une compensation perdue, saisie plus tard, est payée "
      "deux fois."},
+    {"concern_restore_hold", "Money is held since a restore",
+     "Des fonds sont bloqués depuis une restauration"},
+    {"remedy_restore_hold", "Book what was lost. Then two people remove the hold.",
+     "Comptabilisez ce qui a été perdu. Puis deux personnes lèvent le blocage."},
 });
 inline constexpr Says<netting_catalogue> say_netting;
 
