@@ -220,12 +220,24 @@ void MemoryBooks::write_decisions(const LedgerBatch& b) {
     collection = std::move(changed);
   }
   write_facts(b);
+  write_nettings(b);
+  std::ranges::copy(b.merchant_settlements, std::back_inserter(merchant_settlements));
+  records.insert(records.end(), b.records.begin(), b.records.end());
+  for (const auto& [id, incident] : b.incidents) incidents.insert_or_assign(id, incident);
+}
+
+void MemoryBooks::write_nettings(const LedgerBatch& b) {
   for (const NettingRow& n : b.nettings) {
     nettings.emplace(Key{n.caller, n.idempotency_key}, n);
     for (const auto& o : n.owed) netted_obligations.emplace(Owed{o.id, o.from, o.to}, n.id);
   }
-  records.insert(records.end(), b.records.begin(), b.records.end());
-  for (const auto& [id, incident] : b.incidents) incidents.insert_or_assign(id, incident);
+  for (const NettingRun& run : b.netting_runs) {
+    netting_runs.insert_or_assign(run.id, run);
+    for (const Obligation& o : run.with_fate(NettingFate::released))
+      if (const auto at = netted_obligations.find({o.id, o.from, o.to});
+          at != netted_obligations.end() && at->second == run.id)
+        netted_obligations.erase(at);
+  }
 }
 
 void MemoryBooks::write_facts(const LedgerBatch& b) {
@@ -514,6 +526,13 @@ class MemoryLedgerStore final : public LedgerStore {
     }
     return found;
   }
+  std::optional<NettingRun> find_run(JournalId wanted, const std::string& reference) override {
+    settings_.on_read();
+    for (const auto& [id, run] : books_.netting_runs)
+      if (wanted ? id == wanted : run.reference == reference) return run;
+    return std::nullopt;
+  }
+
   std::vector<OwnTransfer> own_transfers(SettlementId wanted) override {
     std::vector<OwnTransfer> found;
     for (auto [id, transfer] : books_.own_transfers) {

@@ -70,6 +70,8 @@ struct MemoryBooks {
   std::map<Key, NettingRow> nettings;
   using Owed = std::array<std::string, 3>;  // obligation, payer, payee
   std::map<Owed, JournalId> netted_obligations;
+  std::map<JournalId, NettingRun> netting_runs;
+  std::vector<MerchantSettlement> merchant_settlements;
   std::vector<Record> records;  // all versions, in the order of the commits
   std::map<IncidentId, Incident> incidents;
   std::map<std::int64_t, StoredEvent> events;  // by sequence number
@@ -96,6 +98,7 @@ struct MemoryBooks {
   void check_rows(const LedgerBatch& batch) const;
   void check_decisions(const LedgerBatch& batch) const;
   void write_decisions(const LedgerBatch& batch);
+  void write_nettings(const LedgerBatch& b);
   void write_facts(const LedgerBatch& batch);
   bool was_reversed(SettlementId id) const;
 };

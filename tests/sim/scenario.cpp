@@ -5,6 +5,8 @@
 #include "tests/sim/sim_clients.hpp"
 #include "tests/sim/sim_compliance.hpp"
 #include "tests/sim/sim_file_bank.hpp"
+#include "tests/sim/sim_merchant.hpp"
+#include "tests/sim/sim_nettings.hpp"
 #include "tests/sim/sim_payroll.hpp"
 #include "tests/sim/sim_process.hpp"
 #include "tests/sim/sim_statements.hpp"
@@ -105,6 +107,8 @@ class Scenario {
   std::unique_ptr<SimPayroll> payroll_;        // null: this run has no file of payments
   std::unique_ptr<SimStatements> statements_;  // null: this run has none
   std::optional<SimTreasury> treasury_;
+  std::optional<SimNettings> nettings_;
+  std::optional<SimMerchant> merchant_;
   std::optional<SimCompliance> compliance_;
   std::list<SimFileBank> file_banks_;
   AccountId shop_;
@@ -525,6 +529,7 @@ void Scenario::fund_everybody() {
 
 bool Scenario::at_rest() const {
   if ((payroll_ && !payroll_->ended()) || (statements_ && !statements_->all_funded())) return false;
+  if ((nettings_ && !nettings_->at_rest()) || (merchant_ && !merchant_->at_rest())) return false;
   if (!clients_->all_answered() || bank_->on_the_way > 0) return false;
   if (!std::ranges::all_of(file_banks_, &SimFileBank::at_rest)) return false;
   return std::all_of(books_->settlements.begin(), books_->settlements.end(), [&](const auto& one) {
@@ -556,10 +561,10 @@ void Scenario::final_checks() {
   if (auto why = wrong_in_history(*books_); !why.empty()) return verdict_.fail(why);
   if (!clients_->all_answered()) return verdict_.fail("a client never had its answer");
   if (auto why = wrong_at_the_end(*books_, *bank_); !why.empty()) return verdict_.fail(why);
-  if (auto why = payroll_ ? payroll_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
-  if (auto why = statements_ ? statements_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
-  if (auto why = treasury_ ? treasury_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
-  if (auto why = compliance_ ? compliance_->wrong_at_the_end() : ""; !why.empty()) return verdict_.fail(why);
+  const auto wrong_in = [](const auto& part) { return part ? part->wrong_at_the_end() : ""; };
+  for (const auto& why : {wrong_in(payroll_), wrong_in(statements_), wrong_in(treasury_),
+                          wrong_in(compliance_), wrong_in(nettings_), wrong_in(merchant_)})
+    if (!why.empty()) return verdict_.fail(why);
   for (const SimFileBank& bank : file_banks_)
     if (auto why = bank.wrong_at_the_end(); !why.empty()) return verdict_.fail(why);
   if (const auto left = world_.living("settlement").size(); left > 0)
@@ -578,6 +583,8 @@ void Scenario::run() {
   if (seed_ % 6 == 1) compliance_.emplace(world_, *process_, *books_, shop_, PhoneNumber(2250587654321));
   if (seed_ % 5 == 0) statements_ = std::make_unique<SimStatements>(world_, *process_, books_);
   if (seed_ % 7 == 1) plan_payouts();
+  if (seed_ % 14 == 2) nettings_.emplace(world_, *process_, *books_);
+  if (seed_ % 28 == 1) merchant_.emplace(world_, *process_, *books_);
   if (seed_ % 14 == 8) treasury_.emplace(world_, *process_, *clients_, *books_);
   if (seed_ % 3 == 0) plan_payroll();
   plan_orders();
