@@ -57,8 +57,10 @@ std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold() const {
   const auto refuse = [](Text why) { return Refusal{Errc::illegal_transition, "", std::move(why)}; };
   if (settings_.quarantined()) return refuse(say_merchant("hold_outlasts_quarantine"));
   for (const AccountRow& ours : core_.accounts().rows()) {
-    if (ours.kind != AccountKind::treasury || ours.status != AccountStatus::open) continue;
-    if (known.without_statement.contains(ours.id))
+    const bool pays_plans = ours.kind == AccountKind::treasury;
+    // A debit at an operator may be a merchant's lost order, whose money its plan would pay again.
+    if ((!pays_plans && ours.kind != AccountKind::nostro) || ours.status != AccountStatus::open) continue;
+    if (pays_plans && known.without_statement.contains(ours.id))
       return refuse(say_merchant("plan_awaits_statement", ours.id.text(), ours.bank()));
     if (const auto debits = breaks_.unbooked_debits(ours.id); !debits.empty())
       return refuse(say_merchant("debit_may_be_settlement", format_for_people(debits.front(), ours.currency),

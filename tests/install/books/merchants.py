@@ -57,6 +57,11 @@ class MerchantCase(BooksCase):
         self.ended("payouts/" + made)
         return self.shop.get("merchant-settlements/" + made)
 
+    def import_later_statement(self):
+        subprocess.run(["psql", self.house.endpoint["database_url"], "-qc", "update restored_accounts set since = since - interval '1 day'"], check=True)
+        shown = self.house.ask_bank("GET", "/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053")
+        self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.house.treasury["id"], shown).ok())
+
     def tax_owed(self):
         return sum(int(one["balance"]) for one in self.awa.get("accounts?kind=tax")["data"])
 
@@ -223,9 +228,7 @@ class Restored(MerchantCase):
         self.assertIn("may have paid out", held["why"])
         self.two_people(f"settlements/{held['settlement']}/decide", verdict="reject")
         self.refused(self.house.end_hold("merchant_hold"), 409, "needs a later statement")
-        subprocess.run(["psql", self.house.endpoint["database_url"], "-qc", "update restored_accounts set since = since - interval '1 day'"], check=True)
-        shown = self.house.ask_bank("GET", "/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053")
-        self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.house.treasury["id"], shown).ok())
+        self.import_later_statement()
         (lost,) = eventually(lambda: [one for one in self.house.open_breaks() if one["kind"] == "unknown_to_us"])
         self.refused(self.kofi.approve(record), 409, "may be a lost settlement")
         self.close(lost, book_to=self.shop.wallet["id"])
@@ -290,6 +293,32 @@ class OpenOrders(MerchantCase):
         self.house.start()
         self.plan()
         self.house.refuses_level_1()
+
+
+class PaidOrders(MerchantCase):
+    def test_the_hold_stands_until_they_are_booked(self):
+        terms = {"type": "disburse", "account": self.shop.wallet["id"], "payee_msisdn": "+221773000001", "amount": "1000", "currency": "XOF"}
+
+        def disburse():
+            made = self.shop.call("POST", "payments/initiate", terms, Idempotency_Key="lost").ok()
+            self.assertEqual(self.ended("payments/" + made["id"])["outcome"], "succeeded")
+
+        self.plan()
+        self.house.fund(self.shop.wallet, 10_000, "takings")
+        payout = self.awa.payout(self.shop.wallet, 9_000).ok()["id"]
+        self.house.back_up()
+        self.house.release(slice_of(payout))
+        self.ended("payouts/" + payout)
+        disburse()
+        self.house.restore()
+        disburse()
+        self.house.lift_quarantine()
+        self.import_later_statement()
+        self.shop.post(f"payouts/{payout}/cancel", reason="it seems unpaid").ok(409)
+        self.refused(self.house.end_hold("merchant_hold"), 409, slice_of(payout))
+        operator = self.bank_account()
+        self.bank_shows(operator, (-500, "a lost row"))
+        self.refused(self.house.end_hold("merchant_hold"), 409, operator["id"])
 
 
 class Replaced(MerchantCase):

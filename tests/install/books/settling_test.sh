@@ -37,3 +37,7 @@ test_a_settlement_bank_needs_level_2_whose_hold_hinders_no_inquiry() {
 test_no_open_order_and_no_lower_level_passes_the_merchants_hold() {
   cases merchants OpenOrders
 }
+
+test_what_a_bank_has_paid_for_a_merchant_is_not_cancelled_or_paid_out() {
+  cases merchants PaidOrders
+}
