@@ -609,8 +609,9 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   // Only the wall clock lasts over a restart. If it was set back, the customer gets the whole time at most.
   const Micros since_send = recorded.last_sent_at == 0 ? 0 : state.context->clock() - recorded.last_sent_at;
   state.approval_began_at = began_at - std::max<Micros>(0, since_send);
-  const bool left = recorded.status != Status::FUNDS_LOCKED || recorded.accepted_at != 0 ||
-                    quarantined;  // may have left us
+  // It may have left us. A restore's stop outlasts the quarantine, in which the bank may not have answered.
+  const bool left = recorded.status != Status::FUNDS_LOCKED || recorded.accepted_at != 0 || quarantined ||
+                    recorded.stopped == Stop::superfluous;
   // In quarantine the bank may know even a new order: the restored database lost it, and the client sent it
   // again.
   state.asked = start == Start::fresh ? !quarantined : !left;

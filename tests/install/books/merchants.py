@@ -1,6 +1,7 @@
 """Merchants' prices, settlements and payrolls. A sale costs 2 %, and 18 % of tax on that."""
 import datetime
 import itertools
+import signal
 import subprocess
 import unittest
 from pathlib import Path
@@ -319,6 +320,27 @@ class PaidOrders(MerchantCase):
         operator = self.bank_account()
         self.bank_shows(operator, (-500, "a lost row"))
         self.refused(self.house.end_hold("merchant_hold"), 409, operator["id"])
+
+
+class Unasked(MerchantCase):
+    def test_an_order_whose_bank_was_silent_in_the_quarantine_is_not_cancelled(self):
+        self.house.fund(self.shop.wallet, 1_000, "takings")
+        self.awa.post("connectors/pawapay/hold", reason="not yet").ok()
+        path = "payments/" + self.shop.post("payments/initiate", type="disburse", account=self.shop.wallet["id"],
+                                            payee_msisdn="+221773000001", amount="1000", currency="XOF").ok()["id"]
+        self.house.back_up()
+        self.awa.post("connectors/pawapay/release", reason="now").ok()
+        self.ended(path)
+        self.house.bank.send_signal(signal.SIGSTOP)
+        try:
+            self.house.restore()
+            self.house.end_hold("netting_hold").ok()
+            self.house.stop()
+        finally:
+            self.house.bank.send_signal(signal.SIGCONT)
+        self.house.lift_quarantine()
+        self.awa.post("connectors/pawapay/release", reason="restored").ok()
+        self.assertEqual(self.ended(path)["outcome"], "succeeded")
 
 
 class Replaced(MerchantCase):

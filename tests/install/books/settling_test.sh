@@ -41,3 +41,7 @@ test_no_open_order_and_no_lower_level_passes_the_merchants_hold() {
 test_what_a_bank_has_paid_for_a_merchant_is_not_cancelled_or_paid_out() {
   cases merchants PaidOrders
 }
+
+test_the_merchants_hold_cancels_no_order_before_its_bank_has_answered() {
+  cases merchants Unasked
+}
