@@ -24,7 +24,8 @@ class MerchantCase(BooksCase):
         cls.house.add_file_bank(10_000_000)
         cls.house.account(1_000_000, kind="nostro", bank="PAWA-SN")
         cls.awa.post("connectors", name="pawapay", type="pawapay", settings={
-            "url": cls.house.bank_url + "/pawapay", "token": "env:CONNECTOR_KEY", "ca_file": str(Path("bank/certificate.pem").resolve())}).ok()
+            "url": cls.house.bank_url + "/pawapay", "token": "env:CONNECTOR_KEY", "ca_file": str(Path("bank/certificate.pem").resolve()),
+            "not_found_final_after_ms": 2000}).ok()
         cls.kofi.approve("connector/pawapay").ok()
         cls.house.agree("fee_schedule/XOF-collect", paid_by="receiver", bands=[{"percent": "2"}])
         cls.house.agree("fee_tax/XOF", percent="18")
