@@ -2,18 +2,13 @@
 
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
+#include "domain/records/restore_hold.hpp"
 
 #include <algorithm>
 
 namespace settled {
-const RecordType merchant_hold_type{
-    .name = "merchant_hold",
-    .purpose = "merchants' money stays until the settlements that a restore has lost are booked",
-    .check = [](const RecordCheck&) {},
-    .changed_with = Scope::operations_write,
-    .widens = [](const Record& change, const Records&) { return change.removed(); },
-    .is_a_limit = true,
-    .at_once = true};
+constinit const RecordType merchant_hold_type = restore_hold_type(
+    "merchant_hold", "merchants' money stays until the settlements that a restore has lost are booked");
 
 std::string merchant_hold(const Records& records) {
   const auto holds = records.in_force(merchant_hold_type.name, at_any_time);

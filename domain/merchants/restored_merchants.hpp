@@ -6,7 +6,6 @@
 
 namespace settled {
 
-/// A restore sets it, or one person. Two people remove it.
 extern const RecordType merchant_hold_type;
 /// Its value if the data folder knows of a plan that the backup lacks.
 inline constexpr const char* hold_for_lost_plan = R"({"lost_plan":true})";

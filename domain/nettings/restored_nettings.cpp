@@ -3,6 +3,7 @@
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/nettings/netting_decision.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/restore_hold.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/nettings.hpp"
 
@@ -10,14 +11,8 @@
 
 namespace settled {
 
-const RecordType netting_hold_type{
-    .name = "netting_hold",
-    .purpose = "nothing is sent until a settlement bank has named the nettings that a restore has lost",
-    .check = [](const RecordCheck&) {},
-    .changed_with = Scope::operations_write,
-    .widens = [](const Record& change, const Records&) { return change.removed(); },
-    .is_a_limit = true,
-    .at_once = true};
+constinit const RecordType netting_hold_type = restore_hold_type(
+    "netting_hold", "nothing is sent until a settlement bank has named the nettings that a restore has lost");
 
 std::optional<Refusal> netting_hold(const Records& records) {
   const auto holds = records.in_force(netting_hold_type.name, at_any_time);

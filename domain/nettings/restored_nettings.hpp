@@ -9,7 +9,6 @@
 
 namespace settled {
 
-/// A restore sets it, or one person. Two people remove it.
 extern const RecordType netting_hold_type;
 
 /// Why no obligation may be settled now.

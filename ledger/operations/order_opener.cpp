@@ -128,8 +128,8 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
     found.hold(own_.held_because(caller, s));
   }
   // A lost order that is sent again must take its money, and its bank must be asked. Nothing leaves yet.
-  const bool only_asks = settings_.quarantined() && !stays_inside(s.order);
-  if (auto why = screener_.wallet_may_be_paid_out(s); !why.empty() && !only_asks) {
+  if (auto why = screener_.wallet_may_be_paid_out(s);
+      !why.empty() && (stays_inside(s.order) || !settings_.quarantined())) {
     if (s.order.flow == Flow::refund)
       return Refusal{Errc::account_unavailable, input::subject, std::move(why),
                      say_compliance("same_key_later")};
