@@ -611,7 +611,7 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   state.approval_began_at = began_at - std::max<Micros>(0, since_send);
   // It may have left us. A restore's stop outlasts the quarantine, in which the bank may not have answered.
   const bool left = recorded.status != Status::FUNDS_LOCKED || recorded.accepted_at != 0 || quarantined ||
-                    recorded.stopped == Stop::superfluous;
+                    recorded.stopped == Stop::restored;
   // In quarantine the bank may know even a new order: the restored database lost it, and the client sent it
   // again.
   state.asked = start == Start::fresh ? !quarantined : !left;

@@ -206,6 +206,7 @@ std::optional<Decline> decline_from(std::string_view text);
 enum class Stop : std::uint8_t {
   no,
   superfluous,  // a bank has taken another try of its obligation
+  restored,     // a restored backup may lack a payment of the same money
   compliance,   // a bank has refused a payment to its beneficiary
   recalled,
   dismissed,  // of a dead letter: it is not to be paid

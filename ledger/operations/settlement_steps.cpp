@@ -52,8 +52,8 @@ void take_answer(Settlement& s, const Attempt& attempt) {
 /// Before each send, the money is held and nothing is on its way. So it can be cancelled there.
 AdvanceSettlement in_place_of_send(AdvanceSettlement step, const Settlement& s) {
   Refusal refusal = refusal_of(s.stopped);
-  if (s.stopped == Stop::superfluous && is_second_leg(s)) refusal.detail = say_compliance("leg_not_paid_on");
-  if (s.stopped == Stop::superfluous && settles_a_merchant(s) && !s.order.parent)
+  if (s.stopped < Stop::compliance && is_second_leg(s)) refusal.detail = say_compliance("leg_not_paid_on");
+  if (s.stopped == Stop::restored && settles_a_merchant(s))
     refusal.detail = say_merchant("settlement_not_sent_after_restore");
   step.path.back() = Event::cancel;
   step.failure_code = to_string(refusal.code);

@@ -95,7 +95,7 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   // the stop takes the place of the send. The way back has its old reference.
   const bool only_asks = settings_.quarantined() && is_second_leg(s);
   if ((ended->stopped != Stop::no || only_asks) && !reverses(s.order)) {
-    s.stopped = std::max(ended->stopped, Stop::superfluous);
+    s.stopped = std::max(ended->stopped, only_asks ? Stop::restored : Stop::no);
     batch.stopped.push_back({s.id, s.stopped});
     if (!only_asks) refusal = refusal_of(s.stopped);
   }

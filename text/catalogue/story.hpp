@@ -81,6 +81,8 @@ inline constexpr auto story_catalogue = std::to_array<Phrase>({
     {"story_stopped_recalled", "It was recalled.", "Il a été rappelé."},
     {"story_stopped_superfluous", "A bank has taken another try of this payment.",
      "Une banque a pris une autre tentative de ce paiement."},
+    {"story_stopped_restored", "A restored backup may lack a payment of the same money.",
+     "Une sauvegarde restaurée peut ignorer un paiement de la même somme."},
     {"story_unclear", "We asked, and the outcome is not clear: {words}",
      "Nous avons demandé, et l'issue n'est pas claire : {words}"},
     {"story_validating", "Held for review.", "Retenu pour examen."},

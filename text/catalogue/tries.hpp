@@ -51,11 +51,10 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "les relevés postérieurs à la restauration sont arrivés"},
 
     // Why it has not left.
-    {"earlier_slice_taken",
-     "a bank says that it has taken an earlier try of this payment, or a restored backup may lack a payment "
-     "of the same money",
-     "une banque dit avoir pris une tentative précédente de ce paiement, ou une sauvegarde restaurée peut "
-     "ignorer un paiement de la même somme"},
+    {"earlier_slice_taken", "a bank says that it has taken an earlier try of this payment",
+     "une banque dit avoir pris une tentative précédente de ce paiement"},
+    {"stopped_by_restore", "a restored backup may lack a payment of the same money",
+     "une sauvegarde restaurée peut ignorer un paiement de la même somme"},
     {"stopped_by_recall", "it was recalled before it left", "il a été rappelé avant son départ"},
     {"stopped_for_compliance",
      "a bank has refused another payment to this account for compliance, or a party has come onto the "

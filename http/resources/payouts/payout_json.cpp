@@ -100,9 +100,9 @@ void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
   out.flag("followed", slice.followed);
   out.flag("dead_letter", !slice.followed && is_dead_letter(s), {"It can be dismissed."});
   out.flag("replayable", !slice.followed && !cannot_replay(s));
-  out.text_or_null(
-      "stopped", to_string(s.stopped),
-      {.says = "Why it is not sent any more.", .one_of = "superfluous|compliance|recalled|dismissed"});
+  out.text_or_null("stopped", to_string(s.stopped),
+                   {.says = "Why it is not sent any more.",
+                    .one_of = "superfluous|restored|compliance|recalled|dismissed"});
   out.text_or_null("waiting", to_string(s.waiting), {.one_of = "window|liquidity|compliance|bank"});
   out.text_or_null("detail", slice_detail(s, viewer.lang), {"Why it waits, has failed or has come back."});
   out.text_or_null("failure_code", s.failure_code);
