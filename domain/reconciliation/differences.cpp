@@ -51,8 +51,7 @@ class Explainer {
         explain_amount(item, item.amount);
       else if (item.standing == ItemStanding::parted)
         add(difference::unknown_to_us, item, booking(item) + "A person has undone its match.");
-      else if (item.charge && item.amount != item.payment.posting &&
-               (!item.payment.id || item.amount + item.charges != item.payment.posting))
+      else if (is_charge(item))
         explain_charge(item);
       else if (item.own_transfer)
         add(difference::unknown_to_us, item,
@@ -80,6 +79,12 @@ class Explainer {
     if (line.amount <= 0) return;
     Credits& own = credits_of_.try_emplace(line.beneficiary.account, Credits{0, line.amount}).first->second;
     own = {own.count + 1, std::min(own.smallest, line.amount)};
+  }
+
+  /// A line with our reference and no payment may be that payment, lost in a restore, for "school fees".
+  static bool is_charge(const LeftItem& line) {
+    if (!line.charge || line.amount == line.payment.posting) return false;
+    return line.payment.id ? line.amount + line.charges != line.payment.posting : !line.ours;
   }
 
   static bool goes_with_payment(const LeftItem& line) {
