@@ -86,7 +86,8 @@ std::int64_t kept_for_free(const Try& one) {
 }
 
 bool is_charged_by_resolving(const Try& one, std::span<const Try> rivals) {
-  return one.settlement->status != Status::COMPLETED && charge_for(one) == 0 &&
+  const Status status = one.settlement->status;
+  return status != Status::COMPLETED && status != Status::FAILED && charge_for(one) == 0 &&
          !charged_for_another(rivals, "");
 }
 

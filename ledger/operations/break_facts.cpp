@@ -90,7 +90,17 @@ Result<std::int64_t> owed_by_payer(const PastPayment& past) {
   return owed;
 }
 
-/// The same for the second leg of a collection that has gone back to its payer. Its returns are no facts.
+/// A FAILED order cannot be resolved, but it may have left before a restore. Then only its debit charges
+/// its payer, with the bank's charges in it.
+std::optional<Refusal> cannot_charge_stray_debit(std::int64_t debit, const PastPayment& past) {
+  if (past.settlement->status != Status::FAILED) return charged_once(past.settlement);
+  auto owed = owed_by_payer(past);
+  if (!owed) return std::move(owed.refusal());
+  return debit - *owed < *owed ? std::nullopt : std::optional(charged_once(past.settlement));
+}
+
+/// As `owed_by_payer`, for the second leg of a collection that has gone back to its payer. Its returns are no
+/// facts.
 Result<std::int64_t> owed_for_leg(const PastPayment& past, AccountId vostro, std::int64_t came_back) {
   Settlement leg = past.settlement;
   leg.debit_account = vostro;
@@ -171,7 +181,9 @@ Result<BreakOperations::Difference> BreakOperations::by_the_facts(const OpenBrea
   const auto to_payer = account == s.debit_account            ? -amount
                         : difference.other == s.debit_account ? amount
                                                               : 0;
-  if (to_payer < 0 && (is_stray_line(open, s) || is_no_charge(open, -to_payer, past))) return charged_once(s);
+  if (to_payer < 0 && is_no_charge(open, -to_payer, past)) return charged_once(s);
+  if (to_payer < 0 && is_stray_line(open, s))
+    if (auto refusal = cannot_charge_stray_debit(-to_payer, past)) return std::move(*refusal);
   // As evidence it opens a break late_success, whose booking is a fact.
   if (account == s.credit_account && amount < 0 && is_stray_line(open, s) &&
       s.status == Status::ROLLED_BACK && !past.history.may_be_paid)

@@ -19,7 +19,7 @@ constexpr const char* facts_of_payments = R"(
       from payment_facts where settlement_id = s.id
     union all
       -- Debits that people have booked by themselves: one of another amount, and that of a payment which a restored backup had
-      -- lost. If that was sent again to another bank, no line of its own account shows the debit.
+      -- lost or never sent. If that was sent again to another bank, no line of its own account shows the debit.
       select told.kind, told.channel, told.amount, '', '', b.code, true, told.journal,
              case when j.idem_key like 'owner of %' then j.account_id else a.id end, j.at, 0
       from (select b.id, b.item, b.posting, b.account_id, 'set_aside', '' from unknown_references u
@@ -29,7 +29,7 @@ constexpr const char* facts_of_payments = R"(
           union all
             select id, item, posting, account_id, case kind when 'amount_differs' then 'differed' else 'set_aside' end, kind
             from breaks where settlement_id = s.id and state = 'closed' and account_id = s.credit_account
-              and (kind = 'amount_differs' or kind = 'unknown_to_us' and posting <> -s.amount
+              and (kind = 'amount_differs' or kind = 'unknown_to_us' and (posting <> -s.amount or s.status = 'FAILED')
                                               and (s.status <> 'COMPLETED' or opened_at < s.finalized_at))
               and exists (select from bank_statement_lines where id = substring(item from '^line (\d+)$')::bigint and minor < 0)
            ) b(id, item, posting, account_id, fact, code),
