@@ -49,7 +49,7 @@ class LedgerBook {
   LedgerBook(const LedgerBook&) = delete;
   LedgerBook& operator=(const LedgerBook&) = delete;
 
-  RestoreCheck restore{settings_, core_, records_.records(), breaks_};
+  RestoreCheck restore{settings_, core_, records_.records()};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_, screener_, funds_};
   RouteChooser ways{settings_, core_, records_, rules_};

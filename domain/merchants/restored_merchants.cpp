@@ -1,5 +1,6 @@
 #include "domain/merchants/restored_merchants.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
 #include "domain/records/restore_hold.hpp"
@@ -22,6 +23,10 @@ bool is_known_to_use_plans(const Records& records) {
   };
   return !records.names(merchant_plan_type.name).empty() ||
          std::ranges::any_of(records.in_force(merchant_hold_type.name, at_any_time), is_for_a_lost_plan);
+}
+
+bool pays_for_wallets(const Account& ours) {
+  return ours.kind == AccountKind::treasury || (ours.kind == AccountKind::nostro && operator_code(ours.bank));
 }
 
 }  // namespace settled

@@ -3,9 +3,11 @@
 #include "domain/bank.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
 #include "text/catalogue/house/merchants.hpp"
+#include "text/catalogue/tries.hpp"
 
 #include <algorithm>
 
@@ -29,11 +31,12 @@ bool RestoreCheck::awaits_statements(const Settlement& s) const {
   });
 }
 
+bool RestoreCheck::is_lost(const std::string& reference) const {
+  return known.lost_references.contains(reference.substr(0, 16));
+}
+
 bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& connector) const {
   if (known.lost_references.empty()) return false;
-  const auto is_lost = [&](const std::string& reference) {
-    return known.lost_references.contains(reference.substr(0, 16));
-  };
   const auto a_later_try_is_lost = [&](std::string reference) {
     Settlement next{.reference = std::move(reference)};
     for (int n = 0; n < later_tries_max; ++n) {
@@ -52,21 +55,19 @@ bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& con
   return false;
 }
 
-std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold() const {
-  if (!is_known_to_use_plans(records_)) return std::nullopt;
-  const auto refuse = [](Text why) { return Refusal{Errc::illegal_transition, "", std::move(why)}; };
-  if (settings_.quarantined()) return refuse(say_merchant("hold_outlasts_quarantine"));
-  for (const AccountRow& ours : core_.accounts().rows()) {
-    const bool pays_plans = ours.kind == AccountKind::treasury;
-    // A debit at an operator may be a merchant's lost order, whose money its plan would pay again.
-    if ((!pays_plans && ours.kind != AccountKind::nostro) || ours.status != AccountStatus::open) continue;
-    if (pays_plans && known.without_statement.contains(ours.id))
-      return refuse(say_merchant("plan_awaits_statement", ours.id.text(), ours.bank()));
-    if (const auto debits = breaks_.unbooked_debits(ours.id); !debits.empty())
-      return refuse(say_merchant("debit_may_be_settlement", format_for_people(debits.front(), ours.currency),
-                                 ours.id.text()));
-  }
-  return std::nullopt;
+std::optional<Refusal> RestoreCheck::cannot_cancel(const Settlement& s, LedgerStore& store) {
+  if (!known.was_restored || !holds_nothing(s.status)) return std::nullopt;
+  store.bring_up_to_date(known);
+  if (!is_lost(s.reference)) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "", and_also(verbatim(s.id.text()), say_try("a_bank_shows_it"))};
+}
+
+std::vector<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name,
+                                                            LedgerStore& store) const {
+  if (!is_known_to_use_plans(records_)) return {};
+  if (settings_.quarantined())
+    return {{Errc::illegal_transition, "", say_merchant("hold_outlasts_quarantine")}};
+  return store.unaccounted_for(records_.history(merchant_hold_type.name, name).front().at);
 }
 
 std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings) {

@@ -3,16 +3,14 @@
 #pragma once
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/ledger_book_settings.hpp"
-#include "ledger/state/breaks.hpp"
 #include "ledger/state/ledger_core.hpp"
 
 namespace settled {
 
 class RestoreCheck {
  public:
-  RestoreCheck(const LedgerBookSettings& settings, const LedgerCore& core, const Records& records,
-               const Breaks& breaks)
-      : settings_(settings), core_(core), records_(records), breaks_(breaks) {}
+  RestoreCheck(const LedgerBookSettings& settings, const LedgerCore& core, const Records& records)
+      : settings_(settings), core_(core), records_(records) {}
 
   /// A payout may have left by any treasury account, and an order between banks by its own nostro.
   bool awaits_statements(const Settlement& s) const;
@@ -21,15 +19,18 @@ class RestoreCheck {
   /// people.
   bool may_have_left(const Settlement& slice, const std::string& connector) const;
 
-  std::optional<Refusal> cannot_end_merchant_hold() const;
+  /// Its client would take a waiting order that a bank shows as paid for unpaid, and order it again.
+  std::optional<Refusal> cannot_cancel(const Settlement& s, LedgerStore& store);
+  std::vector<Refusal> cannot_end_merchant_hold(const std::string& name, LedgerStore& store) const;
 
   AfterRestore known;
 
  private:
+  bool is_lost(const std::string& reference) const;
+
   const LedgerBookSettings& settings_;
   const LedgerCore& core_;
   const Records& records_;
-  const Breaks& breaks_;
 };
 
 /// Refuses merchants' plans and settlement banks in production at level 1. A backup from before their first

@@ -5,7 +5,6 @@
 #include "domain/books/own_words.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/commit/run_decider.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -78,23 +77,12 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
   return SettlementFound{.found = true, .settlement = std::move(*ended), .next = std::move(goes_back)};
 }
 
-namespace {
-/// A restored order that waits has no break for its debit, and its payer still has the money.
-std::optional<Refusal> paid_while_waiting(const Settlement& s, const AfterRestore& known) {
-  if (!holds_nothing(s.status) || !known.lost_references.contains(s.reference.substr(0, 16)))
-    return std::nullopt;
-  return Refusal{Errc::illegal_transition, "", and_also(verbatim(s.id.text()), say_try("a_bank_shows_it"))};
-}
-}  // namespace
-
 std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
   if (!may_step(request.id)) return std::nullopt;
   if (request.dismisses) return dismiss(request);
-  if (const auto* s = book_.open_orders().find(request.id); s && book_.restore.known.was_restored) {
-    store_.bring_up_to_date(book_.restore.known);
-    if (auto refusal = paid_while_waiting(*s, book_.restore.known))
+  if (const auto* s = book_.open_orders().find(request.id))
+    if (auto refusal = book_.restore.cannot_cancel(*s, store_))
       return ActionAnswered{.settlement = *s, .refusal = std::move(*refusal)};
-  }
   return with_successors(batch_.rows, [&] { return book_.queue.cancel(request, batch_.rows); });
 }
 
@@ -306,14 +294,9 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
       request.approve ? book_.records().records().proposed(request.kind, request.name) : nullptr;
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
-  if (open && request.kind == merchant_hold_type.name && open->removed()) {
-    store_.bring_up_to_date(book_.restore.known);
-    auto refusal = book_.restore.cannot_end_merchant_hold();
-    if (is_known_to_use_plans(book_.records().records()))
-      for (const auto& [id, s] : book_.open_orders().all())
-        if (!refusal) refusal = paid_while_waiting(s, book_.restore.known);
-    if (refusal) return RecordsFound{{}, {std::move(*refusal)}};
-  }
+  if (open && request.kind == merchant_hold_type.name && open->removed())
+    if (auto refusals = book_.restore.cannot_end_merchant_hold(request.name, store_); !refusals.empty())
+      return RecordsFound{{}, std::move(refusals)};
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))

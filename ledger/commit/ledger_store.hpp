@@ -189,6 +189,8 @@ class LedgerStore {
   virtual std::optional<Refusal> booked_by_hand(BreakId) { return std::nullopt; }
   virtual std::optional<Refusal> undone_credit(BreakId, AccountId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
+  /// Why banks and operators may have paid more for wallets than the books know, since a restore.
+  virtual std::vector<Refusal> unaccounted_for(Micros /*held_since*/) { return {}; }
 
   // The house's own books.
   virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros /*now*/) { return {}; }

@@ -1,6 +1,7 @@
 // Changes of an account. A credit line makes money available without an entry, and a tier changes limits.
 // With another external id, the bank's statements would count for another account. So in production each
 // waits for a second person; all else holds at once.
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/statements/account_number.hpp"
@@ -10,6 +11,7 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/json/json_text.hpp"
 
@@ -68,6 +70,9 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
       return refuse(Errc::invalid_value, input::status,
                     say_account("account_in_use", show(a.balance), show(a.held)),
                     say_account("empty_account"));
+    if (const Records& records = records_.records();
+        pays_for_wallets(a) && !merchant_hold(records).empty() && is_known_to_use_plans(records))
+      return refuse(Errc::invalid_value, input::status, say_merchant("hold_keeps_account"));
     // Money that comes in holds nothing before it is there.
     const auto open = std::find_if(open_.all().begin(), open_.all().end(), [&](const auto& one) {
       const Settlement& s = one.second;

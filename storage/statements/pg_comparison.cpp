@@ -182,9 +182,8 @@ class Comparison {
         update restored_accounts a set shown = true where account_id = $1 and not shown
           and exists (select from bank_statements s join bank_statements_raw f on f.id = s.file_id
                       where s.account_id = $1 and s.stage = 'compared' and s.format <> 'camt.054'
-                        -- One of that very day may be older than a lost payment, unless we have fetched it on a later one.
-                        and s.last_day >= a.since::date + (f.fetched_from = '' or f.imported_at::date <= a.since::date)::int
-                        and f.standing = 'evidence' and f.imported_at > a.since)
+                        and )" +
+                  is_later_than("a.since") + R"()
           and not exists (select from reconciliation_open_items o join bank_statement_lines l on l.id = o.id
                           where o.account_id = $1 and o.is_line and l.minor < 0 and l.keys ~ '(^| )SF[0-7][0-9A-Z]{13}'
                             and not exists (select from bank_statement_parts p where p.line = l.id)))",

@@ -56,6 +56,13 @@ std::string stands_beside_a_balance() {
                      balanced_statements_sql);
 }
 
+// One of that very day may be older than a lost payment, unless we have fetched it on a later one.
+std::string is_later_than(std::string_view restored_at) {
+  return fmt::format(R"(f.standing = 'evidence' and f.imported_at > {0}
+      and s.last_day >= {0}::date + (f.fetched_from = '' or f.imported_at::date <= {0}::date)::int)",
+                     restored_at);
+}
+
 std::string fundings_around(const std::string& date) {
   return fmt::format(R"((
       select i.id as line, j.at, -e.amount as amount, j.reference, j.caller = 'settled' and {} as proved

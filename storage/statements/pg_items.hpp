@@ -53,6 +53,8 @@ extern const std::string entries_sql;
 std::string best_lines_of(const std::string& ids);
 /// A condition: the line `i.id`, or a repeat of it, stands in one of the balanced statements.
 std::string stands_beside_a_balance();
+/// A condition: the statement `s` of the file `f` is evidence, and reaches beyond a restore of this time.
+std::string is_later_than(std::string_view restored_at);
 /// A subquery: the fundings of the customer's account $1 from 31 days before this date on, with `at`,
 /// `amount` and `reference`. `proved`: it follows from a line that stands beside a balance.
 std::string fundings_around(const std::string& date);

@@ -8,6 +8,7 @@
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/books/pg_own_transfers.hpp"
 #include "storage/books/pg_suspense.hpp"
+#include "storage/books/pg_unaccounted.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_undecided.hpp"
@@ -63,6 +64,10 @@ class PgLookUps : public LedgerStore {
 
   void bring_up_to_date(AfterRestore& known) override {
     look_up([&](pqxx::transaction_base& tx) { return read_after_restore(tx, known), true; });
+  }
+
+  std::vector<Refusal> unaccounted_for(Micros held_since) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_unaccounted(tx, held_since); });
   }
 
   TreasuryFacts treasury_facts(const SettlementOrder& transfer, const Records& records, Micros now) override {

@@ -1,6 +1,7 @@
 """Merchants' prices, settlements and payrolls. A sale costs 2 %, and 18 % of tax on that."""
 import datetime
 import itertools
+import json
 import signal
 import subprocess
 import unittest
@@ -22,7 +23,7 @@ class MerchantCase(BooksCase):
     def setUpClass(cls):
         super().setUpClass()
         cls.house.add_file_bank(10_000_000)
-        cls.house.account(1_000_000, kind="nostro", bank="PAWA-SN")
+        cls.operator = cls.house.account(1_000_000, kind="nostro", bank="PAWA-SN", external_id="PAWA1")
         cls.awa.post("connectors", name="pawapay", type="pawapay", settings={
             "url": cls.house.bank_url + "/pawapay", "token": "env:CONNECTOR_KEY", "ca_file": str(Path("bank/certificate.pem").resolve()),
             "not_found_final_after_ms": 2000}).ok()
@@ -63,6 +64,11 @@ class MerchantCase(BooksCase):
         subprocess.run(["psql", self.house.endpoint["database_url"], "-qc", "update restored_accounts set since = since - interval '1 day'"], check=True)
         shown = self.house.ask_bank("GET", "/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053")
         self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.house.treasury["id"], shown).ok())
+
+    def operator_shows(self, *lines):
+        """Its first statement, which opens with its funding."""
+        self.operator.stated = 1_000_000
+        self.bank_shows(self.operator, *lines)
 
     def tax_owed(self):
         return sum(int(one["balance"]) for one in self.awa.get("accounts?kind=tax")["data"])
@@ -234,6 +240,7 @@ class Restored(MerchantCase):
         (lost,) = eventually(lambda: [one for one in self.house.open_breaks() if one["kind"] == "unknown_to_us"])
         self.refused(self.kofi.approve(record), 409, "may be a lost settlement")
         self.close(lost, book_to=self.shop.wallet["id"])
+        self.operator_shows()
         self.refused(self.settle(), 200, "may lack settlements")
         self.awa.approve(record).ok(403)
         self.kofi.approve(record).ok()
@@ -283,6 +290,7 @@ class OpenOrders(MerchantCase):
         self.house.end_hold("netting_hold").ok()
         self.awa.post("connectors/pawapay/release", reason="restored").ok()
         self.assertEqual(self.ended(unsent)["outcome"], "failed")
+        self.assertNotIn("a bank says", str(self.ended(unsent)))
         self.house.release(in_review)
         eventually(lambda: "may have paid out" in str(self.house.held()))
         self.assertEqual(self.house.balance(self.shop.wallet), 10_000)
@@ -318,9 +326,81 @@ class PaidOrders(MerchantCase):
         self.import_later_statement()
         self.shop.post(f"payouts/{payout}/cancel", reason="it seems unpaid").ok(409)
         self.refused(self.house.end_hold("merchant_hold"), 409, slice_of(payout))
-        operator = self.bank_account()
-        self.bank_shows(operator, (-500, "a lost row"))
-        self.refused(self.house.end_hold("merchant_hold"), 409, operator["id"])
+        self.operator_shows((-500, "a lost row"))
+        self.refused(self.house.end_hold("merchant_hold"), 409, self.operator["id"])
+
+
+class RejectedOrder(MerchantCase):
+    def test_its_debit_keeps_the_hold_until_the_wallet_has_borne_it(self):
+        self.plan()
+        self.house.fund(self.shop.wallet, 10_000, "takings")
+        payout = self.awa.payout(self.shop.wallet, 9_000).ok()["id"]
+        self.house.back_up()
+        self.house.release(slice_of(payout))
+        self.ended("payouts/" + payout)
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        self.import_later_statement()
+        self.operator_shows()
+        self.two_people(f"settlements/{slice_of(payout)}/decide", verdict="reject")
+        self.refused(self.house.end_hold("merchant_hold"), 409, "is not booked")
+        self.awa.post("reconciliations").ok()
+        (paid,) = self.house.open_breaks()
+        self.close(paid, book_to="suspense")
+        self.refused(self.house.end_hold("merchant_hold"), 409, "in suspense")
+        self.close(paid, book_to=self.shop.wallet["id"])
+        self.house.end_hold("merchant_hold").ok()
+        self.assertEqual(self.settled()["amount"], "1000")
+
+        back = {"id": "back", "account": "SBX-FILASNDA-XOF", "amount": "9000", "reference": paid["reference"]}
+        self.house.ask_bank("POST", "/sandbox/statement-lines", json.dumps(back))
+        self.import_later_statement()
+        (returned,) = self.house.open_breaks()
+        self.close(returned, book_to=self.shop.wallet["id"])
+        self.assertEqual(self.house.balance(self.shop.wallet), 9_000)
+
+
+class AtOperators(MerchantCase):
+    def hold_stands(self, words):
+        self.refused(self.house.end_hold("merchant_hold"), 409, words)
+
+    def test_the_hold_stands_until_their_balances_are_accounted_for(self):
+        empty = self.house.account(0, kind="nostro", bank="PAWA-CI")
+        self.plan()
+        self.house.fund(self.shop.wallet, 10_000, "takings")
+        self.house.back_up()
+        self.ended("payments/" + self.shop.post("payments/initiate", type="disburse", account=self.shop.wallet["id"],
+                                                payee_msisdn="+221773000001", amount="1000", currency="XOF").ok()["id"])
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        self.import_later_statement()
+        self.hold_stands("at PAWA-SN needs a later statement")
+        self.refused(self.awa.call("PATCH", "accounts/" + empty["id"], {"status": "closed"}), 422, "after the merchant_hold")
+        quiet = self.awa.call("POST", "bank-statements?account=" + empty["id"], f"Date;Debit;Credit;Balance\n{TODAY};0;0;0\n", Content_Type="text/csv").ok()
+        self.hold_stands(quiet["id"])
+        self.house.accept(quiet)
+
+        self.operator_shows()
+        self.operator.stated -= 1_000
+        self.bank_shows(self.operator)
+        (gap,) = self.breaks_of(self.operator)
+        self.hold_stands(gap["id"])
+        self.close(gap, book_to="nothing")
+        self.hold_stands("closed without a booking")
+        self.operator.stated += 1_000
+        self.bank_shows(self.operator, (-1_000, "LOST-000001"))
+        (lost,) = self.breaks_of(self.operator)
+        self.close(lost, book_to="nothing")
+        self.hold_stands("closed without a booking")
+        self.approve(self.entry(self.shop.wallet, self.operator, 1_000, reference="LOST-000001")).ok()
+        self.awa.post("reconciliations").ok()
+        self.house.end_hold("merchant_hold").ok()
+        self.assertEqual(self.settled()["amount"], "9000")
+
+    def test_what_a_lost_payment_was_for_does_not_make_it_a_charge(self):
+        account = self.bank_account(1_000)
+        self.bank_shows(account, (-500, "ST01J9ZZZZZZZZZZZZZZZZZZZZZZ school fees"))
+        self.assertEqual([one["kind"] for one in self.breaks_of(account)], ["unknown_to_us"])
 
 
 class Unasked(MerchantCase):

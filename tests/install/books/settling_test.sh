@@ -45,3 +45,11 @@ test_what_a_bank_has_paid_for_a_merchant_is_not_cancelled_or_paid_out() {
 test_the_merchants_hold_cancels_no_order_before_its_bank_has_answered() {
   cases merchants Unasked
 }
+
+test_a_paid_order_that_people_reject_is_not_paid_out_by_the_plan() {
+  cases merchants RejectedOrder
+}
+
+test_the_merchants_hold_waits_for_the_balances_of_operators() {
+  cases merchants AtOperators
+}

@@ -77,14 +77,44 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"account_has_returned", "The same bank account has returned {slice}: {reason}.",
      "Le même compte bancaire a retourné {slice} : {reason}."},
 
-    {"plan_awaits_statement",
-     "The treasury account {account} at {bank} needs a later statement than the day of the restore.",
-     "Il faut au compte de trésorerie {account} chez {bank} un relevé postérieur au jour de la "
-     "restauration."},
-    {"debit_may_be_settlement",
-     "A debit of {amount} on {account} has an open break, and may be a lost settlement. Close it first.",
-     "Un débit de {amount} sur {account} a un écart ouvert, et peut être un reversement perdu. Clôturez-le "
-     "d'abord."},
+    {"hold_awaits_balance",
+     "{account} at {bank} needs a later statement than {day}, with a balance. Import and accept all since "
+     "the backup.",
+     "Il faut à {account} chez {bank} un relevé postérieur au {day}, avec un solde. Importez et acceptez "
+     "tous ceux depuis la sauvegarde."},
+    {"hold_awaits_file", "The statement {file} may show a lost payment. Accept or withdraw it.",
+     "Le relevé {file} peut montrer un paiement perdu. Acceptez-le ou retirez-le."},
+    {"hold_awaits_break",
+     "The break {break} of {amount} on {account} may be a lost settlement, or hide one. Import any missing "
+     "statement, and close what is left to its owner.",
+     "L'écart {break} de {amount} sur {account} peut être un reversement perdu, ou en cacher un. Importez "
+     "tout relevé manquant, et imputez le reste à son titulaire."},
+    {"hold_awaits_comparison", "Compare again: settlectl statement reconcile --account {account}",
+     "Rapprochez de nouveau : settlectl statement reconcile --account {account}"},
+    {"hold_awaits_order",
+     "{account} shows {id} as paid. Resolve it; if it waits, reject it, reconcile, and close its break to "
+     "the wallet.",
+     "{account} montre {id} comme payé. Résolvez-le ; s'il attend, rejetez-le, rapprochez, et imputez son "
+     "écart au portefeuille."},
+    {"hold_awaits_debit",
+     "The debit of {amount} in line {line} of {account} is not booked, and may be a lost settlement. "
+     "Reconcile, then decide its suggestion or close its break to the wallet.",
+     "Le débit de {amount} à la ligne {line} de {account} n'est pas comptabilisé, et peut être un "
+     "reversement perdu. Rapprochez, puis tranchez sa suggestion ou imputez son écart au portefeuille."},
+    {"hold_awaits_ignored",
+     "The break {break} of {amount} was closed without a booking, and the balance of {account} still "
+     "differs. Import any missing statement, or book the debit by a journal entry and match it.",
+     "L'écart {break} de {amount} a été clôturé sans écriture, et le solde de {account} diffère encore. "
+     "Importez tout relevé manquant, ou passez le débit par une écriture et rapprochez-la."},
+    {"hold_awaits_owner",
+     "The break {break} has {amount} in suspense, and may be a lost settlement, or hide one. Close it again, "
+     "to its owner.",
+     "L'écart {break} a {amount} en compte d'attente, et peut être un reversement perdu, ou en cacher un. "
+     "Clôturez-le de nouveau, vers son titulaire."},
+    {"hold_keeps_account",
+     "Its statements may show payments that a restore has lost. Close it after the merchant_hold.",
+     "Ses relevés peuvent montrer des paiements qu'une restauration a perdus. Clôturez-le après le "
+     "merchant_hold."},
     {"wallet_may_be_paid_out",
      "a lost settlement may have paid out the money that {id} takes from this wallet, because a backup was "
      "restored ({name})",

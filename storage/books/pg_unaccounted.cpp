@@ -1,0 +1,165 @@
+#include "storage/books/pg_unaccounted.hpp"
+
+#include "domain/merchants/restored_merchants.hpp"
+#include "domain/reconciliation/differences.hpp"
+#include "storage/books/pg_suspense.hpp"
+#include "storage/rows/pg_period.hpp"
+#include "storage/rows/pg_settlement_row.hpp"
+#include "storage/statements/pg_items.hpp"
+#include "storage/statements/pg_undecided.hpp"
+#include "text/catalogue/house/merchants.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+
+namespace settled {
+namespace {
+/// Each query has the account as $1.
+class AccountAfterRestore {
+ public:
+  AccountAfterRestore(pqxx::transaction_base& tx, const Account& ours, Micros first_restore,
+                      Micros last_restore)
+      : tx_(tx), ours_(ours), since_(moment(first_restore)), last_restore_(last_restore) {}
+
+  /// In the order of a debit's way from a file to its booking, so that none slips between two queries.
+  Text next_step() const {
+    using Self = AccountAfterRestore;
+    for (const auto check : {&Self::undecided_file, &Self::missing_balance, &Self::old_comparison,
+                             &Self::open_break, &Self::open_debit, &Self::ignored_loss})
+      if (Text why = (this->*check)(); !why.empty()) return why;
+    return {};
+  }
+
+ private:
+  static constexpr const char* statements =
+      "bank_statements s join bank_statements_raw f on f.id = s.file_id and s.account_id = $1";
+  static constexpr const char* last_report =
+      "(select * from reconciliation_reports where account_id = $1 order by id desc limit 1) report";
+
+  pqxx::result ask(const std::string& query) const {
+    return tx_.exec_params(query, to_string(ours_.id.uuid));
+  }
+
+  std::string money(const pqxx::field& minor) const {
+    return format_for_people(std::abs(number_in(minor)), ours_.currency);
+  }
+
+  /// The breaks that are the last of their item, and that two people have closed without a booking.
+  static std::string ignored_breaks() {
+    return fmt::format(R"(
+        select * from (select distinct on (item) * from breaks where account_id = $1 order by item, id desc) b
+        where closed_by <> 'settled' and {} = 'nothing')",
+                       booked_to("b"));
+  }
+
+  Text undecided_file() const {
+    const auto found = ask(fmt::format(
+        "select f.id from {} where f.standing in ('unconfirmed','faulty') and f.imported_at > {} limit 1",
+        statements, since_));
+    if (found.empty()) return {};
+    return say_merchant("hold_awaits_file", StatementFileId{uuid_in(found[0][0])}.text());
+  }
+
+  /// Only a balance shows that no day is missing.
+  Text missing_balance() const {
+    const auto found =
+        ask(fmt::format("select from {} where s.final and s.closing is not null and {} limit 1", statements,
+                        is_later_than(moment(last_restore_))));
+    if (!found.empty()) return {};
+    return say_merchant("hold_awaits_balance", ours_.id.text(), ours_.bank,
+                        rfc3339(last_restore_).substr(0, 10));
+  }
+
+  /// A report is written after the breaks of its comparison have opened.
+  Text old_comparison() const {
+    const auto found = ask(fmt::format(R"(
+        select from {}
+        where not exists (select from {} where s.stage = 'new' or s.stage = 'compared' and f.imported_at > report.at)
+          and not exists (select from breaks where account_id = $1 and closed_by <> 'settled' and closed_at > report.at)
+          and report.evidence)",
+                                       last_report, statements));
+    return found.empty() ? say_merchant("hold_awaits_comparison", ours_.id.text()) : Text();
+  }
+
+  /// A credit or a gap may be what is left of takings after a lost payment.
+  Text open_break() const {
+    const auto found = ask(fmt::format(R"(
+        select id, posting from breaks
+        where account_id = $1 and state = 'open' and (opened_at > {} or item ~ '^(gap|opening)') order by id limit 1)",
+                                       since_));
+    if (found.empty()) return {};
+    return say_merchant("hold_awaits_break", BreakId{uuid_in(found[0][0])}.text(), money(found[0][1]),
+                        ours_.id.text());
+  }
+
+  /// It has no break while it names an open order or is in a suggestion, and until the next comparison.
+  Text open_debit() const {
+    const auto found = ask(fmt::format(
+        R"(
+        select i.id, v.minor, case when s.finalized_at is null then s.id end {}
+        join bank_statements_raw f on f.id = v.file_id left join settlement_transactions s on s.id = i.settlement_id
+        where v.minor < 0 and f.imported_at > {} and s.status is distinct from 'COMPLETED'
+          and i.id not in (select line from hub_evidence) and 'line ' || i.id not in (select item from ({}) ignored)
+        order by i.id limit 1)",
+        best_lines_of("select * from reconciliation_open_items where account_id = $1 and is_line"), since_,
+        ignored_breaks()));
+    if (found.empty()) return {};
+    if (const SettlementId order{uuid_in(found[0][2])})
+      return say_merchant("hold_awaits_order", ours_.id.text(), order.text());
+    return say_merchant("hold_awaits_debit", money(found[0][1]), number_in(found[0][0]), ours_.id.text());
+  }
+
+  /// A debit or a gap needs no booking only if the two cancel out, as with a line that two files tell.
+  Text ignored_loss() const {
+    const auto found = ask(fmt::format(R"(
+        with ignored as ({} and closed_at > {}),
+        lines as (select id, posting from ignored
+                  where item in (select 'line ' || id from reconciliation_open_items where account_id = $1 and is_line)),
+        gap as (select ignored.id, bank_balance - (book_balance + open_lines - open_entries) as posting
+                from ignored, {} where item ~ '^(gap|opening)' order by ignored.id desc limit 1)
+        select * from (select * from lines where posting < 0 union all select * from gap where posting <> 0) losses
+        where coalesce((select sum(posting) from lines), 0) is distinct from -(select nullif(posting, 0) from gap)
+        order by id limit 1)",
+                                       ignored_breaks(), since_, last_report));
+    if (found.empty()) return {};
+    return say_merchant("hold_awaits_ignored", BreakId{uuid_in(found[0][0])}.text(), money(found[0][1]),
+                        ours_.id.text());
+  }
+
+  pqxx::transaction_base& tx_;
+  const Account& ours_;
+  const std::string since_;  // as SQL
+  const Micros last_restore_;
+};
+
+Text loss_in_suspense(pqxx::transaction_base& tx, Micros since) {
+  for (const auto& item : read_suspense_items(tx).items)
+    if (item.since > since && (item.amount.minor < 0 || item.kind == difference::unexplained ||
+                               item.kind == difference::opening_differs))
+      return say_merchant("hold_awaits_owner", item.id.text(),
+                          format_for_people(std::abs(item.amount.minor), item.amount.currency));
+  return {};
+}
+}  // namespace
+
+std::vector<Refusal> read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
+  // The hold is older than the last restore if that backup was made under it.
+  const Micros last_restore = micros_from(
+      tx.exec1("select coalesce(max(since), " + moment(held_since) + ") from restored_accounts")[0].c_str());
+  const Micros first_restore = std::min(held_since, last_restore);
+  std::vector<Refusal> all;
+  const auto note = [&all](Text why) {
+    if (!why.empty()) all.push_back({Errc::illegal_transition, "", std::move(why)});
+  };
+  for (const auto& row :
+       tx.exec("select " + account_columns +
+               " from accounts where kind in ('nostro','treasury') and status = 'open' order by id"))
+    if (const Account ours = account_from_row(row); pays_for_wallets(ours))
+      note(AccountAfterRestore(tx, ours, first_restore, last_restore).next_step());
+  note(loss_in_suspense(tx, first_restore));
+  return all;
+}
+
+}  // namespace settled
