@@ -63,7 +63,7 @@ class Breaks(Case):
         self.house.accept(missing)
         self.book(nostro, "unknown_to_us").ok(202)
         self.kofi.approve("break_closing/" + self.break_of(nostro, "unknown_to_us")).ok(200)
-        self.awa.post("reconciliations").ok()
+        self.awa.post("reconciliations", account=nostro["id"]).ok()
         self.assertEqual((self.house.balance(nostro), self.breaks_of(nostro)), (70_000, []))
 
     def test_an_upload_gives_a_wallet_no_money(self):
@@ -78,7 +78,7 @@ class Breaks(Case):
         self.house.accept(self.house.upload(nostro, 0, [(60_000, "From a client")]))
         for part in (25_000, 35_000, 7_000):
             self.house.fund(nostro, part, f"PART-{part}")
-        self.awa.post("reconciliations").ok()
+        self.awa.post("reconciliations", account=nostro["id"]).ok()
         suggestion = self.awa.get("matches?state=suggested&account=" + nostro["id"])["data"][0]
         self.refused(self.book(nostro, "unknown_to_us"), 409, f"match accept {suggestion['id']}")
         self.awa.ctl("match", "undo", str(suggestion["id"]))
@@ -108,7 +108,7 @@ class Breaks(Case):
         closed = self.break_of(account, kind)
         self.book_or_set_aside(account, kind)
         self.kofi.approve("break_closing/" + closed).ok()
-        self.awa.post("reconciliations").ok()
+        self.awa.post("reconciliations", account=account["id"]).ok()
         return closed
 
     def fund_on_advice(self, account, wallet, days=-6):
@@ -205,7 +205,7 @@ class Breaks(Case):
                 self.evidence(nostro, opening, [(9_000, "No name")], days)
             self.book(nostro, "unknown_to_us", book_to=wallet["id"]).ok(202)
             self.kofi.approve("break_closing/" + self.break_of(nostro, "unknown_to_us")).ok()
-            self.awa.post("reconciliations").ok()
+            self.awa.post("reconciliations", account=nostro["id"]).ok()
             for owner in (wallet, other):
                 self.refused(self.book(nostro, "unknown_to_us", book_to=owner["id"]), 409, self.break_of(nostro, gap))
             in_suspense = self.follow_proposal(nostro, "unknown_to_us")
@@ -257,7 +257,7 @@ class Breaks(Case):
             self.evidence(nostro, 1_000_000, [(part, "For " + wallet["msisdn"]) for part in parts])
             if way == "proposed":
                 self.kofi.approve("funding/" + waiting["record"]).ok()
-                self.awa.post("reconciliations").ok()
+                self.awa.post("reconciliations", account=nostro["id"]).ok()
             closed = self.follow_proposal(nostro, "unknown_to_us")
             self.assertEqual(self.house.balance(wallet), 9_000, way)
             self.awa.post(f"breaks/{closed}/close", reason="hers", book_to=wallet["id"]).ok(202)
@@ -282,7 +282,7 @@ class Breaks(Case):
         self.book(nostro, "returned", book_to=wallet["id"]).ok(202)
         self.assertIn("which was funded with this amount", str(self.kofi.get("records/" + closing)))
         self.kofi.approve(closing).ok()
-        self.awa.post("reconciliations").ok()
+        self.awa.post("reconciliations", account=nostro["id"]).ok()
         self.assertEqual((self.house.balance(wallet), self.breaks_of(nostro)), (0, []))
 
     def test_people_must_name_who_bears_a_credit_that_the_bank_has_taken_back(self):
@@ -328,7 +328,7 @@ class Breaks(Case):
         nostro, wallet = self.house.nostro(), self.house.wallet()
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])], -6)
         self.house.fund(wallet, 9_000, "LATE-SLIP")
-        self.awa.post("reconciliations").ok()
+        self.awa.post("reconciliations", account=nostro["id"]).ok()
         self.follow_proposal(nostro, "unknown_to_us")
         self.assertEqual(self.house.balance(wallet), 9_000)
 
@@ -337,7 +337,7 @@ class Breaks(Case):
         self.evidence(nostro, 0, [(9_000, "For " + wallet["msisdn"])])
         self.house.fund(wallet, 9_000, "SLIP")
         self.refused(self.book(nostro, "unknown_to_us"), 409, "settlectl statement reconcile")
-        self.awa.post("reconciliations").ok()
+        self.awa.post("reconciliations", account=nostro["id"]).ok()
         self.follow_proposal(nostro, "unknown_to_us")
         self.assertEqual(self.house.balance(wallet), 9_000)
 
@@ -347,7 +347,7 @@ class Breaks(Case):
         closed = self.follow_proposal(nostro, "unknown_to_us")
         self.awa.post(f"bank-statements/{file['id']}/retract", reason="misread").ok()
         self.kofi.approve("statement_retraction/" + file["id"]).ok()
-        self.awa.post("reconciliations").ok()
+        self.awa.post("reconciliations", account=nostro["id"]).ok()
         self.follow_proposal(nostro, "not_at_bank")
         self.refused(self.awa.post(f"breaks/{closed}/close", reason="hers", book_to=wallet["id"]), 409, "already_resolved")
 
