@@ -12,6 +12,7 @@
 // discards the book.
 #pragma once
 #include "ledger/books/journal_operations.hpp"
+#include "ledger/books/lost_payments.hpp"
 #include "ledger/checks/restore_check.hpp"
 #include "ledger/compliance/compliance_operations.hpp"
 #include "ledger/operations/account_operations.hpp"
@@ -56,8 +57,8 @@ class LedgerBook {
   const Slicer slicer{settings_, core_, records_, rules_, funds_};
   const PlanFacts facts{settings_, core_, records_, open_, funds_, ways, slicer};
 
-  SettlementSteps steps{settings_, core_,      records_, open_,     actions_, breaks_,
-                        transit_,  incidents_, risk_,    screener_, funds_,   facts};
+  SettlementSteps steps{settings_,  core_, records_,  open_,  actions_, breaks_, transit_,
+                        incidents_, risk_, screener_, funds_, facts,    restore};
   FactBook fact_book{settings_, core_, breaks_, steps};
   OwnTransfers own{settings_, core_, records_, open_, breaks_, sums_, steps, fact_book};
   OrderOpener orders{settings_, core_,      open_,   risk_, screener_, funds_,
@@ -67,6 +68,7 @@ class LedgerBook {
   BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,
                                    incidents_, screener_, funds_,   steps, fact_book};
   FactOperations fact_operations{settings_, core_, breaks_, steps, fact_book, break_operations};
+  LostPayments lost_payments{core_, fact_book, fact_operations};
   TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_operations};
   StatementOperations statements{settings_, core_, records_,  breaks_,
                                  funds_,    steps, fact_book, break_operations};

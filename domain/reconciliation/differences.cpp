@@ -40,7 +40,8 @@ class Explainer {
         add(difference::unexplained, item,
             "the bank's balance of " + day_text(item.day) + " is " + money(item.amount) +
                 (item.amount > 0 ? " more" : " less") +
-                " than its lines explain. A statement is missing or wrong: import it before you book this.");
+                " than its lines explain. A statement is missing or wrong: import it before you book this.")
+            .book_to = item.beneficiary.account;
       else if (item.name.of == ItemName::Of::opening)
         add(difference::opening_differs, item,
             "the first statement opens with " + money(item.amount) + (item.amount > 0 ? " more" : " less") +
@@ -350,8 +351,9 @@ class Explainer {
                  : entry.lacks_line
                      ? ". The bank has advised it, and a later statement lacks it or says that it has failed."
                      : ", and no statement has it."));
+    if (entry.was_opening) found.detail += " It has booked an opening difference, which has changed since.";
+    if (entry.lacks_line || entry.was_opening) found.book_to = entry.beneficiary.account;
     if (!entry.lacks_line) return;
-    found.book_to = entry.beneficiary.account;
     // That line was the only word that it is paid.
     if (const auto at = left_.payments.find(entry.payment.id); at != left_.payments.end())
       if (const Settlement& s = at->second.settlement;

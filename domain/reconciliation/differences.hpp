@@ -82,6 +82,7 @@ struct LeftItem {
   SettlementId own_transfer = {};     // to this account, whose reference it has
 
   bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
+  bool was_opening = false;  // an entry that has booked an opening difference, which no longer fits
 };
 
 /// An ended payment of which something is left over. Its facts say what that means.

@@ -42,16 +42,20 @@ Leftovers leftovers_of(const MatchInput& in, const Matching& matching,
   const auto may_be_missing = [&](ItemStanding entry) {
     return entry == ItemStanding::alone || (entry == ItemStanding::suggested && in.distrusts_uploads);
   };
+  std::set<std::size_t> openings;
+  for (const auto& [place, item] : in.bookings)
+    if (item.of == ItemName::Of::opening && in.distrusts_uploads) openings.insert(place);
   const auto most = left.items.size() + Leftovers::items_max;
   for (std::size_t place = 0; place < matching.entries.size() && left.items.size() < most; ++place)
     if (const OpenItem& entry = in.entries.items[place]; may_be_missing(matching.entries[place]) &&
                                                          (entry.day >= in.first_day || entry.taken_back) &&
-                                                         in.overdue(entry))
+                                                         (in.overdue(entry) || openings.contains(place)))
       left.items.push_back({.name = {ItemName::Of::entry, entry.id},
                             .amount = -entry.amount,
                             .day = entry.day,
                             .lacks_line = entry.lacks_line,
-                            .taken_back = entry.taken_back});
+                            .taken_back = entry.taken_back,
+                            .was_opening = openings.contains(place)});
   if (matching.opening_difference != 0)
     left.items.push_back(
         {.name = {ItemName::Of::opening, 0}, .amount = matching.opening_difference, .day = in.first_day});

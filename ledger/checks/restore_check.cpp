@@ -55,6 +55,11 @@ bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& con
   return false;
 }
 
+std::optional<Refusal> RestoreCheck::paid_before(const Settlement& s) const {
+  if (!is_lost(s.reference)) return std::nullopt;
+  return Refusal{Errc::already_resolved, "", say_merchant("paid_before_restore")};
+}
+
 std::optional<Refusal> RestoreCheck::cannot_cancel(const Settlement& s, LedgerStore& store) {
   if (!known.was_restored || !holds_nothing(s.status)) return std::nullopt;
   store.bring_up_to_date(known);
@@ -62,12 +67,15 @@ std::optional<Refusal> RestoreCheck::cannot_cancel(const Settlement& s, LedgerSt
   return Refusal{Errc::illegal_transition, "", and_also(verbatim(s.id.text()), say_try("a_bank_shows_it"))};
 }
 
-std::vector<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name,
-                                                            LedgerStore& store) const {
-  if (!is_known_to_use_plans(records_)) return {};
-  if (settings_.quarantined())
-    return {{Errc::illegal_transition, "", say_merchant("hold_outlasts_quarantine")}};
-  return store.unaccounted_for(records_.history(merchant_hold_type.name, name).front().at);
+std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name,
+                                                              LedgerStore& store) const {
+  const Record& hold = records_.history(merchant_hold_type.name, name).front();
+  if (!is_known_to_use_plans(records_) || (!known.was_restored && hold.changed_by != runtime_client))
+    return std::nullopt;
+  Text why =
+      settings_.quarantined() ? say_merchant("hold_outlasts_quarantine") : store.unaccounted_for(hold.at);
+  if (why.empty()) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "", std::move(why)};
 }
 
 std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings) {

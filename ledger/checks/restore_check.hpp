@@ -19,9 +19,10 @@ class RestoreCheck {
   /// people.
   bool may_have_left(const Settlement& slice, const std::string& connector) const;
 
-  /// Its client would take a waiting order that a bank shows as paid for unpaid, and order it again.
+  /// Why a waiting order ends if a bank has shown it. With any other reason its client would order it again.
+  std::optional<Refusal> paid_before(const Settlement& s) const;
   std::optional<Refusal> cannot_cancel(const Settlement& s, LedgerStore& store);
-  std::vector<Refusal> cannot_end_merchant_hold(const std::string& name, LedgerStore& store) const;
+  std::optional<Refusal> cannot_end_merchant_hold(const std::string& name, LedgerStore& store) const;
 
   AfterRestore known;
 

@@ -49,12 +49,34 @@ QueuedRequests Decider::decide_all() {
   orders_.find_known_keys(with_orders);
   std::vector<std::unique_ptr<QueuedRequest>*> waiting;
   for (auto& request : batch_.requests)
-    if (!request->decide(*this)) waiting.push_back(&request);
+    if (!(book_.restore.known.was_restored ? decide_after_restore(*request) : request->decide(*this)))
+      waiting.push_back(&request);
   QueuedRequests for_next_batch;
   if (waiting.empty()) return for_next_batch;
   for (auto* request : waiting) for_next_batch.push_back(std::move(*request));
   std::erase(batch_.requests, nullptr);
   return for_next_batch;
+}
+
+bool Decider::decide_after_restore(QueuedRequest& request) {
+  LostPayments& lost = book_.lost_payments;
+  if (!lost.booked) {
+    bool are_stored = true;
+    each_pending(
+        [&](const RequestBatch& pending) { are_stored = are_stored && pending.rows.fundings.empty(); });
+    if (!are_stored) return false;
+    lost.booked = store_.hand_bookings();
+  }
+  LedgerBatch& rows = batch_.rows;
+  const auto changed = rows.changed.size(), journals = rows.fundings.size(), records = rows.records.size();
+  if (!request.decide(*this)) return false;
+  for (auto n = changed; n < rows.changed.size(); ++n)
+    if (const SettlementPtr s = rows.changed[n].settlement;
+        s->status == Status::COMPLETED && rows.changed[n].from != s->status)
+      lost.replace_bookings(
+          s, [&] { return past_of(as_changed(s)); }, rows);
+  if (rows.fundings.size() > journals && rows.records.size() > records) lost.booked.reset();
+  return true;
 }
 
 std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request) {
@@ -166,6 +188,7 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
 std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   // The database does not show yet what this batch has booked.
   if (!batch_.rows.fundings.empty() || !batch_.rows.breaks.empty()) return std::nullopt;
+  if (book_.restore.known.was_restored && !batch_.rows.changed.empty()) return std::nullopt;
   BreakFacts known{.funded_before = [this](AccountId account, const std::string& reference) {
     return funded_before(account, reference);
   }};
@@ -201,7 +224,7 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
     return known;
   }
   known.payment = past_of(*s, false);
-  if ((*s)->returned != 0 || (*s)->compensated_by || known.closed)
+  if ((*s)->returned != 0 || (*s)->compensated_by || (*s)->status == Status::FAILED || known.closed)
     known.payment.rivals = rivals_now(known.payment);
   if (is_about_a_report(*open)) known.payment.unnamed_credits = store_.unnamed_credits(*s);
   return known;
@@ -295,8 +318,8 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
   if (open && request.kind == merchant_hold_type.name && open->removed())
-    if (auto refusals = book_.restore.cannot_end_merchant_hold(request.name, store_); !refusals.empty())
-      return RecordsFound{{}, std::move(refusals)};
+    if (auto refusal = book_.restore.cannot_end_merchant_hold(request.name, store_))
+      return RecordsFound{{}, {std::move(*refusal)}};
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))

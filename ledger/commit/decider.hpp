@@ -57,6 +57,8 @@ class Decider : BatchView {
   std::optional<UnderWay> follow_own_transfers(const FollowOwnTransfers&);
 
  private:
+  /// False: not in this batch.
+  bool decide_after_restore(QueuedRequest& request);
   ActionAnswered dismiss(const CancelSettlement& request);
 
   /// What the closing of this break needs from the database. Nothing: not in this batch.

@@ -5,12 +5,14 @@
 #include "domain/books/cover.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/facts.hpp"
+#include "domain/settlements/postings.hpp"
 #include "domain/settlements/tries.hpp"
 #include "ledger/state/account_table.hpp"
 #include "ledger/state/ledger_batch.hpp"
 #include "ledger/state/transit.hpp"
 #include "text/encoding/plain_text.hpp"
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -36,6 +38,17 @@ struct SuspenseItem {
   std::int64_t amount = 0;    // a credit of suspense; below zero: a loss
   std::int64_t credited = 0;  // by lines that name its payment and have breaks of their own
 };
+
+/// Money that people have booked without a payment: by closing a break, by a funding or by an entry.
+struct HandBooking {
+  JournalId journal;
+  /// Without that of suspense. The first is on our account at the bank or, of a funding, on its account.
+  std::vector<Posting> postings = {};
+  BreakId closed = {};
+  bool in_suspense = false;
+};
+/// By each bare reference that they have. Ours are cut to 16 characters.
+using HandBookings = std::multimap<std::string, HandBooking>;
 
 /// What a restored backup leaves open after its quarantine.
 struct AfterRestore {
@@ -189,8 +202,9 @@ class LedgerStore {
   virtual std::optional<Refusal> booked_by_hand(BreakId) { return std::nullopt; }
   virtual std::optional<Refusal> undone_credit(BreakId, AccountId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
+  virtual HandBookings hand_bookings() { return {}; }
   /// Why banks and operators may have paid more for wallets than the books know, since a restore.
-  virtual std::vector<Refusal> unaccounted_for(Micros /*held_since*/) { return {}; }
+  virtual Text unaccounted_for(Micros /*held_since*/) { return {}; }
 
   // The house's own books.
   virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros /*now*/) { return {}; }

@@ -1,4 +1,5 @@
 // The booking that ends a break about money.
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/incoming.hpp"
 #include "ledger/operations/break_operations.hpp"
@@ -9,6 +10,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/incoming.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
@@ -88,9 +90,16 @@ std::optional<Refusal> BreakOperations::barred(const Posting& posting, AccountId
       .order = {.payer = {.name = payer}, .amount = {size_of(posting), core_.accounts().at(other).currency}},
       .debit_account = posting.amount > 0 ? posting.account : other,
       .credit_account = posting.amount > 0 ? other : posting.account};
-  if (auto refusal = screener_.barred_party(s)) return refusal;
-  if (auto why = screener_.held_because(s); !why.empty())
-    return Refusal{Errc::blocked_party, input::book_to, std::move(why)};
+  auto refusal = screener_.barred_party(s);
+  if (auto why = refusal ? Text() : screener_.held_because(s); !why.empty())
+    refusal = Refusal{Errc::blocked_party, input::book_to, std::move(why)};
+  // A lost payment may be older than the freeze. Unbooked, it would keep all merchants under the hold.
+  if (refusal && !merchant_hold(records_.records()).empty() && !screener_.before_the_freezes()) {
+    refusal = screener_.unless_lost("booking-" + std::to_string(size_of(posting)),
+                                    other.text() + ' ' + std::to_string(posting.amount));
+    if (refusal) refusal->allowed = say_merchant("lost_before_freeze");
+  }
+  if (refusal) return refusal;
   return posting.amount > 0 ? funds_.beyond_receivers_tier(s, input::book_to) : std::nullopt;
 }
 

@@ -270,7 +270,7 @@ std::optional<Refusal> SettlementSteps::ends_blindly() const {
 
 SettlementPtr SettlementSteps::fail_waiting(const Settlement& waiting, const Refusal& refusal,
                                             LedgerBatch& batch) {
-  auto row = end_waiting(waiting, refusal, batch);
+  auto row = end_waiting(waiting, restore_.paid_before(waiting).value_or(refusal), batch);
   open_successor(row, batch);
   return row;
 }

@@ -3,6 +3,7 @@
 #pragma once
 #include "domain/settlements/tries.hpp"
 #include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/restore_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/kinds/kinds.hpp"
 #include "ledger/ledger_book_settings.hpp"
@@ -21,7 +22,8 @@ class SettlementSteps {
  public:
   SettlementSteps(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records, OpenOrders& open,
                   PendingActions& actions, Breaks& breaks, Transit& transit, Incidents& incidents,
-                  RiskBook& risk, const Screener& screener, FundsCheck& funds, const PlanFacts& facts)
+                  RiskBook& risk, const Screener& screener, FundsCheck& funds, const PlanFacts& facts,
+                  const RestoreCheck& restore)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -33,7 +35,8 @@ class SettlementSteps {
         risk_(risk),
         screener_(screener),
         funds_(funds),
-        facts_(facts) {}
+        facts_(facts),
+        restore_(restore) {}
 
   /// Returns nothing if the settlement is not in flight. Then the store has it.
   std::optional<SettlementFound> advance(const AdvanceSettlement& step, LedgerBatch& batch);
@@ -130,6 +133,7 @@ class SettlementSteps {
   const Screener& screener_;
   FundsCheck& funds_;
   const PlanFacts& facts_;
+  const RestoreCheck& restore_;
 };
 
 }  // namespace settled

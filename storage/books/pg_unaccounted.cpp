@@ -26,8 +26,9 @@ class AccountAfterRestore {
   /// In the order of a debit's way from a file to its booking, so that none slips between two queries.
   Text next_step() const {
     using Self = AccountAfterRestore;
-    for (const auto check : {&Self::undecided_file, &Self::missing_balance, &Self::old_comparison,
-                             &Self::open_break, &Self::open_debit, &Self::ignored_loss})
+    for (const auto check :
+         {&Self::undecided_file, &Self::missing_balance, &Self::old_comparison, &Self::open_break,
+          &Self::open_debit, &Self::ignored_loss, &Self::pending_debit, &Self::guessed_match})
       if (Text why = (this->*check)(); !why.empty()) return why;
     return {};
   }
@@ -128,6 +129,39 @@ class AccountAfterRestore {
                         ours_.id.text());
   }
 
+  /// The bank has yet to execute a payment that the books may lack. After a week of statements it has lapsed.
+  Text pending_debit() const {
+    const auto found = ask(fmt::format(R"(
+        with told as (select l.id, l.line, l.keys, l.ours, l.status, l.amount, s.file_id, s.last_day, coalesce(l.booking_date, l.value_date, s.first_day) as day
+                      from {0} join bank_statement_lines l on l.id between s.first_line and s.last_line
+                      where f.standing = 'evidence' and f.imported_at > {1})
+        select line, file_id from told
+        where status = 'pending' and amount < 0 and (ours or day <= {2}::date + 1) and last_day + 7 > (select day from {3})
+          and (keys, abs(amount)) not in (select keys, abs(amount) from told where status <> 'pending')
+          and (not ours or strpos(keys, ' ') > 0 or left(keys, 16) not in (
+            select left(reference, 16) from settlement_transactions
+            where id > first_id_at({1} - interval '7 days') and credit_account = $1 and status in ('EXECUTING','CONFIRMING','COMPLETED')))
+        order by id limit 1)",
+                                       statements, since_, moment(last_restore_), last_report));
+    if (found.empty()) return {};
+    return say_merchant("hold_awaits_pending", number_in(found[0][0]),
+                        StatementFileId{uuid_in(found[0][1])}.text());
+  }
+
+  /// A lost debit without a reference fits a new payment of its amount, until that has a line of its own.
+  Text guessed_match() const {
+    const auto found = ask(fmt::format(R"(
+        select m.id, m.amount from {0}, reconciliation_matches m
+        where m.account_id = $1 and m.state = 'matched' and m.reason in ('amount','amount_and_party') and m.amount < 0
+          and m.first_day <= {1}::date + 1 and m.last_day >= report.bank_day
+          and exists (select from ledger_entries e join settlement_transactions s on s.id = e.journal_id
+                      where e.account_id = $1 and e.version = m.entries[1] and e.at > {1})
+        limit 1)",
+                                       last_report, moment(last_restore_)));
+    if (found.empty()) return {};
+    return say_merchant("hold_awaits_match", number_in(found[0][0]), money(found[0][1]), ours_.id.text());
+  }
+
   pqxx::transaction_base& tx_;
   const Account& ours_;
   const std::string since_;  // as SQL
@@ -144,14 +178,15 @@ Text loss_in_suspense(pqxx::transaction_base& tx, Micros since) {
 }
 }  // namespace
 
-std::vector<Refusal> read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
+Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
   // The hold is older than the last restore if that backup was made under it.
   const Micros last_restore = micros_from(
       tx.exec1("select coalesce(max(since), " + moment(held_since) + ") from restored_accounts")[0].c_str());
   const Micros first_restore = std::min(held_since, last_restore);
-  std::vector<Refusal> all;
+  Text all;
   const auto note = [&all](Text why) {
-    if (!why.empty()) all.push_back({Errc::illegal_transition, "", std::move(why)});
+    if (!why.empty())
+      all = all.empty() ? std::move(why) : say_merchant("hold_awaits_both", std::move(all), std::move(why));
   };
   for (const auto& row :
        tx.exec("select " + account_columns +

@@ -7,11 +7,9 @@
 
 #include <pqxx/transaction_base>
 
-#include <vector>
-
 namespace settled {
 
 /// The next thing to do for each such account. Empty: all is accounted for.
-std::vector<Refusal> read_unaccounted(pqxx::transaction_base& tx, Micros held_since);
+Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since);
 
 }  // namespace settled

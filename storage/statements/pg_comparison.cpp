@@ -1,6 +1,7 @@
 // One comparison of an account: reads what is open or new, has it matched, and records the result.
 #include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_facts.hpp"
+#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/statements/pg_matches.hpp"
 #include "storage/statements/pg_parts.hpp"
 #include "telemetry/failpoint.hpp"
@@ -49,6 +50,7 @@ class Comparison {
     Leftovers left = leftovers_of(in_, matching, match_hub_lines(work_, account_.id));
     describe_leftovers(work_, account_, rule_, left);
     add_gap(left);
+    name_bearers_of_gaps(work_.transaction(), account_.id, left);
     end_wait_after_restore();
     return left;
   }
@@ -283,6 +285,11 @@ class Comparison {
       entry.taken_back = row[1].as<bool>();
     }
     for (const auto& [entry, settlement] : adjustments_) link_to_payment(entry, settlement);
+    for (const auto& [entry, journal] : replaced_) {
+      const auto own = work_.one("select max(entry_of($1, id, at)) from journal_entries where id = $2", id_,
+                                 to_string(journal.uuid));
+      in_.bookings.emplace_back(entry, ItemName{ItemName::Of::entry, number_in(own[0])});
+    }
   }
 
   /// The bank's debit of a payment may be matched already: with a write-off, or with the line of its return.
@@ -329,13 +336,16 @@ class Comparison {
     });
   }
 
-  /// The key of a journal that the ledger has made may begin with an item, and may end with a settlement.
+  /// The key of a journal that the ledger has made may begin with an item or with the journal that it takes
+  /// back, and may end with a settlement.
   void note_booking(std::string_view key, OpenItem& entry) {
     const auto place = static_cast<std::uint32_t>(in_.entries.items.size());
     if (const auto item = ItemName::from(key)) {
       in_.bookings.emplace_back(place, *item);
       entry.funding = item->of == ItemName::Of::opening;
     }
+    if (const auto journal = JournalId::from(key.substr(0, key.find(' '))))
+      replaced_.emplace_back(place, *journal);
     if (const auto settlement = SettlementId::from(key.substr(key.rfind(' ') + 1)))
       adjustments_.emplace_back(place, *settlement);
   }
@@ -414,6 +424,7 @@ class Comparison {
   Ids open_lines_, open_entries_;                         // before this comparison
   std::unordered_map<std::string, std::uint32_t> files_;  // by job
   std::vector<std::pair<std::uint32_t, SettlementId>> adjustments_;
+  std::vector<std::pair<std::uint32_t, JournalId>> replaced_;
   std::unordered_map<std::int64_t, std::string> references_of_files_;  // by the line that is their sum
 };
 }  // namespace

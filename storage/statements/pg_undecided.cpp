@@ -3,6 +3,7 @@
 #include "storage/statements/pg_items.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 
 #include <fmt/format.h>
@@ -18,6 +19,25 @@ bool awaits_a_balance(pqxx::transaction_base& tx, BreakId id) {
         and v.day >= (select max(last_day) from {} s where account_id = v.account_id and stage = 'compared'))",
                                  line, stands_beside_a_balance(), balanced_statements_sql);
   return !tx.exec_params(query, to_string(id.uuid)).empty();
+}
+
+/// The payment of this break's line, if it was lost in a restore and has been booked since the last
+/// comparison.
+SettlementId sent_again(pqxx::transaction_base& tx, BreakId id) {
+  const auto query =
+      fmt::format(R"(
+      select s.id from breaks b join reconciled_accounts r using (account_id)
+      join lateral (select v.keys {}) line on true
+      join ledger_entries e on e.account_id = b.account_id and sign(e.amount) = sign(b.posting)
+                           and e.version > version_before(b.account_id, b.opened_at::date) and e.at > b.opened_at - interval '10 minutes'
+      join settlement_transactions s on s.id = e.journal_id
+      where b.id = $1 and b.kind = 'unknown_to_us' and b.settlement_id is null and exists (table restored_accounts)
+        and (e.version > r.last_version or b.item not in (select 'line ' || id from reconciliation_open_items where account_id = b.account_id and is_line))
+        and string_to_array(line.keys, ' ') && array[s.reference, left(s.reference, 16), upper(regexp_replace(s.bank_reference, '[^0-9A-Za-z]', '', 'g'))]
+      limit 1)",
+                  best_lines_of(R"(select substring(b.item from '^line (\d+)')::bigint as id)"));
+  const auto found = tx.exec_params(query, to_string(id.uuid));
+  return found.empty() ? SettlementId{} : SettlementId{uuid_in(found[0][0])};
 }
 }  // namespace
 
@@ -69,6 +89,9 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
 }
 
 std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId id) {
+  if (const SettlementId paid = sent_again(tx, id))
+    return Refusal{Errc::illegal_transition, input::subject,
+                   say_merchant("lost_order_is_booked", paid.text()), say_try("compare_again")};
   constexpr const char* booked = R"(
       select from breaks b, reconciled_accounts r, lateral (
         select journal_id, at from manual_lines where account_id = b.account_id and amount = b.posting

@@ -32,7 +32,7 @@ std::string booked_to(std::string_view alias);
 std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours, BreakId id);
 
 /// Refuses to book a line while the comparison has not caught up with an entry or an own transfer of its
-/// amount.
+/// amount, or with its own payment.
 std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId id);
 
 /// Refuses to give `owner` a credit that the bank has reversed, or that it has got by a file that was taken

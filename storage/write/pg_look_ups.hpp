@@ -11,6 +11,7 @@
 #include "storage/books/pg_unaccounted.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/statements/pg_undecided.hpp"
 #include "storage/write/pg_decision_reader.hpp"
 #include "storage/write/pg_known_orders.hpp"
@@ -66,7 +67,9 @@ class PgLookUps : public LedgerStore {
     look_up([&](pqxx::transaction_base& tx) { return read_after_restore(tx, known), true; });
   }
 
-  std::vector<Refusal> unaccounted_for(Micros held_since) override {
+  HandBookings hand_bookings() override { return look_up(read_hand_bookings); }
+
+  Text unaccounted_for(Micros held_since) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_unaccounted(tx, held_since); });
   }
 

@@ -19,15 +19,15 @@ test_a_netting_that_a_backup_has_lost_is_not_settled_again() {
 }
 
 test_a_merchants_settlement_that_a_backup_has_lost_is_not_paid_again() {
-  cases merchants Restored
+  cases restored_merchants Restored
 }
 
 test_a_merchants_settlement_that_a_lost_one_may_have_replaced_is_not_sent() {
-  cases merchants Replaced
+  cases restored_merchants Replaced
 }
 
 test_a_wallet_that_a_lost_plan_has_paid_out_is_not_spent_again() {
-  cases merchants LostPlan
+  cases restored_merchants LostPlan
 }
 
 test_a_settlement_bank_needs_level_2_whose_hold_hinders_no_inquiry() {
@@ -35,21 +35,33 @@ test_a_settlement_bank_needs_level_2_whose_hold_hinders_no_inquiry() {
 }
 
 test_no_open_order_and_no_lower_level_passes_the_merchants_hold() {
-  cases merchants OpenOrders
+  cases restored_merchants OpenOrders
 }
 
 test_what_a_bank_has_paid_for_a_merchant_is_not_cancelled_or_paid_out() {
-  cases merchants PaidOrders
+  cases restored_merchants PaidOrders
 }
 
 test_the_merchants_hold_cancels_no_order_before_its_bank_has_answered() {
-  cases merchants Unasked
+  cases restored_merchants Unasked
 }
 
 test_a_paid_order_that_people_reject_is_not_paid_out_by_the_plan() {
-  cases merchants RejectedOrder
+  cases restored_merchants RejectedOrder
 }
 
 test_the_merchants_hold_waits_for_the_balances_of_operators() {
-  cases merchants AtOperators
+  cases restored_merchants AtOperators
+}
+
+test_a_lost_order_that_comes_again_replaces_its_booking_by_hand() {
+  cases restored_merchants SentAgain
+}
+
+test_the_merchants_hold_sees_debits_that_have_no_break() {
+  cases restored_merchants HiddenDebits
+}
+
+test_a_lost_debit_in_an_opening_difference_is_borne_once() {
+  cases restored_merchants LateStatement
 }

@@ -86,16 +86,20 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Le relevé {file} peut montrer un paiement perdu. Acceptez-le ou retirez-le."},
     {"hold_awaits_break",
      "The break {break} of {amount} on {account} may be a lost settlement, or hide one. Import any missing "
-     "statement, and close what is left to its owner.",
+     "statement, have lost orders sent again, and reconcile. Close what is left to its owner, credits first, "
+     "and book its fee and tax by a journal entry.",
      "L'écart {break} de {amount} sur {account} peut être un reversement perdu, ou en cacher un. Importez "
-     "tout relevé manquant, et imputez le reste à son titulaire."},
+     "tout relevé manquant, faites renvoyer les ordres perdus, et rapprochez. Imputez le reste à son "
+     "titulaire, les crédits d'abord, et passez ses frais et sa taxe par une écriture."},
     {"hold_awaits_comparison", "Compare again: settlectl statement reconcile --account {account}",
      "Rapprochez de nouveau : settlectl statement reconcile --account {account}"},
     {"hold_awaits_order",
-     "{account} shows {id} as paid. Resolve it; if it waits, reject it, reconcile, and close its break to "
+     "{account} shows {id} as paid. If it is in doubt, resolve it. If it waits for the connector that has "
+     "paid it, and that is not Mojaloop, release it. Otherwise reject it, reconcile, and close its break to "
      "the wallet.",
-     "{account} montre {id} comme payé. Résolvez-le ; s'il attend, rejetez-le, rapprochez, et imputez son "
-     "écart au portefeuille."},
+     "{account} montre {id} comme payé. S'il est en doute, résolvez-le. S'il attend le connecteur qui l'a "
+     "payé, et que ce n'est pas Mojaloop, libérez-le. Sinon rejetez-le, rapprochez, et imputez son écart au "
+     "portefeuille."},
     {"hold_awaits_debit",
      "The debit of {amount} in line {line} of {account} is not booked, and may be a lost settlement. "
      "Reconcile, then decide its suggestion or close its break to the wallet.",
@@ -107,10 +111,33 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "L'écart {break} de {amount} a été clôturé sans écriture, et le solde de {account} diffère encore. "
      "Importez tout relevé manquant, ou passez le débit par une écriture et rapprochez-la."},
     {"hold_awaits_owner",
-     "The break {break} has {amount} in suspense, and may be a lost settlement, or hide one. Close it again, "
-     "to its owner.",
+     "The break {break} has {amount} in suspense, and may be a lost settlement, or hide one. Close it again: "
+     "to its owner or, with an opposite item that cancels it, both to cost.",
      "L'écart {break} a {amount} en compte d'attente, et peut être un reversement perdu, ou en cacher un. "
-     "Clôturez-le de nouveau, vers son titulaire."},
+     "Clôturez-le de nouveau : vers son titulaire ou, avec un poste contraire qui l'annule, tous deux vers "
+     "cost."},
+    {"hold_awaits_pending",
+     "The pending debit in line {line} of {file} may be a lost settlement. Import the statement that shows "
+     "its end.",
+     "Le débit en attente à la ligne {line} de {file} peut être un reversement perdu. Importez le relevé qui "
+     "en montre l'issue."},
+    {"hold_awaits_match",
+     "The match {match} of {amount} on {account} has no reference, and may take a lost payment for a new "
+     "one. Undo it, or import the next day's statement.",
+     "Le rapprochement {match} de {amount} sur {account} n'a pas de référence, et peut prendre un paiement "
+     "perdu pour un nouveau. Annulez-le, ou importez le relevé du lendemain."},
+    {"hold_awaits_both", "{first} {second}", "{first} {second}"},
+    {"paid_before_restore",
+     "a statement shows that it was paid before a backup was restored: do not order it again",
+     "un relevé montre qu'il a été payé avant la restauration d'une sauvegarde : ne l'ordonnez pas de "
+     "nouveau"},
+    {"lost_order_is_booked", "{id} has booked this line since the last comparison",
+     "{id} a comptabilisé cette ligne depuis le dernier rapprochement"},
+    {"lost_before_freeze",
+     "for a frozen or listed account, only what was paid before that, after two people have set the record "
+     "lost_request with this code",
+     "pour un compte gelé ou listé, seulement ce qui a été payé avant, une fois que deux personnes ont créé "
+     "l'enregistrement lost_request avec ce code"},
     {"hold_keeps_account",
      "Its statements may show payments that a restore has lost. Close it after the merchant_hold.",
      "Ses relevés peuvent montrer des paiements qu'une restauration a perdus. Clôturez-le après le "

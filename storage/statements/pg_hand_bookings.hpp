@@ -1,0 +1,17 @@
+// What people have booked without a payment, and what later shows the same money again.
+#pragma once
+#include "domain/reconciliation/differences.hpp"
+#include "ledger/commit/ledger_store.hpp"
+
+#include <pqxx/transaction_base>
+
+namespace settled {
+
+/// The closed breaks of lines that no payment explains; and the fundings and entries around the last restore.
+HandBookings read_hand_bookings(pqxx::transaction_base& tx);
+
+/// After a restore, a wallet may have borne a gap or an opening difference whose lines have come since. Names
+/// it in the opposite item.
+void name_bearers_of_gaps(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);
+
+}  // namespace settled
