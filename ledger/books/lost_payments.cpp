@@ -16,6 +16,18 @@ bool stands_for(const HandBooking& booking, const Settlement& paid) {
   return main.account == (main.amount > 0 ? paid.debit_account : paid.credit_account) &&
          size_of(main) > amount / 2 && size_of(main) / 2 < amount;
 }
+
+/// People may have booked it to the wrong customer, and corrected that since. So the order's own account
+/// gives it back, and no other customer's balance changes. False: there is no other customer.
+bool move_to_own_account(HandBooking& booking, const Settlement& paid, const AccountTable& accounts) {
+  const AccountId own = collects(paid.order) ? paid.credit_account : paid.debit_account;
+  AccountId& bearer = booking.postings.back().account;
+  if (!booking.closed || bearer == own || !of_a_customer(accounts.at(bearer).kind) ||
+      !of_a_customer(accounts.at(own).kind))
+    return false;
+  bearer = own;
+  return true;
+}
 }  // namespace
 
 void LostPayments::replace_bookings(const Settlement& paid, const std::function<PastPayment()>& its_past,
@@ -31,14 +43,24 @@ void LostPayments::replace_bookings(const Settlement& paid, const std::function<
     const auto found =
         std::find_if(first, end, [&](const auto& one) { return stands_for(one.second, paid); });
     if (found == end) continue;
-    if (found->second.closed && reference == ours && can_come_back(paid)) {
-      auto past = its_past();  // it has this booking as a fact
-      fact_operations_.settle(past, batch);
-    } else {
-      take_back(found->second, paid.id, batch);
+    HandBooking& booking = found->second;
+    const bool was_moved = move_to_own_account(booking, paid, core_.accounts());
+    const bool is_a_fact = booking.closed && reference == ours && can_come_back(paid);
+    if (!is_a_fact) {
+      take_back(booking, paid.id, batch);
+    } else if (std::ranges::count(batch.facts, paid.id, &FactRow::settlement) == 0) {  // or they are settled
+      auto past = its_past();
+      if (was_moved)
+        facts_.set_aside(past,
+                         {.channel = FactChannel::people,
+                          .amount = size_of(booking.postings.front()),
+                          .account = paid.debit_account},
+                         FactBook::next_key("recovery", past), batch);
+      else
+        fact_operations_.settle(past, batch);
     }
-    std::erase_if(
-        all, [journal = found->second.journal](const auto& one) { return one.second.journal == journal; });
+    std::erase_if(all,
+                  [journal = booking.journal](const auto& one) { return one.second.journal == journal; });
     return;
   }
 }

@@ -154,6 +154,7 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
 std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   if (auto refusal = revoked_meanwhile(book_.records().records(), request.caller))
     return ActionAnswered{.refusal = std::move(*refusal)};
+  if (book_.restore.known.was_restored) store_.bring_up_to_date(book_.restore.known);
   if (!request.caller.participant.empty()) {
     if (!may_step(request.settlement)) return std::nullopt;
     return book_.people.decide_own({new_id_()}, request, batch_.rows);

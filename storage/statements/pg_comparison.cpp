@@ -26,6 +26,7 @@ class Comparison {
   std::optional<Leftovers> run() {
     if (in_.distrusts_uploads) find_last_evidence();
     if (!find_range()) return forget_account();
+    free_replaced_bookings();
     references_of_files_ = find_parts(work_, id_);
     read_lines();
     read_entries();
@@ -62,6 +63,24 @@ class Comparison {
     const auto query = fmt::format("select {} from {} s where account_id = $1", day_number("max(last_day)"),
                                    balanced_statements_sql);
     last_day_of_evidence_ = work_.one(query, id_)[0].as<DayNumber>(0);
+  }
+
+  /// A booking by hand that was taken back leaves its line to the payment (ledger/books/lost_payments.hpp).
+  void free_replaced_bookings() {
+    for (const auto& row : work_.run(R"(
+           select e.version, split_part(j.idem_key, ' ', 1) from ledger_entries e join journal_entries j on j.id = e.journal_id
+           where e.account_id = $1 and e.version > $2 and j.caller = 'settled' and starts_with(j.idem_key, 'jrn_')
+             and exists (table restored_accounts))",
+                                     id_, known_last_)) {
+      const auto journal = JournalId::from(row[1].c_str()).value_or(JournalId{});
+      const auto booking =
+          number_in(work_.one("select max(entry_of($1, id, at)) from journal_entries where id = $2", id_,
+                              to_string(journal.uuid))[0]);
+      replaced_.emplace(number_in(row[0]), booking);
+      work_.run(
+          reopening("delete from reconciliation_matches", "account_id = $1 and entries = array[$2::bigint]"),
+          id_, booking);
+    }
   }
 
   void mark_items_with_breaks() {
@@ -285,11 +304,6 @@ class Comparison {
       entry.taken_back = row[1].as<bool>();
     }
     for (const auto& [entry, settlement] : adjustments_) link_to_payment(entry, settlement);
-    for (const auto& [entry, journal] : replaced_) {
-      const auto own = work_.one("select max(entry_of($1, id, at)) from journal_entries where id = $2", id_,
-                                 to_string(journal.uuid));
-      in_.bookings.emplace_back(entry, ItemName{ItemName::Of::entry, number_in(own[0])});
-    }
   }
 
   /// The bank's debit of a payment may be matched already: with a write-off, or with the line of its return.
@@ -336,16 +350,15 @@ class Comparison {
     });
   }
 
-  /// The key of a journal that the ledger has made may begin with an item or with the journal that it takes
-  /// back, and may end with a settlement.
+  /// The key of a journal that the ledger has made may begin with an item, and may end with a settlement.
   void note_booking(std::string_view key, OpenItem& entry) {
     const auto place = static_cast<std::uint32_t>(in_.entries.items.size());
     if (const auto item = ItemName::from(key)) {
       in_.bookings.emplace_back(place, *item);
       entry.funding = item->of == ItemName::Of::opening;
     }
-    if (const auto journal = JournalId::from(key.substr(0, key.find(' '))))
-      replaced_.emplace_back(place, *journal);
+    if (const auto replaced = replaced_.find(entry.id); replaced != replaced_.end())
+      in_.bookings.emplace(in_.bookings.begin(), place, ItemName{ItemName::Of::entry, replaced->second});
     if (const auto settlement = SettlementId::from(key.substr(key.rfind(' ') + 1)))
       adjustments_.emplace_back(place, *settlement);
   }
@@ -424,7 +437,7 @@ class Comparison {
   Ids open_lines_, open_entries_;                         // before this comparison
   std::unordered_map<std::string, std::uint32_t> files_;  // by job
   std::vector<std::pair<std::uint32_t, SettlementId>> adjustments_;
-  std::vector<std::pair<std::uint32_t, JournalId>> replaced_;
+  std::map<std::int64_t, std::int64_t> replaced_;                      // by the entry that has taken it back
   std::unordered_map<std::int64_t, std::string> references_of_files_;  // by the line that is their sum
 };
 }  // namespace

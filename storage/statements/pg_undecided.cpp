@@ -21,12 +21,11 @@ bool awaits_a_balance(pqxx::transaction_base& tx, BreakId id) {
   return !tx.exec_params(query, to_string(id.uuid)).empty();
 }
 
-/// The payment of this break's line, if it was lost in a restore and has been booked since the last
-/// comparison.
+/// The lost payment that has booked this break's line, or taken its entry back, since the last comparison.
 SettlementId sent_again(pqxx::transaction_base& tx, BreakId id) {
   const auto query =
       fmt::format(R"(
-      select s.id from breaks b join reconciled_accounts r using (account_id)
+      select type_id('set', s.id) from breaks b join reconciled_accounts r using (account_id)
       join lateral (select v.keys {}) line on true
       join ledger_entries e on e.account_id = b.account_id and sign(e.amount) = sign(b.posting)
                            and e.version > version_before(b.account_id, b.opened_at::date) and e.at > b.opened_at - interval '10 minutes'
@@ -34,10 +33,15 @@ SettlementId sent_again(pqxx::transaction_base& tx, BreakId id) {
       where b.id = $1 and b.kind = 'unknown_to_us' and b.settlement_id is null and exists (table restored_accounts)
         and (e.version > r.last_version or b.item not in (select 'line ' || id from reconciliation_open_items where account_id = b.account_id and is_line))
         and string_to_array(line.keys, ' ') && array[s.reference, left(s.reference, 16), upper(regexp_replace(s.bank_reference, '[^0-9A-Za-z]', '', 'g'))]
+      union all
+      select substring(j.idem_key from 'set_\w+$') from breaks b
+      join ledger_entries e on e.account_id = b.account_id and e.version = substring(b.item from '^entry (\d+)')::bigint
+      join journal_entries j on j.id > e.journal_id and j.caller = 'settled' and starts_with(j.idem_key, type_id('jrn', e.journal_id))
+      where b.id = $1 and exists (table restored_accounts)
       limit 1)",
                   best_lines_of(R"(select substring(b.item from '^line (\d+)')::bigint as id)"));
   const auto found = tx.exec_params(query, to_string(id.uuid));
-  return found.empty() ? SettlementId{} : SettlementId{uuid_in(found[0][0])};
+  return found.empty() ? SettlementId{} : SettlementId::from(found[0][0].c_str()).value_or(SettlementId{});
 }
 }  // namespace
 

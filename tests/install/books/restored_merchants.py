@@ -6,7 +6,7 @@ import signal
 import subprocess
 import unittest
 
-from house import TODAY, eventually, statement
+from house import IBAN, TODAY, eventually, statement
 from merchant_case import MerchantCase, slice_of
 
 
@@ -212,7 +212,7 @@ class AtOperators(RestoreCase):
         self.assertEqual([one["kind"] for one in self.breaks_of(account)], ["unknown_to_us"])
 
 
-class SentAgain(RestoreCase):
+class ResendCase(RestoreCase):
     def send(self, key, amount):
         """A collection or, below zero, a disbursement."""
         terms = {"type": "collect", "payer_msisdn": "+221773000001"} if amount > 0 else {"type": "disburse", "payee_msisdn": "+221773000001"}
@@ -221,15 +221,17 @@ class SentAgain(RestoreCase):
         self.assertEqual(self.ended("payments/" + made["id"])["outcome"], "succeeded")
         return self.awa.get("settlements/" + made["id"])
 
+
+class SentAgain(ResendCase):
     def test_a_lost_payment_counts_once_however_people_have_booked_it(self):
-        wallet = self.shop.wallet
+        wallet, other = self.shop.wallet, self.house.wallet(50_000)
         self.house.fund(wallet, 100_000, "takings")
         self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
         self.house.back_up()
-        ways = [(sign, name, way) for sign in (1, -1) for name in ("reference", "bank_reference") for way in ("wallet", "suspense", "by hand", "late")]
+        ways = [(sign, name, way) for sign in (1, -1) for name in ("reference", "bank_reference") for way in ("wallet", "suspense", "by hand", "late", "corrected")]
         cases = [(f"lost-{n}", sign * (1_000 + 50 * n), name, way) for n, (sign, name, way) in enumerate(ways)]
         references = {key: self.send(key, amount)[name] for key, amount, name, _ in cases}
-        before = [self.house.balance(one) for one in (wallet, self.operator)]
+        before = [self.house.balance(one) for one in (wallet, other, self.operator)]
         self.house.restore_and_lift_quarantine()
         for hold in ("netting_hold", "merchant_hold"):
             self.house.end_hold(hold).ok()
@@ -240,14 +242,60 @@ class SentAgain(RestoreCase):
                 self.house.fund(wallet, amount, references[key][:35])
             elif way == "by hand":
                 self.approve(self.entry(wallet, self.operator, -amount, reference=references[key][:35])).ok()
+            elif way == "corrected":
+                self.close(lost, book_to=other["id"])
+                self.approve(self.entry(*((other, wallet) if amount > 0 else (wallet, other)), abs(amount))).ok()
             elif way != "late":
                 self.close(lost, book_to=wallet["id"] if way == "wallet" else way)
             self.send(key, amount)
             if way == "late":
                 self.refused(self.awa.post(f"breaks/{lost['id']}/close", reason="lost", book_to=wallet["id"]), 409, "has booked this line")
-        self.assertEqual([self.house.balance(one) for one in (wallet, self.operator)], before)
+        self.assertEqual([self.house.balance(one) for one in (wallet, other, self.operator)], before)
         self.awa.post("reconciliations").ok()
         self.assertEqual((self.house.open_breaks(), self.awa.get("suspense")["data"]), ([], []))
+
+
+class LaterNews(ResendCase):
+    def test_a_return_or_a_retraction_takes_no_booking_back_again(self):
+        wallet, treasury = self.shop.wallet, self.house.treasury
+        terms = {"account": wallet["id"], "amount": "3000", "currency": "XOF", "beneficiary": {"name": "Librairie", "iban": IBAN, "bank": "DAKRSNDA"}}
+
+        def pay():
+            return slice_of(self.shop.call("POST", "payouts", terms, Idempotency_Key="payout").ok()["id"])
+
+        self.house.fund(wallet, 10_000, "takings")
+        self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
+        self.house.back_up()
+        sales = [(amount, self.send(f"sale-{amount}", amount)["reference"]) for amount in (5_000, 7_000)]
+        balance = self.house.balance(wallet)
+        reference = self.ended("settlements/" + pay())["reference"]
+        self.house.restore_and_lift_quarantine()
+        for hold in ("netting_hold", "merchant_hold"):
+            self.house.end_hold(hold).ok()
+        self.a_day_passes()
+        file = self.house.upload(self.operator, 1_000_000, sales)
+        self.house.accept(file)
+        self.house.accept(self.house.upload(treasury, 10_000_000, [(-3_000, reference)]))
+        for lost in self.house.open_breaks():
+            self.close(lost, book_to=wallet["id"])
+
+        again = "settlements/" + pay()
+        eventually(lambda: self.awa.get(again)["status"] == "CONFIRMING")
+        back = statement(treasury["external_id"], 9_997_000, [(3_000, reference)], prefix="RET")
+        back = back.replace("</TxDtls>", "<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf></TxDtls>")
+        self.house.accept(self.awa.call("POST", "bank-statements?account=" + treasury["id"], back).ok())
+        self.assertEqual(self.house.balance(wallet), 22_000)
+
+        self.send("sale-5000", 5_000)
+        self.awa.post("reconciliations").ok()
+        self.awa.post(f"bank-statements/{file['id']}/retract", reason="misread").ok()
+        self.kofi.approve("statement_retraction/" + file["id"]).ok()
+        self.operator_shows(*sales)
+        (stale,) = (one for one in self.breaks_of(self.operator) if one["kind"] == "not_at_bank")
+        self.send("sale-7000", 7_000)
+        self.refused(self.awa.post(f"breaks/{stale['id']}/close", reason="as proposed"), 409, "has booked this line")
+        self.awa.post("reconciliations").ok()
+        self.assertEqual((self.house.balance(wallet), self.house.open_breaks()), (balance, []))
 
 
 class HiddenDebits(RestoreCase):

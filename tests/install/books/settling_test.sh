@@ -65,3 +65,7 @@ test_the_merchants_hold_sees_debits_that_have_no_break() {
 test_a_lost_debit_in_an_opening_difference_is_borne_once() {
   cases restored_merchants LateStatement
 }
+
+test_a_booking_by_hand_is_taken_back_once() {
+  cases restored_merchants LaterNews
+}
