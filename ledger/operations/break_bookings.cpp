@@ -95,8 +95,10 @@ std::optional<Refusal> BreakOperations::barred(const Posting& posting, AccountId
     refusal = Refusal{Errc::blocked_party, input::book_to, std::move(why)};
   // A lost payment may be older than the freeze. Unbooked, it would keep all merchants under the hold.
   if (refusal && !merchant_hold(records_.records()).empty() && !screener_.before_the_freezes()) {
-    refusal = screener_.unless_lost("booking-" + std::to_string(size_of(posting)),
-                                    other.text() + ' ' + std::to_string(posting.amount));
+    const auto for_one_booking = std::to_string(core_.accounts().at(other).version);
+    refusal =
+        screener_.unless_lost("booking-" + std::to_string(size_of(posting)),
+                              other.text() + ' ' + std::to_string(posting.amount) + ' ' + for_one_booking);
     if (refusal) refusal->allowed = say_merchant("lost_before_freeze");
   }
   if (refusal) return refusal;

@@ -325,6 +325,7 @@ class HiddenDebits(RestoreCase):
         self.house.agree("lost_request/" + re.search(r"booking-\d+-\w+", refused["detail"])[0])
         self.close(lost, book_to=wallet["id"])
         self.assertEqual(self.house.balance(wallet), 20_000)
+        self.refused(self.entry(wallet, customer, 10_000), 409, "lost_request")
         self.assertNotIn("pending debit", str(self.house.end_hold("merchant_hold")))
 
 
