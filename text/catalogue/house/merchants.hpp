@@ -126,7 +126,7 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "one. Undo it, or import the next day's statement.",
      "Le rapprochement {match} de {amount} sur {account} n'a pas de référence, et peut prendre un paiement "
      "perdu pour un nouveau. Annulez-le, ou importez le relevé du lendemain."},
-    {"hold_awaits_both", "{first} {second}", "{first} {second}"},
+    {"hold_awaits_both", "{first} Also: {second}", "{first} De plus : {second}"},
     {"paid_before_restore",
      "a statement shows that it was paid before a backup was restored: do not order it again",
      "un relevé montre qu'il a été payé avant la restauration d'une sauvegarde : ne l'ordonnez pas de "
