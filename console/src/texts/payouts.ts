@@ -33,7 +33,10 @@ export const payoutTexts = {
   ],
   slice_stopped: ["Not sent again", "Plus envoyée"],
   stopped_superfluous: ["A bank has taken another try of this payment.", "Une banque a pris une autre tentative de ce paiement."],
-  stopped_restored: ["A restored backup may lack a payment of the same money.", "Une sauvegarde restaurée peut ignorer un paiement de la même somme."],
+  stopped_restored: [
+    "A restored backup may lack a payment of the same money.",
+    "Une sauvegarde restaurée peut ignorer un paiement de la même somme.",
+  ],
   stopped_compliance: [
     "A bank has refused a payment to this account for compliance.",
     "Une banque a refusé un paiement vers ce compte pour des raisons de conformité.",
