@@ -2,6 +2,7 @@
 
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/lost_payment.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/banks/rails.hpp"
@@ -59,7 +60,7 @@ void go_on(SettlementSelf self) {
     case Status::FUNDS_LOCKED:
       return wait(self, state.context->settings.resend);
     case Status::CONFIRMING:
-      if (state.called_back) return next_step(self);
+      if (std::exchange(state.called_back, false)) return next_step(self);
       return wait(self, state.context->settings.inquiry);
     default:
       throw std::logic_error("a settlement in flight has its funds locked");
@@ -289,9 +290,21 @@ bool bank_has_it(const SettlementState& state, const RailAnswer& answer) {
          (outcome == Outcome::rejected && s.sent_at != 0 && state.gives_up.empty());
 }
 
+/// Nothing has left, so no answer leaves a doubt. Empty: the rail knows the payment.
+std::vector<Event> before_first_send(const SettlementState& state, const RailAnswer& answer) {
+  if (answer.outcome == Outcome::not_found && !customer_has_left(state))
+    return {Event::not_sent, Event::send};
+  if (answer.outcome == Outcome::rejected || answer.needs_people || bank_has_it(state, answer)) return {};
+  return {Event::not_sent};
+}
+
 /// The transitions that follow from an answer in the settlement's current state.
 AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
   AdvanceSettlement step{.attempt = attempt};
+  if (asks_before_sending(state.settlement) && state.asked) {
+    step.path = before_first_send(state, attempt.answer);
+    if (!step.path.empty()) return step;
+  }
   if (state.settlement->status == Status::FUNDS_LOCKED) {
     // The bank was asked in quarantine, before the order was given up, or by the circuit breaker.
     if (!bank_has_it(state, attempt.answer)) {
@@ -581,7 +594,8 @@ void next_step(SettlementSelf self) {
   if (std::exchange(state.untold, false)) self->send(state.intake, AskedOnce{state.settlement->id});
   if (state.unrecorded) return record(self, *state.unrecorded);
   const Status status = state.settlement->status;
-  if (comes_unasked(state.settlement->order)) return inquire(self);
+  if (awaits_booked_parts(state.settlement)) return record(self, {.path = {Event::confirm}});
+  if (comes_unasked(state.settlement->order) || asks_before_sending(state.settlement)) return inquire(self);
   if (status == Status::FUNDS_LOCKED && state.asked) return wait_for_bank(self);
   // For a payment that may have left before a restart, the bank is asked first (below).
   if (status == Status::EXECUTING && state.asked) return send(self);
@@ -615,7 +629,7 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   // In quarantine the bank may know even a new order: the restored database lost it, and the client sent it
   // again.
   state.asked = start == Start::fresh ? !quarantined : !left;
-  state.untold = start == Start::recovered && !left;
+  state.untold = start == Start::recovered && (!left || awaits_booked_parts(recorded));
   // After a restart, the intake sends NextStep when this settlement may ask its bank.
   // A scheme decides after our yes, and its notice wakes this actor.
   if (start == Start::fresh && comes_unasked(recorded.order))

@@ -55,6 +55,8 @@ struct LedgerBookSettings {
     return std::make_shared<const std::vector<RailRule>>();
   };
   RailWorks works = [](const std::string&) { return true; };
+  /// True if the connector can be asked about a payment that our books have lost.
+  std::function<bool(const std::string&)> finds_by_reference = [](const std::string&) { return false; };
 
   /// Level 2 in production: two people decide whatever lets one of them move or hide other people's money.
   bool by_effect() const { return two_people && controls >= 2; }

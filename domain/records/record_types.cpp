@@ -24,6 +24,7 @@
 #include "domain/rules/risk.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "domain/rules/wallet_limits.hpp"
+#include "domain/settlements/lost_payment.hpp"
 #include "domain/wallets/fees.hpp"
 #include "domain/wallets/operators.hpp"
 #include "domain/wallets/payment_route.hpp"
@@ -79,7 +80,8 @@ std::span<const RecordType> record_types() {
                               merchant_plan_type,
                               netting_decision_type,
                               netting_hold_type,
-                              merchant_hold_type};
+                              merchant_hold_type,
+                              lost_payment_type};
   return all;
 }
 

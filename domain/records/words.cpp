@@ -14,6 +14,7 @@
 #include "domain/records/json_fields.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/lost_payment.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/merchants.hpp"
@@ -216,6 +217,14 @@ InWords booking_in_words(const Record& proposal, const AccountOf& account_of) {
           funding.amount};
 }
 
+InWords lost_payment_in_words(const Record& proposal) {
+  const BookedParts booked = booked_parts_from(proposal);
+  const auto effect = [](bool is_booked) {
+    return is_booked ? say_merchant("part_is_booked") : say_merchant("part_is_not_booked");
+  };
+  return {{say_merchant("lost_payment_completes", proposal.name, effect(booked.amount), effect(booked.fee))}};
+}
+
 InWords setting_in_words(const Record& proposal, const Records& records) {
   const std::string& kind = proposal.kind;
   if (kind == netting_hold_type.name && proposal.removed()) return {{say_netting("end_netting_hold")}};
@@ -223,6 +232,7 @@ InWords setting_in_words(const Record& proposal, const Records& records) {
   if (proposal.removed()) return {{say_approval("setting_removed", kind, proposal.name)}};
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
   if (kind == netting_decision_type.name) return netting_decision_in_words(proposal);
+  if (kind == lost_payment_type.name) return lost_payment_in_words(proposal);
   if (kind == merchant_plan_type.name) return merchant_plan_in_words(proposal, records);
   if (kind == client_type.name)
     return {{say_approval("client_becomes", client_in_words(proposal.name, value))}};

@@ -2,6 +2,7 @@
 
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/lost_payment.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/books.hpp"
@@ -64,6 +65,7 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
   const auto status = to_string(s.status);
   switch (kind) {
     case ActionKind::resolve:
+      if (awaits_booked_parts(s)) return ask_for_booked_parts(s);
       if (next(s.status, Event::book) && after.may_be_paid) {
         if (verdict == "executed") return std::nullopt;
         return Refusal{Errc::illegal_transition, "/verdict", say_decision("bank_says_paid", id, status),

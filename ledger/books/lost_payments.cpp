@@ -1,20 +1,16 @@
 #include "ledger/books/lost_payments.hpp"
 
-#include "domain/reconciliation/open_items.hpp"
-#include "domain/reconciliation/repeats.hpp"
-#include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/lost_payment.hpp"
 
 #include <algorithm>
 
 namespace settled {
 namespace {
-/// Its line may include charges. A charge alone, or a return, has the payment's reference too.
-bool stands_for(const HandBooking& booking, const Settlement& paid) {
-  const Posting& main = booking.postings.front();
+/// In place of a booking that cannot be told from others, the payment's own amount is taken back.
+HandBooking amount_of(const Settlement& paid) {
   const auto amount = paid.order.amount.minor;
-  return main.account == (main.amount > 0 ? paid.debit_account : paid.credit_account) &&
-         size_of(main) > amount / 2 && size_of(main) / 2 < amount;
+  return {{paid.id.uuid}, {{paid.debit_account, amount}, {paid.credit_account, -amount}}};
 }
 
 /// People may have booked it to the wrong customer, and corrected that since. So the order's own account
@@ -32,40 +28,61 @@ bool move_to_own_account(HandBooking& booking, const Settlement& paid, const Acc
 
 void LostPayments::replace_bookings(const Settlement& paid, const std::function<PastPayment()>& its_past,
                                     LedgerBatch& batch) {
-  HandBookings& all = booked.value();
   // These two look for their references before they are booked.
-  if (all.empty() || comes_unasked(paid.order) || is_own_transfer(paid.order)) return;
-  const auto ours = paid.reference.substr(0, short_reference_size);
-  const auto theirs = identifies_a_payment(paid.bank_reference) ? paid.bank_reference : "";
-  for (const std::string& reference :
-       {ours, bare_reference(theirs), bare_reference(theirs.substr(0, funding_reference_max))}) {
-    const auto [first, end] = all.equal_range(reference);
-    const auto found =
-        std::find_if(first, end, [&](const auto& one) { return stands_for(one.second, paid); });
-    if (found == end) continue;
-    HandBooking& booking = found->second;
-    const bool was_moved = move_to_own_account(booking, paid, core_.accounts());
-    const bool is_a_fact = booking.closed && reference == ours && can_come_back(paid);
-    if (!is_a_fact) {
-      take_back(booking, paid.id, batch);
-    } else if (std::ranges::count(batch.facts, paid.id, &FactRow::settlement) == 0) {  // or they are settled
-      auto past = its_past();
-      if (was_moved)
-        facts_.set_aside(past,
-                         {.channel = FactChannel::people,
-                          .amount = size_of(booking.postings.front()),
-                          .account = paid.debit_account},
-                         FactBook::next_key("recovery", past), batch);
-      else
-        fact_operations_.settle(past, batch);
-    }
-    std::erase_if(all,
-                  [journal = booking.journal](const auto& one) { return one.second.journal == journal; });
-    return;
+  if (comes_unasked(paid.order) || is_own_transfer(paid.order)) return;
+  HandBookings& all = restore_.booked.value();
+  const HandBooking* named = all.named_after(paid);
+  const auto said = booked_parts(records_, paid.id);
+  if (!named && !said) return;
+
+  const bool is_booked = named || said->amount;
+  HandBooking booking = named ? *named : amount_of(paid);
+  // Takings that were paid out whole have left nothing to pay the fee with.
+  const bool lacks_fee =
+      is_booked && paid.payee_pays_fee && booking.postings.size() == 2 &&
+      available(core_.accounts().at(paid.credit_account)) < size_of(booking.postings.back());
+  const bool has_no_fee = lacks_fee || (said && said->fee);
+  if (has_no_fee && paid.fee > 0) give_fee_back(paid, batch);
+
+  const bool is_a_fact = booking.closed && all.with_reference_of(paid) && can_come_back(paid);
+  if (is_booked && !is_a_fact) {
+    move_to_own_account(booking, paid, core_.accounts());
+    take_back(booking, paid.id, batch);
   }
+  // A refund has returned a fee. Only now can its wallet do without that.
+  if (has_no_fee && paid.fee < 0 && available(core_.accounts().at(bearer_of_fee(paid))) >= -paid.fee)
+    give_fee_back(paid, batch);
+  all.forget(booking.journal);
+  // Facts that this commit has written are settled already.
+  if ((is_a_fact || said) && std::ranges::count(batch.facts, paid.id, &FactRow::settlement) == 0)
+    settle_facts(std::move(booking), its_past(), batch);
 }
 
-// Through suspense, which keeps what an account no longer has, such as the fee of takings that were paid out.
+void LostPayments::settle_facts(HandBooking booking, PastPayment past, LedgerBatch& batch) {
+  if (!move_to_own_account(booking, past.settlement, core_.accounts()))
+    return fact_operations_.settle(past, batch);
+  facts_.set_aside(past,
+                   {.channel = FactChannel::people,
+                    .amount = size_of(booking.postings.front()),
+                    .account = past.settlement->debit_account},
+                   FactBook::next_key("recovery", past), batch);
+}
+
+void LostPayments::give_fee_back(const Settlement& paid, LedgerBatch& batch) {
+  for (const Posting& part : {Posting{paid.fee_account, paid.fee - paid.tax}, {paid.tax_account, paid.tax}})
+    if (part.amount != 0)
+      facts_.adjust(part, bearer_of_fee(paid), adjustment_key("fee on " + part.account.text(), paid.id),
+                    batch);
+}
+
+void LostPayments::note_funding(const FundingRow& funding) {
+  if (funding.kind == "funding" && funding.caller != runtime_client && restore_.is_recovering() &&
+      core_.accounts().at(funding.account).kind == AccountKind::wallet)
+    restore_.booked.value().add_trace(funding.account, HandBookings::Trace::credit, funding.journal,
+                                      funding.amount.minor);
+}
+
+// Through suspense, which keeps what an account no longer has.
 void LostPayments::take_back(const HandBooking& booking, SettlementId paid, LedgerBatch& batch) {
   for (const Posting& made : booking.postings) {
     const AccountRow& account = core_.accounts().at(made.account);

@@ -1,30 +1,34 @@
 // People book a payment that a restore has lost by hand, from its statement. Its order can still come again,
 // and its rail then reports it as paid. The commit that completes it takes that booking back.
 #pragma once
-#include "ledger/commit/ledger_store.hpp"
+#include "ledger/checks/restore_check.hpp"
 #include "ledger/operations/fact_operations.hpp"
 
 #include <functional>
-#include <optional>
 
 namespace settled {
 
 class LostPayments {
  public:
-  LostPayments(const LedgerCore& core, FactBook& facts, FactOperations& fact_operations)
-      : core_(core), facts_(facts), fact_operations_(fact_operations) {}
+  LostPayments(const LedgerCore& core, const Records& records, RestoreCheck& restore, FactBook& facts,
+               FactOperations& fact_operations)
+      : core_(core), records_(records), restore_(restore), facts_(facts), fact_operations_(fact_operations) {}
 
-  /// REQUIRES: `booked` is known, and `paid` has just become COMPLETED.
+  /// REQUIRES: the bookings are known, and `paid` has just become COMPLETED.
   void replace_bookings(const Settlement& paid, const std::function<PastPayment()>& its_past,
                         LedgerBatch& batch);
 
-  /// Nothing: people have booked more since it was read.
-  std::optional<HandBookings> booked;
+  /// A funding that one client has made alone.
+  void note_funding(const FundingRow& funding);
 
  private:
+  void give_fee_back(const Settlement& paid, LedgerBatch& batch);
+  void settle_facts(HandBooking booking, PastPayment past, LedgerBatch& batch);
   void take_back(const HandBooking& booking, SettlementId paid, LedgerBatch& batch);
 
   const LedgerCore& core_;
+  const Records& records_;
+  RestoreCheck& restore_;
   FactBook& facts_;
   FactOperations& fact_operations_;
 };

@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"
+#include "domain/reconciliation/open_items.hpp"
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
@@ -32,7 +33,7 @@ bool RestoreCheck::awaits_statements(const Settlement& s) const {
 }
 
 bool RestoreCheck::is_lost(const std::string& reference) const {
-  return known.lost_references.contains(reference.substr(0, 16));
+  return known.lost_references.contains(reference.substr(0, short_reference_size));
 }
 
 bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& connector) const {
@@ -53,6 +54,45 @@ bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& con
         is_lost(other) || a_later_try_is_lost(other))
       return true;
   return false;
+}
+
+bool RestoreCheck::is_of_a_customer(const Settlement& s) const {
+  return !comes_unasked(s.order) &&
+         of_a_customer(core_.accounts().at(collects(s.order) ? s.credit_account : s.debit_account).kind);
+}
+
+bool RestoreCheck::is_recovering() const {
+  return settings_.clock() < known.restored_at + recovery_days * one_day || !merchant_hold(records_).empty();
+}
+
+bool RestoreCheck::asks_first(const Settlement& s) const {
+  return booked && settings_.by_effect() && is_of_a_customer(s) &&
+         (is_recovering() || booked->may_contain(s)) && settings_.finds_by_reference(s.connector);
+}
+
+bool RestoreCheck::was_paid_before(const Settlement& s) const {
+  return s.attempts == 0 || s.last_sent_at < known.restored_at || is_lost(s.reference);
+}
+
+bool RestoreCheck::may_be_booked(const Settlement& s) const {
+  return booked && settings_.by_effect() && is_of_a_customer(s) && was_paid_before(s) &&
+         booked->may_contain(s);
+}
+
+Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
+  using Trace = HandBookings::Trace;
+  if (!booked || !settings_.by_effect()) return {};
+  const auto why = [&s](std::int64_t size) {
+    return say_merchant("may_repeat_lost_debit", format_for_people(size, s.order.amount.currency));
+  };
+  // A refund that was booked by hand does not count on its sale.
+  if (s.order.flow == Flow::repayment && was_paid_before(original) && !booked->with_reference_of(s))
+    if (const auto& debits = booked->traces(s.credit_account, Trace::paid_out); !debits.empty())
+      return why(debits.begin()->second);
+  if (from_treasury(s.order) && !is_lost(s.reference))
+    for (const auto& [journal, size] : booked->traces(s.debit_account, Trace::debit))
+      if (size == whole_amount(s.order)) return why(size);
+  return {};
 }
 
 std::optional<Refusal> RestoreCheck::paid_before(const Settlement& s) const {

@@ -1,5 +1,5 @@
-// A bank of files cannot be asked about a payment that a restored backup has lost. Only its statement shows
-// it. Until then any new order may be such a payment, sent again under its old key.
+// What a restore changes for orders. Any new one may be a lost payment, sent again under its old key. A bank
+// of files cannot be asked about that: only its statement shows it.
 #pragma once
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/ledger_book_settings.hpp"
@@ -24,10 +24,22 @@ class RestoreCheck {
   std::optional<Refusal> cannot_cancel(const Settlement& s, LedgerStore& store);
   std::optional<Refusal> cannot_end_merchant_hold(const std::string& name, LedgerStore& store) const;
 
+  /// True if its rail must be asked before the first send: only so is a lost payment told from a new one.
+  bool asks_first(const Settlement& s) const;
+  /// True if this payment, which its rail has made, is a lost one that people may have booked.
+  bool may_be_booked(const Settlement& s) const;
+  /// Why two people must review an order that its rail would pay again. `original` is what it refunds.
+  Text may_repeat_a_debit(const Settlement& s, const Settlement& original) const;
+  bool is_recovering() const;
+
   AfterRestore known;
+  /// Nothing: there was no restore, or people have booked more since it was read.
+  std::optional<HandBookings> booked;
 
  private:
   bool is_lost(const std::string& reference) const;
+  bool is_of_a_customer(const Settlement& s) const;
+  bool was_paid_before(const Settlement& s) const;
 
   const LedgerBookSettings& settings_;
   const LedgerCore& core_;

@@ -6,9 +6,11 @@
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/lost_payment.hpp"
 #include "ledger/commit/run_decider.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -60,12 +62,13 @@ QueuedRequests Decider::decide_all() {
 
 bool Decider::decide_after_restore(QueuedRequest& request) {
   LostPayments& lost = book_.lost_payments;
-  if (!lost.booked) {
+  auto& booked = book_.restore.booked;
+  if (!booked) {
     bool are_stored = true;
     each_pending(
         [&](const RequestBatch& pending) { are_stored = are_stored && pending.rows.fundings.empty(); });
     if (!are_stored) return false;
-    lost.booked = store_.hand_bookings();
+    booked = store_.hand_bookings();
   }
   LedgerBatch& rows = batch_.rows;
   const auto changed = rows.changed.size(), journals = rows.fundings.size(), records = rows.records.size();
@@ -75,7 +78,8 @@ bool Decider::decide_after_restore(QueuedRequest& request) {
         s->status == Status::COMPLETED && rows.changed[n].from != s->status)
       lost.replace_bookings(
           s, [&] { return past_of(as_changed(s)); }, rows);
-  if (rows.fundings.size() > journals && rows.records.size() > records) lost.booked.reset();
+  for (auto n = journals; n < rows.fundings.size(); ++n) lost.note_funding(rows.fundings[n]);
+  if (rows.fundings.size() > journals && rows.records.size() > records) booked.reset();
   return true;
 }
 
@@ -321,6 +325,11 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
   if (open && request.kind == merchant_hold_type.name && open->removed())
     if (auto refusal = book_.restore.cannot_end_merchant_hold(request.name, store_))
       return RecordsFound{{}, {std::move(*refusal)}};
+  if (open && request.kind == lost_payment_type.name)
+    if (const auto* s = book_.open_orders().find(SettlementId::from(request.name).value_or(SettlementId{}));
+        !s || !awaits_booked_parts(*s))
+      return RecordsFound{
+          {}, {{Errc::illegal_transition, "", say_merchant("awaits_no_booked_parts", request.name)}}};
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))

@@ -5,14 +5,13 @@
 #include "domain/books/cover.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/facts.hpp"
-#include "domain/settlements/postings.hpp"
 #include "domain/settlements/tries.hpp"
 #include "ledger/state/account_table.hpp"
+#include "ledger/state/hand_bookings.hpp"
 #include "ledger/state/ledger_batch.hpp"
 #include "ledger/state/transit.hpp"
 #include "text/encoding/plain_text.hpp"
 
-#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -39,20 +38,10 @@ struct SuspenseItem {
   std::int64_t credited = 0;  // by lines that name its payment and have breaks of their own
 };
 
-/// Money that people have booked without a payment: by closing a break, by a funding or by an entry.
-struct HandBooking {
-  JournalId journal;
-  /// Without that of suspense. The first is on our account at the bank or, of a funding, on its account.
-  std::vector<Posting> postings = {};
-  BreakId closed = {};
-  bool in_suspense = false;
-};
-/// By each bare reference that they have. Ours are cut to 16 characters.
-using HandBookings = std::multimap<std::string, HandBooking>;
-
 /// What a restored backup leaves open after its quarantine.
 struct AfterRestore {
   bool was_restored = false;
+  Micros restored_at = 0;  // the last time
   /// Our accounts at banks of which no statement has come since. A lost payment may be on it.
   std::set<AccountId> without_statement = {};
   /// References of ours that banks have shown while the books had no payment with them. Some formats keep

@@ -135,6 +135,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
                      say_compliance("same_key_later")};
     found.hold(std::move(why));
   }
+  found.hold(restore_.may_repeat_a_debit(s, draft.original));
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
   found.whose = on_behalf_.in_whose_name(caller, s);
   found.taken = s.order.amount;

@@ -4,6 +4,7 @@
 #include "domain/reconciliation/differences.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/lost_payment.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
@@ -28,8 +29,8 @@ void take_back_send(Settlement& s, const RailAnswer& answer) {
   s.waiting = Waiting::bank;
   set_waiting_detail(s, answer.detail.empty() ? say_order("not_taken_yet", s.connector)
                                               : say_order("not_sent_yet", cause_of(answer)));
-  if (answer.reached > Reached::nowhere) return;
-  --s.attempts;
+  if (s.attempts > 0 && answer.reached > Reached::nowhere) return;
+  s.attempts = std::max(0, s.attempts - 1);
   if (s.sent_at == s.last_sent_at) s.sent_at = s.last_sent_at = 0;
 }
 
@@ -44,7 +45,8 @@ void postpone(Settlement& s, const AdvanceSettlement& step) {
 
 /// A decision of two people is no call to the bank, but it may bring the bank's reference.
 void take_answer(Settlement& s, const Attempt& attempt) {
-  if (attempt.kind != Attempt::Kind::none) s.last_outcome = to_string(attempt.answer.outcome);
+  if (attempt.kind != Attempt::Kind::none || attempt.answer.outcome == Outcome::completed)
+    s.last_outcome = to_string(attempt.answer.outcome);
   if (attempt.answer.outcome == Outcome::accepted && s.accepted_at == 0) s.accepted_at = attempt.ended_at;
   if (!attempt.answer.bank_reference.empty()) s.bank_reference = attempt.answer.bank_reference;
 }
@@ -79,6 +81,12 @@ bool possible(Status from, const std::vector<Event>& path) {
   return true;
 }
 
+/// The payment as it is known with this answer.
+Settlement with_answer(Settlement s, const Attempt& attempt) {
+  take_answer(s, attempt);
+  return s;
+}
+
 /// One transition, with the times and texts that it changes.
 /// REQUIRES: the event is possible in the settlement's state.
 void take_step(Settlement& s, Event event, const AdvanceSettlement& step, Micros now) {
@@ -99,13 +107,38 @@ void take_step(Settlement& s, Event event, const AdvanceSettlement& step, Micros
 }  // namespace
 
 std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement& step, LedgerBatch& batch) {
-  SettlementPtr* const found = open_.find(step.id);
+  const SettlementPtr* const found = open_.find(step.id);
   if (!found) return std::nullopt;
-  const Status from = (*found)->status;
+  const Settlement& s = *found;
   // These steps were recorded before. The settlement's actor continues from the recorded state.
-  if (!possible(from, step.path)) return SettlementFound{true, *found, false};
-  if ((*found)->stopped != Stop::no && step.path.back() == Event::send)
-    return advance(in_place_of_send(step, *found), batch);
+  const bool has_asked_first =
+      step.attempt.kind == Attempt::Kind::inquiry && step.path.front() == Event::not_sent;
+  if (!possible(s.status, step.path) || (has_asked_first && !asks_before_sending(s)))
+    return SettlementFound{true, *found, false};
+  const bool completes = step.path.back() == Event::confirm;
+  if (awaits_booked_parts(s))
+    return completes && booked_parts(records_.records(), s.id) ? take_steps(step, batch)
+                                                               : SettlementFound{true, *found, false};
+  if (completes && restore_.booked && restore_.may_be_booked(with_answer(s, step.attempt)))
+    return await_booked_parts(step, batch);
+  if (s.stopped != Stop::no && step.path.back() == Event::send)
+    return take_steps(in_place_of_send(step, s), batch);
+  return take_steps(step, batch);
+}
+
+SettlementFound SettlementSteps::await_booked_parts(AdvanceSettlement step, LedgerBatch& batch) {
+  step.path.back() = Event::accept;
+  step.attempt.answer.outcome = Outcome::completed;
+  auto waits = take_steps(step, batch);
+  end_doubt(waits.settlement, batch);
+  breaks_.open({settings_.ids()}, Breaks::contradiction, subject_of(waits.settlement),
+               ask_for_booked_parts(waits.settlement).detail.in(Lang::en), settings_.clock(), core_, batch);
+  return waits;
+}
+
+SettlementFound SettlementSteps::take_steps(const AdvanceSettlement& step, LedgerBatch& batch) {
+  SettlementPtr* const found = open_.find(step.id);
+  const Status from = (*found)->status;
   ensure((*found)->accepted_at == 0 || step.proof.empty(), "what a rail has accepted is never proved absent");
   ensure(step.path.back() != Event::abandon || needs_approval((*found)->order),
          "only what holds no money of ours is abandoned");
@@ -119,6 +152,7 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
     steps += (steps.size() > 1 ? ",\"" : "\"") + std::string(to_string(s.status)) + '"';
   }
   steps += ']';
+  if (from == Status::FUNDS_LOCKED && (*found)->attempts == 0 && restore_.asks_first(s)) s.attempts = 0;
   take_answer(s, step.attempt);
   if (final_status(s.status)) finish(s, step, now, batch);
   // In the good case (the first send was executed at once) the settlement's own row has all of the attempt.
@@ -193,6 +227,7 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
       funds_.count_share(s, -1);
     }
   } else {
+    if (s.sent_at != 0) s.attempts = std::max(1, s.attempts);  // a lost send is watched like any other
     if (!fills_a_float(s.order)) funds_.count_share(s, -1);
     core_.end_hold(s, step.path.back() == Event::expire ? HoldEnd::expired : HoldEnd::released, batch);
   }
@@ -219,7 +254,7 @@ void SettlementSteps::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch
   s.status = Status::EXECUTING;
   wait_no_more(s);
   s.locked_at = s.sent_at = s.last_sent_at = at;
-  s.attempts = 1;
+  s.attempts = restore_.asks_first(s) ? 0 : 1;
   if (!(s.order.parent && mutant("successor_without_hold"))) core_.hold(s, batch);
   transit_.holds(s.id, s.credit_account);
   if (!fills_a_float(s.order)) funds_.count_share(s, 1);

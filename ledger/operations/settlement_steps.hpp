@@ -109,6 +109,8 @@ class SettlementSteps {
   void finish(Settlement& s, const AdvanceSettlement& step, Micros at, LedgerBatch& batch);
   /// The money is here. Whatever has changed since our yes decides who gets it.
   void place_arrival(Settlement& s, LedgerBatch& batch);
+  SettlementFound await_booked_parts(AdvanceSettlement step, LedgerBatch& batch);
+  SettlementFound take_steps(const AdvanceSettlement& step, LedgerBatch& batch);
   void open_contradiction(const Settlement& s, const RailAnswer& answer, LedgerBatch& batch);
   /// Ends each request about a list that has nothing left to decide.
   void end_lists_without_doubt(LedgerBatch& batch);

@@ -1,5 +1,6 @@
 // One decision of two people about a list of payments in doubt. The second person approves exactly the list
 // that both have seen. A payment that has changed since then is left out.
+#include "domain/settlements/lost_payment.hpp"
 #include "ledger/operations/two_people.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -35,6 +36,7 @@ Sums totals_of(const std::vector<SettlementPtr>& rows) {
 
 /// Why a payment is in no doubt that people could end.
 std::optional<Refusal> no_doubt(const Settlement& s) {
+  if (awaits_booked_parts(s)) return ask_for_booked_parts(s);
   if (s.status == Status::CONFIRMING) return std::nullopt;
   const auto id = s.id.text();
   const auto status = to_string(s.status);

@@ -121,8 +121,13 @@ void start_ledger(PartContext& context) {
                      const auto now = context.connectors.registry.now();
                      return std::shared_ptr<const std::vector<RailRule>>(now, &now->rules);
                    },
-               .works =
-                   [&context](const std::string& name) { return context.connectors.health.works(name); }},
+               .works = [&context](const std::string& name) { return context.connectors.health.works(name); },
+               .finds_by_reference =
+                   [&context](const std::string& name) {
+                     const RailPtr rail = context.connectors.registry.find(name);
+                     return rail && rail->capability.status_by_reference &&
+                            !rail->capability.names_payments_itself;
+                   }},
       .on_take_over =
           [&context](const LedgerSnapshot& taken) {
             context.books.took_over(taken);

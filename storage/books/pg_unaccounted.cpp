@@ -5,6 +5,7 @@
 #include "storage/books/pg_suspense.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/statements/pg_items.hpp"
 #include "storage/statements/pg_undecided.hpp"
 #include "text/catalogue/house/merchants.hpp"
@@ -26,9 +27,9 @@ class AccountAfterRestore {
   /// In the order of a debit's way from a file to its booking, so that none slips between two queries.
   Text next_step() const {
     using Self = AccountAfterRestore;
-    for (const auto check :
-         {&Self::undecided_file, &Self::missing_balance, &Self::old_comparison, &Self::open_break,
-          &Self::open_debit, &Self::ignored_loss, &Self::pending_debit, &Self::guessed_match})
+    for (const auto check : {&Self::undecided_file, &Self::missing_balance, &Self::old_comparison,
+                             &Self::open_break, &Self::open_debit, &Self::ignored_loss, &Self::pending_debit,
+                             &Self::guessed_match, &Self::missing_line})
       if (Text why = (this->*check)(); !why.empty()) return why;
     return {};
   }
@@ -137,7 +138,10 @@ class AccountAfterRestore {
                       where f.standing = 'evidence' and f.imported_at > {1})
         select line, file_id from told
         where status = 'pending' and amount < 0 and (ours or day <= {2}::date + 1) and last_day + 7 > (select day from {3})
-          and (keys, abs(amount)) not in (select keys, abs(amount) from told where status <> 'pending')
+          and (select count(*) from told same where (same.file_id, same.status, same.keys, same.amount) = (told.file_id, 'pending', told.keys, told.amount)) > (
+            select count(*) from told ended where ended.status <> 'pending' and (ended.keys, abs(ended.amount)) = (told.keys, -told.amount)
+              and (told.keys <> '' or ended.amount < 0 and ended.file_id > told.file_id and ended.day >= told.day
+                                      and ended.id not in (select r.line from bank_statement_repeats r join told its on its.id = r.first and its.status <> 'pending')))
           and (not ours or strpos(keys, ' ') > 0 or left(keys, 16) not in (
             select left(reference, 16) from settlement_transactions
             where id > first_id_at({1} - interval '7 days') and credit_account = $1 and status in ('EXECUTING','CONFIRMING','COMPLETED')))
@@ -161,6 +165,8 @@ class AccountAfterRestore {
     if (found.empty()) return {};
     return say_merchant("hold_awaits_match", number_in(found[0][0]), money(found[0][1]), ours_.id.text());
   }
+
+  Text missing_line() const { return lost_payment_without_line(tx_, ours_.id); }
 
   pqxx::transaction_base& tx_;
   const Account& ours_;

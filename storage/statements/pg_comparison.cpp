@@ -68,14 +68,14 @@ class Comparison {
   /// A booking by hand that was taken back leaves its line to the payment (ledger/books/lost_payments.hpp).
   void free_replaced_bookings() {
     for (const auto& row : work_.run(R"(
-           select e.version, split_part(j.idem_key, ' ', 1) from ledger_entries e join journal_entries j on j.id = e.journal_id
+           select e.version, split_part(j.idem_key, ' ', 1), e.at from ledger_entries e join journal_entries j on j.id = e.journal_id
            where e.account_id = $1 and e.version > $2 and j.caller = 'settled' and starts_with(j.idem_key, 'jrn_')
              and exists (table restored_accounts))",
                                      id_, known_last_)) {
       const auto journal = JournalId::from(row[1].c_str()).value_or(JournalId{});
-      const auto booking =
-          number_in(work_.one("select max(entry_of($1, id, at)) from journal_entries where id = $2", id_,
-                              to_string(journal.uuid))[0]);
+      const auto booking = number_in(
+          work_.one("select entry_of($1, $2, coalesce((select at from journal_entries where id = $2), $3))",
+                    id_, to_string(journal.uuid), row[2].c_str())[0]);
       replaced_.emplace(number_in(row[0]), booking);
       work_.run(
           reopening("delete from reconciliation_matches", "account_id = $1 and entries = array[$2::bigint]"),

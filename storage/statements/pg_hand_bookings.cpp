@@ -2,6 +2,7 @@
 
 #include "storage/statements/pg_items.hpp"
 #include "storage/statements/pg_undecided.hpp"
+#include "text/catalogue/house/merchants.hpp"
 
 #include <fmt/format.h>
 
@@ -14,61 +15,154 @@ std::string bearer_sql() {
                      booked_to("b"));
 }
 
-void add_hand_booking(HandBookings& all, std::string_view reference, HandBooking booking) {
-  auto bare = bare_reference(reference);
-  if (bare.starts_with("ST") && bare.size() == reference_text({}).size()) bare.resize(short_reference_size);
-  if (!bare.empty()) all.emplace(std::move(bare), std::move(booking));
+/// A subquery: from when to when people have booked what a restore has lost. A hold that stands has no end.
+std::string recoveries_sql() {
+  return fmt::format(R"((
+      select began, ended + interval '{} days' as ended
+      from (select max(since), max(since) from restored_accounts
+            union all
+            select min(at), coalesce(max(at) filter (where value is null and state = 'in_force'), now())
+            from records where kind = 'merchant_hold' group by name) all_times(began, ended)))",
+                     recovery_days);
 }
 
-/// Without a sum of several payments, and without a booking that was taken back with its file.
-void read_closed_lines(pqxx::transaction_base& tx, HandBookings& all) {
+/// A condition: the break `b` is a gap, or a line that may be as old as a lost payment.
+std::string is_of_lost_time() {
+  return fmt::format(R"(exists (
+      select from {} recovery where coalesce(b.closed_at, now()) > began
+        and (b.item ~ '^(gap|opening)' and b.opened_at < ended or exists (
+          select from bank_statement_lines its join bank_statements told on told.id = its.statement_id
+          where its.id = substring(b.item from '^line (\d+)')::bigint
+            and coalesce(least(its.booking_date, its.value_date), told.first_day) <= began::date + 7))))",
+                     recoveries_sql());
+}
+
+using Trace = HandBookings::Trace;
+
+/// `names_one` payment by our reference, and so contains no other.
+void trace_at_bank(HandBookings& all, JournalId journal, const Posting& made, bool names_one) {
+  if (made.amount < 0) all.add_trace(made.account, Trace::paid_out, journal, size_of(made));
+  if (!names_one)
+    all.add_trace(made.account, made.amount > 0 ? Trace::debit : Trace::credit, journal, size_of(made));
+}
+
+/// It may be what is left of payments in both directions.
+void trace_sum(HandBookings& all, JournalId journal, const Posting& made) {
+  for (const Trace trace : {Trace::debit, Trace::credit})
+    all.add_trace(made.account, trace, journal, size_of(made));
+}
+
+/// Without a booking that was taken back with its file.
+void read_closed_breaks(pqxx::transaction_base& tx, HandBookings& all) {
   const auto query = fmt::format(R"(
-      select distinct b.id, j.id as journal, b.account_id, b.posting, b.in_suspense <> 0 as in_suspense, {} as bearer,
-             unnest(string_to_array(l.keys, ' ')) as reference
+      select b.id, j.id as journal, b.account_id, b.posting, b.in_suspense <> 0 as in_suspense, b.line, {} as bearer,
+             {} as of_lost_time, coalesce(bool_or(l.ours) over (partition by b.id), false) as names_one, named.reference
       from (select *, substring(item from '^line (\d+)')::bigint as line from breaks
-            where kind = 'unknown_to_us' and state = 'closed' and closed_by <> 'settled' and settlement_id is null) b
+            where (kind = 'unknown_to_us' or item ~ '^(gap|opening)') and state = 'closed' and closed_by <> 'settled' and settlement_id is null) b
       join journal_entries j on j.caller = 'settled' and j.idem_key = b.item || ' of ' || type_id('brk', b.id)
-      join bank_statement_lines l on l.id = any(b.line || array(select line from bank_statement_repeats where first = b.line))
-      where not (l.ours and strpos(l.keys, ' ') > 0)
-        and not exists (select from breaks back where back.account_id = b.account_id and back.state = 'closed' and back.closed_by <> 'settled'
+      left join bank_statement_lines l on l.id = any(b.line || array(select line from bank_statement_repeats where first = b.line))
+                                      and not (l.ours and (strpos(l.keys, ' ') > 0 or l.keys !~ '^ST'))
+      left join unnest(string_to_array(l.keys, ' ')) named(reference) on true
+      where not exists (select from breaks back where back.account_id = b.account_id and back.state = 'closed' and back.closed_by <> 'settled'
                           and back.posting = -b.posting and back.item = 'entry ' || entry_of(b.account_id, j.id, j.at)))",
-                                 bearer_sql());
+                                 bearer_sql(), is_of_lost_time());
   for (const auto& row : tx.exec(query)) {
-    const auto amount = number_in(row["posting"]);
+    const Posting at_bank{{uuid_in(row["account_id"])}, number_in(row["posting"])};
     HandBooking booking{.journal = {uuid_in(row["journal"])},
-                        .postings = {{{uuid_in(row["account_id"])}, amount}},
+                        .postings = {at_bank},
                         .closed = {uuid_in(row["id"])},
                         .in_suspense = row["in_suspense"].as<bool>()};
     if (const auto bearer = AccountId::from(row["bearer"].c_str()); bearer && !booking.in_suspense)
-      booking.postings.push_back({*bearer, -amount});
-    add_hand_booking(all, row["reference"].c_str(), std::move(booking));
+      booking.postings.push_back({*bearer, -at_bank.amount});
+    if (row["of_lost_time"].as<bool>()) {
+      const bool names_one = row["names_one"].as<bool>();
+      trace_at_bank(all, booking.journal, at_bank, names_one);
+      if (row["line"].is_null())
+        trace_at_bank(all, booking.journal, {at_bank.account, -at_bank.amount}, false);
+      if (!names_one) trace_sum(all, booking.journal, booking.postings.back());
+    }
+    all.add_named(row["reference"].c_str(), std::move(booking));
   }
 }
 
+/// One posting of a funding or an entry. Customers who pay each other, and the house's costs, leave no trace.
+void trace_posting(HandBookings& all, const pqxx::row& row, const Posting& made) {
+  const JournalId journal{uuid_in(row["id"])};
+  const auto is = [&row](const char* column) { return row[column].as<bool>(); };
+  if (is("at_bank") && (is("with_customer") || !is("with_house")))
+    trace_at_bank(all, journal, made, is("names_one"));
+  if (!is("of_customer")) return;
+  if (is("with_house")) all.add_trace(made.account, Trace::fee, journal, size_of(made));
+  if (is("names_one")) return;
+  if (is("is_funding"))
+    all.add_trace(made.account, Trace::credit, journal, size_of(made));
+  else if (is("with_others"))
+    trace_sum(all, journal, made);
+}
+
 void read_fundings_and_entries(pqxx::transaction_base& tx, HandBookings& all) {
-  constexpr const char* query = R"(
-      with restore as (select max(since) as at from restored_accounts)
-      select j.id, j.reference, posted.account_id, posted.amount
-      from restore join journal_entries j on j.id between first_id_at(restore.at - interval '7 days') and first_id_at(restore.at + interval '31 days'),
+  const auto query = fmt::format(R"(
+      select j.id, j.reference, posted.account_id, posted.amount, j.at > began as is_later, j.kind = 'funding' as is_funding,
+             j.reference ~ '^ST[0-7][0-9A-Z]{{25}}$' as names_one, a.kind = 'suspense' as of_suspense, at_bank, of_customer,
+             bool_or(of_customer) over journal as with_customer, bool_or(of_house) over journal as with_house,
+             bool_or(not of_customer and not of_house) over journal as with_others
+      from (select distinct on (j.id) j.*, began from {} recovery
+            join journal_entries j on j.id between first_id_at(began - interval '7 days') and first_id_at(ended) order by j.id, began) j,
            lateral (select account_id, amount from manual_lines where journal_id = j.id
                     union all
                     select unnest(array[funded.id, clearing.id]), unnest(array[-j.amount, j.amount])
                     from accounts funded, (select id from accounts where kind = 'clearing' and bank = '' and currency = j.currency) clearing
                     where j.kind = 'funding' and j.caller <> 'settled' and funded.id = j.account_id and funded.kind = 'wallet') posted
-      join accounts a on a.id = posted.account_id and a.kind <> 'suspense'
-      where j.reference <> '' order by a.kind in ('nostro','treasury') desc, a.kind = 'wallet' desc)";
+      join accounts a on a.id = posted.account_id,
+           lateral (values (a.kind in ('nostro','treasury'), a.kind in ('wallet','vostro'), a.kind in ('fee','tax','income','cost','equity'))) role(at_bank, of_customer, of_house)
+      window journal as (partition by j.id) order by at_bank desc, of_customer desc)",
+                                 recoveries_sql());
   std::map<std::pair<JournalId, std::string>, std::vector<Posting>> journals;
-  for (const auto& row : tx.exec(query))
-    journals[{{uuid_in(row[0])}, row[1].c_str()}].push_back({{uuid_in(row[2])}, number_in(row[3])});
-  for (auto& [name, posted] : journals) add_hand_booking(all, name.second, {name.first, std::move(posted)});
+  for (const auto& row : tx.exec(query)) {
+    const Posting made{{uuid_in(row["account_id"])}, number_in(row["amount"])};
+    if (row["is_later"].as<bool>()) trace_posting(all, row, made);
+    if (!row["of_suspense"].as<bool>())
+      journals[{{uuid_in(row["id"])}, row["reference"].c_str()}].push_back(made);
+  }
+  for (auto& [name, posted] : journals) all.add_named(name.second, {name.first, std::move(posted)});
 }
 }  // namespace
 
 HandBookings read_hand_bookings(pqxx::transaction_base& tx) {
   HandBookings all;
-  read_closed_lines(tx, all);
+  read_closed_breaks(tx, all);
   read_fundings_and_entries(tx, all);
+  for (const auto& taken_back : tx.exec("select distinct split_part(idem_key, ' ', 1) from journal_entries "
+                                        "where caller = 'settled' and idem_key between 'jrn_0' and 'jrn_8'"))
+    all.forget(JournalId::from(taken_back[0].c_str()).value_or(JournalId{}));
   return all;
+}
+
+Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, BreakId to_book) {
+  if (tx.exec("table restored_accounts limit 1").empty()) return {};
+  const auto query = fmt::format(R"(
+      with restore as (select max(since) as at from restored_accounts),
+      unproved(version) as (
+        select id from reconciliation_open_items where account_id = $1 and not is_line
+        union all
+        select version from ledger_entries where account_id = $1 and version > (select last_version from reconciled_accounts where account_id = $1)
+        union all
+        select unnest(entries) from reconciliation_matches, restore
+        where account_id = $1 and state = 'matched' and reason in ('amount','amount_and_party') and first_day > restore.at::date + 1),
+      booking as (
+        select sign(b.posting) as side, l.id as line from breaks b left join bank_statement_lines l on l.id = substring(b.item from '^line (\d+)')::bigint
+        where b.id = $2 and (l.id is null or b.kind = 'unknown_to_us' and not l.ours) and {})
+      select s.id from restore, unproved join ledger_entries e on e.account_id = $1 and e.version = unproved.version
+      join settlement_transactions s on s.id = e.journal_id
+      where ($2::uuid is null or exists (table booking)) and not exists (select from booking where line is not null and side <> sign(e.amount))
+        and s.finalized_at > restore.at and (s.attempts = 0 or s.last_sent_at < restore.at) and s.last_outcome = 'completed'
+        and exists (select from settlement_attempts where settlement_id = s.id)
+      limit 1)",
+                                 is_of_lost_time());
+  const auto found = tx.exec_params(query, to_string(ours.uuid),
+                                    to_book ? std::optional(to_string(to_book.uuid)) : std::nullopt);
+  return found.empty() ? Text()
+                       : say_merchant("lost_payment_lacks_line", SettlementId{uuid_in(found[0][0])}.text());
 }
 
 void name_bearers_of_gaps(pqxx::transaction_base& tx, AccountId ours, Leftovers& left) {

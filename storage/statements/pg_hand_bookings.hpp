@@ -10,6 +10,10 @@ namespace settled {
 /// The closed breaks of lines that no payment explains; and the fundings and entries around the last restore.
 HandBookings read_hand_bookings(pqxx::transaction_base& tx);
 
+/// Names a lost payment that its order has booked again, and that this break, or any, may contain. May be
+/// empty.
+Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, BreakId to_book = {});
+
 /// After a restore, a wallet may have borne a gap or an opening difference whose lines have come since. Names
 /// it in the opposite item.
 void name_bearers_of_gaps(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);

@@ -1,5 +1,6 @@
 #include "storage/statements/pg_undecided.hpp"
 
+#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/statements/pg_items.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/house/books.hpp"
@@ -89,6 +90,8 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
       return refusal(say_reconciliation("suggestion_may_explain", match),
                      say_reconciliation("decide_the_suggestion", match));
   }
+  if (Text why = lost_payment_without_line(tx, ours, id); !why.empty() && !sent_again(tx, id))
+    return refusal(std::move(why), {});
   return std::nullopt;
 }
 

@@ -185,8 +185,9 @@ bool has_return_since_comparison(pqxx::transaction_base& tx, AccountId ours, std
 
 void read_after_restore(pqxx::transaction_base& tx, AfterRestore& known) {
   std::set<AccountId> waiting;
-  for (const auto& row : tx.exec("select account_id, shown from restored_accounts")) {
+  for (const auto& row : tx.exec("select account_id, shown, since from restored_accounts")) {
     known.was_restored = true;
+    known.restored_at = std::max(known.restored_at, micros_from(row[2].c_str()));
     if (!row[1].as<bool>()) waiting.insert({uuid_in(row[0])});
   }
   if (!known.was_restored) return;

@@ -9,6 +9,7 @@ export const settlingTexts = {
   record_merchant_plan: ["Settlement plan", "Plan de reversement"],
   record_fee_tax: ["Tax on fees", "Taxe sur les frais"],
   record_netting_hold: ["Hold for lost nettings", "Blocage pour compensations perdues"],
+  record_lost_payment: ["Lost payment that was ordered again", "Paiement perdu et ordonné de nouveau"],
   record_merchant_hold: ["Hold for merchants’ lost settlements", "Blocage pour reversements perdus"],
   record_netting_decision: ["Decision on the netting", "Décision sur la compensation"],
   job_merchants: ["Merchants' settlements", "Reversements aux marchands"],

@@ -213,13 +213,102 @@ class AtOperators(RestoreCase):
 
 
 class ResendCase(RestoreCase):
-    def send(self, key, amount):
+    def order(self, key, amount):
         """A collection or, below zero, a disbursement."""
         terms = {"type": "collect", "payer_msisdn": "+221773000001"} if amount > 0 else {"type": "disburse", "payee_msisdn": "+221773000001"}
         terms |= {"account": self.shop.wallet["id"], "amount": str(abs(amount)), "currency": "XOF"}
-        made = self.shop.call("POST", "payments/initiate", terms, Idempotency_Key=key).ok()
-        self.assertEqual(self.ended("payments/" + made["id"])["outcome"], "succeeded")
-        return self.awa.get("settlements/" + made["id"])
+        return self.shop.call("POST", "payments/initiate", terms, Idempotency_Key=key).ok()["id"]
+
+    def paid(self, payment):
+        self.assertEqual(self.ended("payments/" + payment)["outcome"], "succeeded")
+        return self.awa.get("settlements/" + payment)
+
+    def send(self, key, amount):
+        return self.paid(self.order(key, amount))
+
+    def waiting(self, payment):
+        eventually(lambda: "lost_payment " + payment in str(self.house.open_breaks()))
+        return payment
+
+    def answer(self, payment, amount_booked, fee_booked=False):
+        self.house.agree("lost_payment/" + self.waiting(payment), amount_booked=amount_booked, fee_booked=fee_booked)
+        self.paid(payment)
+
+    def break_of(self, amount):
+        (found,) = (one for one in self.breaks_of(self.operator) if int(one["amount"]) == abs(amount))
+        return found
+
+    def restore_without_holds(self):
+        self.house.restore_and_lift_quarantine()
+        for hold in ("netting_hold", "merchant_hold"):
+            self.house.end_hold(hold).ok()
+
+
+class WithoutReference(ResendCase):
+    def test_a_lost_payment_waits_until_people_say_what_they_have_booked(self):
+        wallet = self.shop.wallet
+        self.house.fund(wallet, 100_000, "takings")
+        self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
+        self.operator_shows()
+        self.house.back_up()
+        lost = {"line": 7_000, "entry": -3_000, "fee": 5_000, "gap": 11_000, "unbooked": 13_000}
+        references = {key: self.send(key, amount)["reference"] for key, amount in lost.items()}
+        before = [self.house.balance(one) for one in (wallet, self.operator)]
+        self.restore_without_holds()
+        self.bank_shows(self.operator, (7_000, "a sale"), (-3_000, "a wage"), (5_000, references["fee"]), (13_000, references["unbooked"]))
+        self.operator.stated += 11_000
+        self.bank_shows(self.operator)
+        for amount in (7_000, 5_000, 11_000):
+            self.close(self.break_of(amount), book_to=wallet["id"])
+        self.approve(self.entry(wallet, self.operator, 3_000)).ok()
+        self.approve(self.entry(wallet, "income", 118)).ok()
+
+        booked = self.house.balance(wallet)
+        again = {key: self.waiting(self.order(key, amount)) for key, amount in lost.items()}
+        self.house.start()
+        self.refused(self.awa.post(f"unknowns/{again['line']}/resolve", verdict="executed", bank_reference="X", reason="paid"), 409, "lost_payment")
+        self.refused(self.awa.put("lost_payment/" + again["line"], amount_booked=True), 422, "fee_booked")
+        self.assertEqual(self.house.balance(wallet), booked)
+        for key, payment in again.items():
+            self.answer(payment, amount_booked=key != "unbooked", fee_booked=key == "fee")
+        self.assertEqual([self.house.balance(one) for one in (wallet, self.operator)], before)
+        self.awa.post("reconciliations").ok()
+        by_hand = self.awa.get(f"accounts/{self.operator['id']}/proof")
+        self.assertEqual([[one["amount"] for one in by_hand[side]] for side in ("lines", "entries")], [["-3000"], ["-3000"]])
+        self.assertEqual(self.awa.get("suspense")["data"], [])
+
+        new = self.send("new", 7_000)
+        self.assertEqual((new["attempts"], self.house.balance(wallet)), (1, before[0] + 6_835))
+        self.awa.put("lost_payment/" + new["id"], amount_booked=True, fee_booked=True).ok()
+        self.refused(self.kofi.approve("lost_payment/" + new["id"]), 409, "no payment that waits")
+
+
+class AroundBookings(ResendCase):
+    def test_neither_a_later_gap_nor_an_empty_wallet_nor_a_new_refund_counts_twice(self):
+        wallet = self.shop.wallet
+
+        def refund():
+            return self.shop.post("refunds", payment=old["id"], amount="900").ok()["id"]
+
+        old = self.send("old", 1_000)
+        self.operator_shows((1_000, old["reference"]))
+        self.house.back_up()
+        early, funded = self.send("early", 7_000), self.send("funded", 500)
+        refunded = self.ended("settlements/" + refund())
+        self.restore_without_holds()
+
+        self.send("early", 7_000)
+        self.house.accept(self.house.upload(self.operator, 1_007_600, [], day=TODAY + datetime.timedelta(1)))
+        self.refused(self.awa.post(f"breaks/{self.break_of(6_600)['id']}/close", reason="lost", book_to=wallet["id"]), 409, "may count it twice")
+        self.bank_shows(self.operator, (7_000, early["reference"]), (500, funded["reference"]), (-900, refunded["reference"]))
+        self.close(self.break_of(900), book_to=wallet["id"])
+        refund()
+        self.assertIn("may be this very payment", self.house.held()[0]["why"])
+
+        self.house.fund(wallet, 500, "by phone")
+        self.shop.transfer(wallet, self.house.wallet(), self.house.balance(wallet)).ok()
+        self.answer(self.order("funded", 500), amount_booked=True)
+        self.assertEqual([int(one["balance"]) for one in (self.awa.get("accounts/" + wallet["id"]), *self.awa.get("accounts?kind=suspense")["data"])], [0, 0])
 
 
 class SentAgain(ResendCase):
@@ -232,12 +321,10 @@ class SentAgain(ResendCase):
         cases = [(f"lost-{n}", sign * (1_000 + 50 * n), name, way) for n, (sign, name, way) in enumerate(ways)]
         references = {key: self.send(key, amount)[name] for key, amount, name, _ in cases}
         before = [self.house.balance(one) for one in (wallet, other, self.operator)]
-        self.house.restore_and_lift_quarantine()
-        for hold in ("netting_hold", "merchant_hold"):
-            self.house.end_hold(hold).ok()
+        self.restore_without_holds()
         self.operator_shows(*((amount, references[key]) for key, amount, *_ in cases))
         for key, amount, _, way in cases:
-            (lost,) = (one for one in self.breaks_of(self.operator) if int(one["amount"]) == abs(amount))
+            lost = self.break_of(amount)
             if way == "by hand" and amount > 0:
                 self.house.fund(wallet, amount, references[key][:35])
             elif way == "by hand":
@@ -250,8 +337,8 @@ class SentAgain(ResendCase):
             self.send(key, amount)
             if way == "late":
                 self.refused(self.awa.post(f"breaks/{lost['id']}/close", reason="lost", book_to=wallet["id"]), 409, "has booked this line")
+            self.awa.post("reconciliations", account=self.operator["id"]).ok()
         self.assertEqual([self.house.balance(one) for one in (wallet, other, self.operator)], before)
-        self.awa.post("reconciliations").ok()
         self.assertEqual((self.house.open_breaks(), self.awa.get("suspense")["data"]), ([], []))
 
 
@@ -269,9 +356,7 @@ class LaterNews(ResendCase):
         sales = [(amount, self.send(f"sale-{amount}", amount)["reference"]) for amount in (5_000, 7_000)]
         balance = self.house.balance(wallet)
         reference = self.ended("settlements/" + pay())["reference"]
-        self.house.restore_and_lift_quarantine()
-        for hold in ("netting_hold", "merchant_hold"):
-            self.house.end_hold(hold).ok()
+        self.restore_without_holds()
         self.a_day_passes()
         file = self.house.upload(self.operator, 1_000_000, sales)
         self.house.accept(file)

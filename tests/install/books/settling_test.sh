@@ -69,3 +69,11 @@ test_a_lost_debit_in_an_opening_difference_is_borne_once() {
 test_a_booking_by_hand_is_taken_back_once() {
   cases restored_merchants LaterNews
 }
+
+test_a_lost_payment_that_was_booked_without_its_reference_counts_once() {
+  cases restored_merchants WithoutReference
+}
+
+test_a_lost_payment_counts_once_whatever_is_booked_around_it() {
+  cases restored_merchants AroundBookings
+}

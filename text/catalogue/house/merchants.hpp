@@ -133,6 +133,32 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "nouveau"},
     {"lost_order_is_booked", "{id} has booked this line since the last comparison",
      "{id} a comptabilisé cette ligne depuis le dernier rapprochement"},
+    {"may_be_booked_by_hand",
+     "{id} was paid before a backup was restored, and people may have booked it by hand since. It completes "
+     "within a minute after two people have said whether they have booked its amount and its fee, to any "
+     "account or in a sum. For example: {command}",
+     "{id} a été payé avant la restauration d'une sauvegarde, et a pu être comptabilisé à la main depuis. Il "
+     "aboutit dans la minute, une fois que deux personnes ont dit si son montant et ses frais sont "
+     "comptabilisés, sur un compte quelconque ou dans un total. Par exemple : {command}"},
+    {"awaits_no_booked_parts", "{name} is no payment that waits for this answer. Its break has the command.",
+     "{name} n'est pas un paiement qui attend cette réponse. Son écart donne la commande."},
+    {"lost_payment_completes", "{id} completes. Its amount: {amount}. Its fee and tax: {fee}.",
+     "{id} aboutit. Son montant : {amount}. Ses frais et leur taxe : {fee}."},
+    {"part_is_booked", "booked by hand already, so no balance changes",
+     "écriture déjà passée à la main, aucun solde ne change"},
+    {"part_is_not_booked", "to be booked now", "écriture à passer maintenant"},
+    {"lost_payment_lacks_line",
+     "{id} was paid before a backup was restored, and is booked, but no line of that time is matched with "
+     "it. So a line or gap that you book may count it twice. Import the statement with its line and "
+     "reconcile, or match the two by hand. Undo a match with a later line.",
+     "{id} a été payé avant la restauration d'une sauvegarde et il est comptabilisé, mais aucune ligne de "
+     "cette période ne lui est rapprochée. Comptabiliser une ligne ou un écart de solde peut donc le compter "
+     "deux fois. Importez le relevé qui porte sa ligne et rapprochez, ou rapprochez-les à la main. Annulez "
+     "un rapprochement avec une ligne ultérieure."},
+    {"may_repeat_lost_debit",
+     "after a restore, people have booked a debit of {amount} by hand, which may be this very payment",
+     "après une restauration, un débit de {amount} a été comptabilisé à la main, et il peut s'agir de ce "
+     "même paiement"},
     {"lost_before_freeze",
      "for a frozen or listed account, only what was paid before that, after two people have set the record "
      "lost_request with this code",

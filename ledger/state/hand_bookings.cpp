@@ -1,0 +1,67 @@
+#include "ledger/state/hand_bookings.hpp"
+
+#include "domain/reconciliation/open_items.hpp"
+#include "domain/reconciliation/repeats.hpp"
+#include "domain/rules/funding.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+/// Its line may include charges. A charge alone, or a return, has the payment's reference too.
+bool stands_for(const HandBooking& booking, const Settlement& paid) {
+  const Posting& main = booking.postings.front();
+  const auto amount = paid.order.amount.minor;
+  return main.account == (main.amount > 0 ? paid.debit_account : paid.credit_account) &&
+         size_of(main) > amount / 2 && size_of(main) / 2 < amount;
+}
+}  // namespace
+
+void HandBookings::add_named(std::string_view reference, HandBooking booking) {
+  auto bare = bare_reference(reference);
+  if (bare.starts_with("ST") && bare.size() == reference_text({}).size()) bare.resize(short_reference_size);
+  if (!bare.empty()) named_.emplace(std::move(bare), std::move(booking));
+}
+
+void HandBookings::add_trace(AccountId account, Trace trace, JournalId journal, std::int64_t size) {
+  traces_[{account, trace}].emplace(journal, size);
+}
+
+void HandBookings::forget(JournalId journal) {
+  std::erase_if(named_, [journal](const auto& one) { return one.second.journal == journal; });
+  for (auto& [where, journals] : traces_) journals.erase(journal);
+}
+
+const HandBooking* HandBookings::find(const std::string& reference, const Settlement& s) const {
+  const auto [first, end] = named_.equal_range(reference);
+  const auto found = std::find_if(first, end, [&s](const auto& one) { return stands_for(one.second, s); });
+  return found == end ? nullptr : &found->second;
+}
+
+const HandBooking* HandBookings::with_reference_of(const Settlement& s) const {
+  return find(s.reference.substr(0, short_reference_size), s);
+}
+
+const HandBooking* HandBookings::named_after(const Settlement& s) const {
+  if (named_.empty()) return nullptr;
+  const HandBooking* found = with_reference_of(s);
+  if (found || !identifies_a_payment(s.bank_reference)) return found;
+  found = find(bare_reference(s.bank_reference), s);
+  return found ? found : find(bare_reference(s.bank_reference.substr(0, funding_reference_max)), s);
+}
+
+const std::map<JournalId, std::int64_t>& HandBookings::traces(AccountId account, Trace trace) const {
+  static const std::map<JournalId, std::int64_t> none;
+  const auto found = traces_.find({account, trace});
+  return found == traces_.end() ? none : found->second;
+}
+
+bool HandBookings::may_contain(const Settlement& s) const {
+  const HandBooking* own = named_after(s);
+  const auto& fees = traces(bearer_of_fee(s), Trace::fee);
+  if (s.fee != 0 && !fees.empty() && !(own && fees.contains(own->journal))) return true;
+  return !own &&
+         !(traces(s.debit_account, Trace::debit).empty() && traces(s.credit_account, Trace::credit).empty());
+}
+
+}  // namespace settled

@@ -1,0 +1,58 @@
+// Money that people have booked without a payment after a restore: by closing a break, by a funding or by an
+// entry.
+#pragma once
+#include "domain/settlements/postings.hpp"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace settled {
+
+/// So long after a restore, and after the end of its merchant_hold, people are taken to book what it has
+/// lost.
+inline constexpr int recovery_days = 31;
+
+struct HandBooking {
+  JournalId journal;
+  /// Without that of suspense. The first is on our account at the bank or, of a funding, on its account.
+  std::vector<Posting> postings = {};
+  BreakId closed = {};
+  bool in_suspense = false;
+};
+
+class HandBookings {
+ public:
+  enum class Trace : std::uint8_t {
+    debit,     // it may contain any payment that debits this account
+    credit,    // or that credits it
+    fee,       // or any fee that it pays
+    paid_out,  // money has left by this account at a bank, with whatever reference
+  };
+
+  void add_named(std::string_view reference, HandBooking booking);
+  void add_trace(AccountId account, Trace trace, JournalId journal, std::int64_t size);
+  void forget(JournalId journal);
+
+  /// The one that has a reference of this payment, and about its amount. May be null.
+  const HandBooking* named_after(const Settlement& s) const;
+  /// The same for our own reference alone.
+  const HandBooking* with_reference_of(const Settlement& s) const;
+  /// True if only people can tell whether its amount or its fee is booked.
+  bool may_contain(const Settlement& s) const;
+  /// The sizes of the bookings with this trace.
+  const std::map<JournalId, std::int64_t>& traces(AccountId account, Trace trace) const;
+
+ private:
+  const HandBooking* find(const std::string& reference, const Settlement& s) const;
+
+  std::multimap<std::string, HandBooking> named_;  // by each bare reference; ours are cut short
+  std::map<std::pair<AccountId, Trace>, std::map<JournalId, std::int64_t>> traces_;
+};
+
+/// The account whose balance the fee changes.
+inline AccountId bearer_of_fee(const Settlement& s) {
+  return s.payee_pays_fee ? s.credit_account : s.debit_account;
+}
+
+}  // namespace settled
