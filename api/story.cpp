@@ -65,6 +65,9 @@ class Narrator {
     const bool collects = text_of(order_, "kind") == "collection";
     if (name == "noted" && seen_.member("channel")) return "noted_" + seen({"channel"});
     if (name == "inquired" && seen_.member("words") && seen({"asked"}) == "unknown") return "unclear";
+    if (name == "confirming" && text_of(whole_, "asked") == "completed") return "found_paid";
+    if (name == "funds_locked" && whole_.member("asked") && text_of(whole_, "asked") != "not_found")
+      return "first_unanswered";
     if (name == "confirming" && text_of(whole_, "sent") != "accepted" &&
         text_of(whole_, "asked") != "accepted")
       return "no_answer";

@@ -68,7 +68,7 @@ class LedgerBook {
   BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,
                                    incidents_, screener_, funds_,   steps, fact_book};
   FactOperations fact_operations{settings_, core_, breaks_, steps, fact_book, break_operations};
-  LostPayments lost_payments{core_, records_.records(), restore, fact_book, fact_operations};
+  LostPayments lost_payments{settings_, core_, records_.records(), restore, fact_book, fact_operations};
   TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_operations};
   StatementOperations statements{settings_, core_, records_,  breaks_,
                                  funds_,    steps, fact_book, break_operations};

@@ -398,6 +398,7 @@ class Explainer {
       if (line.amount != payment.posting) explain_amount(line, line.amount - payment.posting);
       return;
     }
+    if (line.taken_back) return explain_late_line(line);
     if (payment.status == Status::COMPLETED) return explain_completed(line, same_way);
     // The bank may have put its charges into the debit.
     const bool is_whole = line.amount == payment.posting ||
@@ -418,6 +419,17 @@ class Explainer {
     if (ended && payment.late_break != open && !(proves && payment.status == Status::ROLLED_BACK))
       add(difference::unknown_to_us, line,
           booking(line) + name + " has this reference, and ended here unpaid.");
+  }
+
+  /// Its payment has changed no balance, so the break is none of that payment's facts.
+  void explain_late_line(const LeftItem& line) {
+    StatementBreak& found = add(difference::unknown_to_us, line,
+                                booking(line) + "It is " + line.payment.id.text() +
+                                    ", which people had booked by hand after a restore. Close it to the "
+                                    "customer together with the break that takes that booking back.");
+    found.payment = {};
+    found.reference = line.name.text();
+    found.book_to = line.beneficiary.account;
   }
 
   bool was_missed(SettlementId id) const {

@@ -6,6 +6,7 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -24,6 +25,8 @@ std::optional<Refusal> cannot_cancel(const Settlement& s) {
   if (reverses(s.order))
     return Refusal{Errc::illegal_transition, input::subject, say_order("reversal_stays", id()),
                    say_order("order_of_a_client")};
+  if (awaits_first_answer(s))
+    return Refusal{Errc::illegal_transition, input::subject, say_merchant("rail_must_answer_first", id())};
   // In FUNDS_LOCKED each send has provably paid nothing.
   if (holds_nothing(s.status) || (s.accepted_at == 0 && next(s.status, Event::cancel))) return std::nullopt;
   return Refusal{Errc::illegal_transition, input::subject,

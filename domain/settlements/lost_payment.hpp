@@ -12,14 +12,18 @@ namespace settled {
 inline bool asks_before_sending(const Settlement& s) {
   return s.status == Status::EXECUTING && s.attempts == 0;
 }
+/// That inquiry has had no answer yet, so the order must not end as unpaid.
+inline bool awaits_first_answer(const Settlement& s) {
+  return s.status == Status::FUNDS_LOCKED && s.attempts == 0 && s.sent_at != 0;
+}
 /// It is paid, and completes when two people have said what they had booked of it.
 bool awaits_booked_parts(const Settlement& s);
 /// Tells them how.
 Refusal ask_for_booked_parts(const Settlement& s);
 
 struct BookedParts {
-  bool amount = false;
-  bool fee = false;  // with its tax
+  bool amount = false;  // on its customer's account
+  bool fee = false;     // with its tax
 };
 /// Its name is a settlement's id.
 extern const RecordType lost_payment_type;

@@ -10,9 +10,14 @@ namespace settled {
 
 class LostPayments {
  public:
-  LostPayments(const LedgerCore& core, const Records& records, RestoreCheck& restore, FactBook& facts,
-               FactOperations& fact_operations)
-      : core_(core), records_(records), restore_(restore), facts_(facts), fact_operations_(fact_operations) {}
+  LostPayments(const LedgerBookSettings& settings, LedgerCore& core, const Records& records,
+               RestoreCheck& restore, FactBook& facts, FactOperations& fact_operations)
+      : settings_(settings),
+        core_(core),
+        records_(records),
+        restore_(restore),
+        facts_(facts),
+        fact_operations_(fact_operations) {}
 
   /// REQUIRES: the bookings are known, and `paid` has just become COMPLETED.
   void replace_bookings(const Settlement& paid, const std::function<PastPayment()>& its_past,
@@ -23,10 +28,14 @@ class LostPayments {
 
  private:
   void give_fee_back(const Settlement& paid, LedgerBatch& batch);
-  void settle_facts(HandBooking booking, PastPayment past, LedgerBatch& batch);
+  HandBooking in_place_of_booking(const Settlement& paid, LedgerBatch& batch);
+  bool is_corrected(const HandBooking& booking, const Settlement& paid,
+                    const std::optional<BookedParts>& said) const;
+  AccountId house_account(AccountKind kind, const Settlement& paid, LedgerBatch& batch);
   void take_back(const HandBooking& booking, SettlementId paid, LedgerBatch& batch);
 
-  const LedgerCore& core_;
+  const LedgerBookSettings& settings_;
+  LedgerCore& core_;
   const Records& records_;
   RestoreCheck& restore_;
   FactBook& facts_;

@@ -1,6 +1,7 @@
 #include "ledger/checks/restore_check.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/reconciliation/open_items.hpp"
@@ -57,8 +58,7 @@ bool RestoreCheck::may_have_left(const Settlement& slice, const std::string& con
 }
 
 bool RestoreCheck::is_of_a_customer(const Settlement& s) const {
-  return !comes_unasked(s.order) &&
-         of_a_customer(core_.accounts().at(collects(s.order) ? s.credit_account : s.debit_account).kind);
+  return !comes_unasked(s.order) && of_a_customer(core_.accounts().at(account_of_customer(s)).kind);
 }
 
 bool RestoreCheck::is_recovering() const {
@@ -76,7 +76,28 @@ bool RestoreCheck::was_paid_before(const Settlement& s) const {
 
 bool RestoreCheck::may_be_booked(const Settlement& s) const {
   return booked && settings_.by_effect() && is_of_a_customer(s) && was_paid_before(s) &&
-         booked->may_contain(s);
+         (booked->may_contain(s) || lacks_fee(s, {}));
+}
+
+// Takings that were paid out whole have left nothing to pay it with.
+bool RestoreCheck::lacks_fee(const Settlement& s, BookedParts said) const {
+  const HandBooking* named = booked ? booked->named_after(s) : nullptr;
+  const bool has_amount = said.amount || (named && named->touches(s.credit_account));
+  return s.payee_pays_fee && has_amount && !said.fee &&
+         available(core_.accounts().at(s.credit_account)) < s.fee;
+}
+
+bool RestoreCheck::may_complete(const Settlement& s) const {
+  const auto said = booked_parts(records_, s.id);
+  return said && !lacks_fee(s, *said);
+}
+
+std::optional<Refusal> RestoreCheck::booked_by_its_order(const std::string& reference, const Posting& made,
+                                                         LedgerStore& store) const {
+  if (!booked || !settings_.by_effect() || !reference.starts_with("ST")) return std::nullopt;
+  const SettlementId paid = store.found_payment(reference, made);
+  if (!paid) return std::nullopt;
+  return Refusal{Errc::already_resolved, "", say_merchant("lost_order_has_come", paid.text())};
 }
 
 Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
@@ -89,14 +110,16 @@ Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& ori
   if (s.order.flow == Flow::repayment && was_paid_before(original) && !booked->with_reference_of(s))
     if (const auto& debits = booked->traces(s.credit_account, Trace::paid_out); !debits.empty())
       return why(debits.begin()->second);
-  if (from_treasury(s.order) && !is_lost(s.reference))
+  if (from_treasury(s.order) && !settles_a_merchant(s) && !is_lost(s.reference))
     for (const auto& [journal, size] : booked->traces(s.debit_account, Trace::debit))
-      if (size == whole_amount(s.order)) return why(size);
+      if (size == whole_amount(s.order) ||
+          (is_recovering() && !booked->traces(s.credit_account, Trace::credit).empty()))
+        return why(size);
   return {};
 }
 
 std::optional<Refusal> RestoreCheck::paid_before(const Settlement& s) const {
-  if (!is_lost(s.reference)) return std::nullopt;
+  if (!is_lost(s.reference) && !(booked && booked->with_reference_of(s))) return std::nullopt;
   return Refusal{Errc::already_resolved, "", say_merchant("paid_before_restore")};
 }
 

@@ -1,6 +1,7 @@
 // What a restore changes for orders. Any new one may be a lost payment, sent again under its old key. A bank
 // of files cannot be asked about that: only its statement shows it.
 #pragma once
+#include "domain/settlements/lost_payment.hpp"
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/ledger_core.hpp"
@@ -28,9 +29,15 @@ class RestoreCheck {
   bool asks_first(const Settlement& s) const;
   /// True if this payment, which its rail has made, is a lost one that people may have booked.
   bool may_be_booked(const Settlement& s) const;
+  /// For such a payment: true if two people have answered, and its wallet can pay the fee.
+  bool may_complete(const Settlement& s) const;
   /// Why two people must review an order that its rail would pay again. `original` is what it refunds.
   Text may_repeat_a_debit(const Settlement& s, const Settlement& original) const;
   bool is_recovering() const;
+
+  /// Refuses a funding, or a line of an entry, for a lost payment whose order has come again meanwhile.
+  std::optional<Refusal> booked_by_its_order(const std::string& reference, const Posting& made,
+                                             LedgerStore& store) const;
 
   AfterRestore known;
   /// Nothing: there was no restore, or people have booked more since it was read.
@@ -40,6 +47,7 @@ class RestoreCheck {
   bool is_lost(const std::string& reference) const;
   bool is_of_a_customer(const Settlement& s) const;
   bool was_paid_before(const Settlement& s) const;
+  bool lacks_fee(const Settlement& s, BookedParts said) const;
 
   const LedgerBookSettings& settings_;
   const LedgerCore& core_;

@@ -242,6 +242,11 @@ std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
   if (!known) return std::nullopt;
   const SettlementPtr& s = known->payment.settlement;
   const auto open = book_.breaks().find(request.id);
+  if (const auto* waits = open && open->kind == Breaks::contradiction
+                              ? book_.open_orders().find(open->subject.settlement())
+                              : nullptr;
+      waits && awaits_booked_parts(*waits))
+    return ActionAnswered{.refusal = ask_for_booked_parts(*waits)};
   const AccountId proposed = open ? open->subject.difference.book_to : AccountId{};
   const AccountId to =
       request.book_to.empty() ? proposed : AccountId::from(request.book_to).value_or(AccountId{});
@@ -312,6 +317,9 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
   }
   if (auto refusal = funded_before(request.account, request.reference))
     return AccountChanged{.refusal = std::move(*refusal)};
+  if (auto refusal = book_.restore.booked_by_its_order(request.reference,
+                                                       {request.account, -request.amount.minor}, store_))
+    return AccountChanged{.refusal = std::move(*refusal)};
   auto answer = book_.accounts.fund(request, batch_.rows);
   if (answer.journal) fundings_.emplace(key, KnownFunding{request.request_digest, answer.journal});
   return answer;
@@ -320,6 +328,8 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
 std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) {
   const Record* open =
       request.approve ? book_.records().records().proposed(request.kind, request.name) : nullptr;
+  if (open && book_.restore.booked && !batch_.rows.changed.empty())
+    return std::nullopt;  // a lost payment may be among them
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
   if (open && request.kind == merchant_hold_type.name && open->removed())
@@ -331,9 +341,13 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
       return RecordsFound{
           {}, {{Errc::illegal_transition, "", say_merchant("awaits_no_booked_parts", request.name)}}};
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
-  if (const auto funding = book_.accounts.funding_to_approve(request))
-    if (auto refusal = funded_before(funding->account, funding->reference))
-      return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
+  if (const auto funding = book_.accounts.funding_to_approve(request)) {
+    auto refusal = funded_before(funding->account, funding->reference);
+    if (!refusal)
+      refusal = book_.restore.booked_by_its_order(funding->reference,
+                                                  {funding->account, -funding->amount.minor}, store_);
+    if (refusal) return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
+  }
   auto known = request.kind == break_closing_type.name
                    ? facts_of(BreakId::from(request.name).value_or(BreakId{}))
                    : BreakFacts{};

@@ -52,6 +52,11 @@ struct AfterRestore {
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {
   return std::string(kind) + " of " + settlement.text();
 }
+/// That of the adjustment which takes a booking by hand back from one account. Queries read its first and
+/// last word.
+inline std::string take_back_key(JournalId booking, AccountId account, SettlementId paid) {
+  return adjustment_key(booking.text() + " on " + account.text() + " taken back because", paid);
+}
 
 /// How many orders may wait without a hold. One client must not use up the room of the others.
 struct WaitingLimits {
@@ -192,6 +197,8 @@ class LedgerStore {
   virtual std::optional<Refusal> undone_credit(BreakId, AccountId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
   virtual HandBookings hand_bookings() { return {}; }
+  /// The lost payment with this reference that has come again, and has made about this posting.
+  virtual SettlementId found_payment(const std::string& /*reference*/, const Posting&) { return {}; }
   /// Why banks and operators may have paid more for wallets than the books know, since a restore.
   virtual Text unaccounted_for(Micros /*held_since*/) { return {}; }
 

@@ -134,6 +134,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
       return Refusal{Errc::account_unavailable, input::subject, std::move(why),
                      say_compliance("same_key_later")};
     found.hold(std::move(why));
+    if (restore_.awaits_statements(s)) found.hold(say_try("awaits_statements"));
   }
   found.hold(restore_.may_repeat_a_debit(s, draft.original));
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
@@ -207,7 +208,7 @@ void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch)
     set_waiting_detail(s, funds_.why_to_wait_for(*found.lacking, s));
     if (s.queue_if_short) open_.awaited().add(s.id, s.order.priority, found.lacking->id);
   } else {
-    steps_.record_failed(s, funds_.insufficient(*found.lacking, s));
+    steps_.record_failed(s, restore_.paid_before(s).value_or(funds_.insufficient(*found.lacking, s)));
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include "domain/payouts/payout.hpp"
 #include "domain/settlements/allowed.hpp"
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
@@ -153,6 +154,9 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   if (!open_.is_released(s.id) && from_treasury(s.order) &&
       restore_.may_have_left(s, whole_amount(s.order) == s.order.amount.minor ? s.connector : ""))
     return {.next = Next::review, .why = say_try("a_bank_shows_it")};
+  if (auto why = from_treasury(s.order) ? restore_.may_repeat_a_debit(s, {}) : Text();
+      !why.empty() && !was_shown(why, open_.approved_of(s.id)))
+    return {.next = Next::review, .why = std::move(why)};
   if (auto refusal = closed_while_waiting(core_, s))
     return {.next = Next::fail, .refusal = std::move(*refusal)};
   // Only money that goes back waits without a connector. The next reversal looks for one again.

@@ -29,8 +29,12 @@ void take_back_send(Settlement& s, const RailAnswer& answer) {
   s.waiting = Waiting::bank;
   set_waiting_detail(s, answer.detail.empty() ? say_order("not_taken_yet", s.connector)
                                               : say_order("not_sent_yet", cause_of(answer)));
-  if (s.attempts > 0 && answer.reached > Reached::nowhere) return;
-  s.attempts = std::max(0, s.attempts - 1);
+  if (asks_before_sending(s)) {
+    if (answer.outcome == Outcome::not_found) s.sent_at = s.last_sent_at = 0;
+    return;
+  }
+  if (answer.reached > Reached::nowhere) return;
+  --s.attempts;
   if (s.sent_at == s.last_sent_at) s.sent_at = s.last_sent_at = 0;
 }
 
@@ -117,11 +121,11 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
     return SettlementFound{true, *found, false};
   const bool completes = step.path.back() == Event::confirm;
   if (awaits_booked_parts(s))
-    return completes && booked_parts(records_.records(), s.id) ? take_steps(step, batch)
-                                                               : SettlementFound{true, *found, false};
+    return completes && restore_.may_complete(s) ? take_steps(step, batch)
+                                                 : SettlementFound{true, *found, false};
   if (completes && restore_.booked && restore_.may_be_booked(with_answer(s, step.attempt)))
     return await_booked_parts(step, batch);
-  if (s.stopped != Stop::no && step.path.back() == Event::send)
+  if (s.stopped != Stop::no && step.path.back() == Event::send && !awaits_first_answer(s))
     return take_steps(in_place_of_send(step, s), batch);
   return take_steps(step, batch);
 }
@@ -152,7 +156,10 @@ SettlementFound SettlementSteps::take_steps(const AdvanceSettlement& step, Ledge
     steps += (steps.size() > 1 ? ",\"" : "\"") + std::string(to_string(s.status)) + '"';
   }
   steps += ']';
-  if (from == Status::FUNDS_LOCKED && (*found)->attempts == 0 && restore_.asks_first(s)) s.attempts = 0;
+  // A rail that has given its reference is in the middle of a send of two steps.
+  if (awaits_first_answer(*found) || (from == Status::FUNDS_LOCKED && (*found)->attempts == 0 &&
+                                      s.bank_reference.empty() && restore_.asks_first(s)))
+    s.attempts = 0;
   take_answer(s, step.attempt);
   if (final_status(s.status)) finish(s, step, now, batch);
   // In the good case (the first send was executed at once) the settlement's own row has all of the attempt.

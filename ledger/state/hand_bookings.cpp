@@ -17,6 +17,10 @@ bool stands_for(const HandBooking& booking, const Settlement& paid) {
 }
 }  // namespace
 
+bool HandBooking::touches(AccountId account) const {
+  return std::ranges::count(postings, account, &Posting::account) > 0;
+}
+
 void HandBookings::add_named(std::string_view reference, HandBooking booking) {
   auto bare = bare_reference(reference);
   if (bare.starts_with("ST") && bare.size() == reference_text({}).size()) bare.resize(short_reference_size);
@@ -60,8 +64,21 @@ bool HandBookings::may_contain(const Settlement& s) const {
   const HandBooking* own = named_after(s);
   const auto& fees = traces(bearer_of_fee(s), Trace::fee);
   if (s.fee != 0 && !fees.empty() && !(own && fees.contains(own->journal))) return true;
-  return !own &&
-         !(traces(s.debit_account, Trace::debit).empty() && traces(s.credit_account, Trace::credit).empty());
+  const AccountId customer = account_of_customer(s);
+  if (own && own->touches(customer)) return false;
+  if (collects(s.order) && !traces(customer, Trace::funding).empty()) return true;
+  const bool is_debited = !traces(s.debit_account, Trace::debit).empty(),
+             is_credited = !traces(s.credit_account, Trace::credit).empty();
+  if (own) return collects(s.order) ? is_credited : is_debited;  // people may have corrected its account
+  return is_debited || is_credited;
+}
+
+bool HandBookings::has_funded(const Settlement& s) const {
+  const auto fits = [&s](const auto& one) {
+    return one.second == s.order.amount.minor || one.second == s.order.amount.minor - s.fee;
+  };
+  return collects(s.order) && (traces(s.debit_account, Trace::debit).empty() ||
+                               std::ranges::any_of(traces(s.credit_account, Trace::funding), fits));
 }
 
 }  // namespace settled

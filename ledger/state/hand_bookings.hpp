@@ -1,6 +1,7 @@
 // Money that people have booked without a payment after a restore: by closing a break, by a funding or by an
 // entry.
 #pragma once
+#include "domain/settlements/kinds.hpp"
 #include "domain/settlements/postings.hpp"
 
 #include <map>
@@ -19,6 +20,8 @@ struct HandBooking {
   std::vector<Posting> postings = {};
   BreakId closed = {};
   bool in_suspense = false;
+
+  bool touches(AccountId account) const;
 };
 
 class HandBookings {
@@ -27,6 +30,7 @@ class HandBookings {
     debit,     // it may contain any payment that debits this account
     credit,    // or that credits it
     fee,       // or any fee that it pays
+    funding,   // or any collection for this wallet, but not on our account at its rail
     paid_out,  // money has left by this account at a bank, with whatever reference
   };
 
@@ -40,6 +44,8 @@ class HandBookings {
   const HandBooking* with_reference_of(const Settlement& s) const;
   /// True if only people can tell whether its amount or its fee is booked.
   bool may_contain(const Settlement& s) const;
+  /// For a payment that people say is booked: true if a funding has done that.
+  bool has_funded(const Settlement& s) const;
   /// The sizes of the bookings with this trace.
   const std::map<JournalId, std::int64_t>& traces(AccountId account, Trace trace) const;
 
@@ -50,6 +56,9 @@ class HandBookings {
   std::map<std::pair<AccountId, Trace>, std::map<JournalId, std::int64_t>> traces_;
 };
 
+inline AccountId account_of_customer(const Settlement& s) {
+  return collects(s.order) ? s.credit_account : s.debit_account;
+}
 /// The account whose balance the fee changes.
 inline AccountId bearer_of_fee(const Settlement& s) {
   return s.payee_pays_fee ? s.credit_account : s.debit_account;

@@ -25,7 +25,8 @@ constexpr const char* facts_of_payments = R"(
       from (select b.id, b.item, b.posting, b.account_id, 'set_aside', '' from unknown_references u
             join breaks b on b.kind = 'unknown_to_us' and b.state = 'closed' and b.posting < 0 and left(b.reference, 16) = u.reference
                          and (b.settlement_id is null or b.account_id <> s.credit_account)
-            where u.reference = left(s.reference, 16)
+            where u.reference = left(s.reference, 16) and not exists (  -- the sum of several payments
+              select from bank_statement_lines where id = substring(b.item from '^line (\d+)$')::bigint and keys ~ '^ST\w+ ST' and b.posting <> -s.amount)
           union all
             select id, item, posting, account_id, case kind when 'amount_differs' then 'differed' else 'set_aside' end, kind
             from breaks where settlement_id = s.id and state = 'closed' and account_id = s.credit_account

@@ -52,7 +52,8 @@ class Comparison {
     describe_leftovers(work_, account_, rule_, left);
     add_gap(left);
     name_bearers_of_gaps(work_.transaction(), account_.id, left);
-    end_wait_after_restore();
+    name_bearers_of_late_lines(work_.transaction(), account_.id, left);
+    if (!has_nameless_debit(left)) end_wait_after_restore();
     return left;
   }
 
@@ -195,6 +196,18 @@ class Comparison {
     if (const auto rest = gap - number_in(known[1]) + number_in(known[2]); rest != 0)
       left.items.push_back(
           {.name = {ItemName::Of::gap, number_in(known[0])}, .amount = rest, .day = in_.last_day});
+  }
+
+  /// It may be the sum of lost payouts. Once people have booked it, the ledger knows whose they may be.
+  bool has_nameless_debit(const Leftovers& left) {
+    constexpr const char* undecided = R"(
+        select from restored_accounts a where account_id = $1 and not shown
+          and not exists (select from breaks where account_id = $1 and item = $2 and closed_at > a.since and closed_by <> 'settled'))";
+    if (!in_.distrusts_uploads || work_.run(undecided, id_, "").empty()) return false;
+    return std::ranges::any_of(left.items, [&](const LeftItem& item) {
+      return item.amount < 0 && item.name.of != ItemName::Of::entry && !item.ours && !item.charge &&
+             !item.payment.id && !work_.run(undecided, id_, item.name.text()).empty();
+    });
   }
 
   /// The sum of a file that the restored backup has lost does not say which payments the bank has made.

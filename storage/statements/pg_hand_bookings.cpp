@@ -85,7 +85,7 @@ void read_closed_breaks(pqxx::transaction_base& tx, HandBookings& all) {
   }
 }
 
-/// One posting of a funding or an entry. Customers who pay each other, and the house's costs, leave no trace.
+/// One posting of a funding or an entry. The house's own costs leave no trace.
 void trace_posting(HandBookings& all, const pqxx::row& row, const Posting& made) {
   const JournalId journal{uuid_in(row["id"])};
   const auto is = [&row](const char* column) { return row[column].as<bool>(); };
@@ -93,10 +93,10 @@ void trace_posting(HandBookings& all, const pqxx::row& row, const Posting& made)
     trace_at_bank(all, journal, made, is("names_one"));
   if (!is("of_customer")) return;
   if (is("with_house")) all.add_trace(made.account, Trace::fee, journal, size_of(made));
-  if (is("names_one")) return;
+
   if (is("is_funding"))
-    all.add_trace(made.account, Trace::credit, journal, size_of(made));
-  else if (is("with_others"))
+    all.add_trace(made.account, Trace::funding, journal, size_of(made));
+  else
     trace_sum(all, journal, made);
 }
 
@@ -104,8 +104,7 @@ void read_fundings_and_entries(pqxx::transaction_base& tx, HandBookings& all) {
   const auto query = fmt::format(R"(
       select j.id, j.reference, posted.account_id, posted.amount, j.at > began as is_later, j.kind = 'funding' as is_funding,
              j.reference ~ '^ST[0-7][0-9A-Z]{{25}}$' as names_one, a.kind = 'suspense' as of_suspense, at_bank, of_customer,
-             bool_or(of_customer) over journal as with_customer, bool_or(of_house) over journal as with_house,
-             bool_or(not of_customer and not of_house) over journal as with_others
+             bool_or(of_customer) over journal as with_customer, bool_or(of_house) over journal as with_house
       from (select distinct on (j.id) j.*, began from {} recovery
             join journal_entries j on j.id between first_id_at(began - interval '7 days') and first_id_at(ended) order by j.id, began) j,
            lateral (select account_id, amount from manual_lines where journal_id = j.id
@@ -163,6 +162,35 @@ Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, Break
                                     to_book ? std::optional(to_string(to_book.uuid)) : std::nullopt);
   return found.empty() ? Text()
                        : say_merchant("lost_payment_lacks_line", SettlementId{uuid_in(found[0][0])}.text());
+}
+
+SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& reference,
+                                const Posting& made) {
+  constexpr const char* query = R"(
+      select id from settlement_transactions
+      where id > (select first_id_at(min(since)) from restored_accounts) and left(reference, 16) = left($1, 16) and status = 'COMPLETED'
+        and (attempts = 0 or left($1, 16) in (select reference from unknown_references))
+        and $2 = case when $3::bigint > 0 then debit_account else credit_account end and abs($3) > amount / 2 and returned = 0 limit 1)";
+  const auto found = tx.exec_params(query, reference, to_string(made.account.uuid), made.amount);
+  return found.empty() ? SettlementId{} : SettlementId{uuid_in(found[0][0])};
+}
+
+void name_bearers_of_late_lines(pqxx::transaction_base& tx, AccountId ours, Leftovers& left) {
+  constexpr const char* query = R"(
+      select case debit_account when $1 then credit_account else debit_account end from settlement_transactions
+      where id = $2 and exists (select from journal_entries where caller = 'settled' and idem_key = $3))";
+  if (tx.exec("table restored_accounts limit 1").empty()) return;
+  for (LeftItem& item : left.items) {
+    const SettlementId paid = item.payment.id;
+    if (item.name.of != ItemName::Of::line || item.payment.status != Status::COMPLETED ||
+        item.amount != item.payment.posting)
+      continue;
+    for (const auto& row : tx.exec_params(query, to_string(ours.uuid), to_string(paid.uuid),
+                                          take_back_key({paid.uuid}, ours, paid))) {
+      item.taken_back = true;
+      item.beneficiary.account = {uuid_in(row[0])};
+    }
+  }
 }
 
 void name_bearers_of_gaps(pqxx::transaction_base& tx, AccountId ours, Leftovers& left) {

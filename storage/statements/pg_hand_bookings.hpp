@@ -9,6 +9,8 @@ namespace settled {
 
 /// The closed breaks of lines that no payment explains; and the fundings and entries around the last restore.
 HandBookings read_hand_bookings(pqxx::transaction_base& tx);
+SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& reference,
+                                const Posting& made);
 
 /// Names a lost payment that its order has booked again, and that this break, or any, may contain. May be
 /// empty.
@@ -17,5 +19,8 @@ Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, Break
 /// After a restore, a wallet may have borne a gap or an opening difference whose lines have come since. Names
 /// it in the opposite item.
 void name_bearers_of_gaps(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);
+/// Marks the late line of a payment that had changed no balance, because people had booked it without that
+/// line.
+void name_bearers_of_late_lines(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);
 
 }  // namespace settled

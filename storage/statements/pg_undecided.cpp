@@ -135,6 +135,10 @@ std::optional<Refusal> read_undone_credit(pqxx::transaction_base& tx, BreakId id
 }
 
 std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
+  for (const auto& item :
+       tx.exec_params("select account_id from breaks where id = $1 and in_suspense <> 0", to_string(id.uuid)))
+    if (Text why = lost_payment_without_line(tx, {uuid_in(item[0])}, id); !why.empty())
+      return Refusal{Errc::illegal_transition, "/book_to", std::move(why)};
   if (awaits_a_balance(tx, id))
     return Refusal{Errc::illegal_transition, "/book_to", say_reconciliation("credit_has_no_balance"),
                    say_reconciliation("await_the_statement")};

@@ -69,6 +69,10 @@ class PgLookUps : public LedgerStore {
 
   HandBookings hand_bookings() override { return look_up(read_hand_bookings); }
 
+  SettlementId found_payment(const std::string& reference, const Posting& made) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_found_payment(tx, reference, made); });
+  }
+
   Text unaccounted_for(Micros held_since) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_unaccounted(tx, held_since); });
   }

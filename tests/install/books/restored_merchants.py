@@ -238,10 +238,11 @@ class ResendCase(RestoreCase):
         (found,) = (one for one in self.breaks_of(self.operator) if int(one["amount"]) == abs(amount))
         return found
 
-    def restore_without_holds(self):
-        self.house.restore_and_lift_quarantine()
+    @classmethod
+    def restore_without_holds(cls):
+        cls.house.restore_and_lift_quarantine()
         for hold in ("netting_hold", "merchant_hold"):
-            self.house.end_hold(hold).ok()
+            cls.house.end_hold(hold).ok()
 
 
 class WithoutReference(ResendCase):
@@ -303,12 +304,80 @@ class AroundBookings(ResendCase):
         self.bank_shows(self.operator, (7_000, early["reference"]), (500, funded["reference"]), (-900, refunded["reference"]))
         self.close(self.break_of(900), book_to=wallet["id"])
         refund()
-        self.assertIn("may be this very payment", self.house.held()[0]["why"])
+        self.assertIn("may contain this very payment", self.house.held()[0]["why"])
 
         self.house.fund(wallet, 500, "by phone")
         self.shop.transfer(wallet, self.house.wallet(), self.house.balance(wallet)).ok()
-        self.answer(self.order("funded", 500), amount_booked=True)
-        self.assertEqual([int(one["balance"]) for one in (self.awa.get("accounts/" + wallet["id"]), *self.awa.get("accounts?kind=suspense")["data"])], [0, 0])
+        waits = self.waiting(self.order("funded", 500))
+        self.house.agree("lost_payment/" + waits, amount_booked=True, fee_booked=False)
+        (question,) = (one for one in self.house.open_breaks() if one["settlement"] == waits)
+        self.refused(self.awa.post(f"breaks/{question['id']}/close", reason="seen"), 409, "can pay the fee")
+        self.house.fund(wallet, 12, "for the fee")
+        self.paid(waits)
+        self.awa.post("reconciliations").ok()
+        self.assertEqual((self.house.balance(wallet), self.house.balance(self.operator), self.house.open_breaks()), (0, 1_007_600, []))
+        self.refused(self.awa.post(f"accounts/{wallet['id']}/fund", amount="500", currency="XOF", reference=funded["reference"]), 409, "has booked this amount")
+
+
+class LateLines(ResendCase):
+    def test_neither_a_line_of_two_payments_nor_the_lines_of_a_gap_change_the_wallet(self):
+        wallet = self.shop.wallet
+        self.house.fund(wallet, 50_000, "takings")
+        self.operator_shows()
+        self.house.back_up()
+        lost = {amount: self.send(f"lost{amount}", amount)["reference"] for amount in (7_000, -2_000, -3_000, -1_000)}
+        before = self.house.balance(wallet)
+        self.restore_without_holds()
+        self.bank_shows(self.operator, (-4_000, f"{lost[-3_000]} {lost[-1_000]}"))
+        self.house.accept(self.house.upload(self.operator, 1_001_000, [], day=TODAY + datetime.timedelta(1)))
+        for found in self.breaks_of(self.operator):
+            self.close(found, book_to=wallet["id"])
+        for amount in lost:
+            self.answer(self.order(f"lost{amount}", amount), amount_booked=True)
+        self.bank_shows(self.operator, *((amount, lost[amount]) for amount in (7_000, -2_000)))
+        for amount in (5_000, 7_000, 2_000):
+            self.close(self.break_of(amount))
+        self.assertEqual((self.house.balance(wallet), self.house.open_breaks()), (before, []))
+
+
+class NewOrders(ResendCase):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.house.back_up()
+        cls.house.wallet(1)
+        cls.restore_without_holds()
+
+    def test_no_order_ends_before_its_rail_has_answered(self):
+        self.house.fund(self.shop.wallet, 700, "takings-of-" + self.name)
+        self.house.bank_does_next("error", op="INQUIRY", status=500, count=1_000)
+        order = self.order("unanswered", -700)
+        eventually(lambda: "has not answered yet" in str(self.shop.post(f"payments/{order}/cancel", reason="slow").ok(409)))
+        self.house.ask_bank("DELETE", "/sandbox/faults")
+        self.assertEqual(self.paid(order)["attempts"], 1)
+
+    def test_no_send_of_two_steps_is_asked_about_between_them(self):
+        self.house.account(1_000_000, kind="nostro", bank="PISPI-WA")
+        self.house.fund(self.shop.wallet, 700, "takings-of-" + self.name)
+        url = self.house.bank_url + "/pi-spi"
+        self.awa.post("connectors", name="pi", type="pi_spi", settings={
+            "url": url, "token_url": url + "/token", "ca_file": self.house.bank_settings()["ca_file"], "client_id": "settled",
+            "client_secret": "env:CONNECTOR_KEY", "alias": "house", "account": "1", "not_found_final_after_ms": 2000}).ok()
+        self.kofi.approve("connector/pi").ok()
+        eventually(lambda: self.awa.call("GET", "connectors/pi").status == 200)
+        self.paid(self.shop.post("payments/initiate", type="disburse", account=self.shop.wallet["id"], payee_alias="b0200", amount="700", currency="XOF").ok()["id"])
+
+    def test_a_payout_that_a_files_total_may_contain_is_reviewed(self):
+        self.house.fund(self.shop.wallet, 10_000, "takings-of-" + self.name)
+        self.a_day_passes()
+        self.house.accept(self.house.upload(self.house.treasury, 10_000_000, [(-5_000, "file total")]))
+        early = slice_of(self.shop.payout(self.shop.wallet, 2_000).ok()["id"])
+        eventually(lambda: early in str(self.house.held()))
+        self.close(*self.breaks_of(self.house.treasury), book_to=self.shop.wallet["id"])
+        late = slice_of(self.shop.payout(self.shop.wallet, 3_000).ok()["id"])
+        eventually(lambda: {one["settlement"] for one in self.house.held() if "may contain this very" in one["why"]} == {early, late})
+        self.house.release(late)
+        eventually(lambda: self.awa.get("settlements/" + late)["status"] == "COMPLETED")
 
 
 class SentAgain(ResendCase):
@@ -334,7 +403,9 @@ class SentAgain(ResendCase):
                 self.approve(self.entry(*((other, wallet) if amount > 0 else (wallet, other)), abs(amount))).ok()
             elif way != "late":
                 self.close(lost, book_to=wallet["id"] if way == "wallet" else way)
-            self.send(key, amount)
+            again = self.order(key, amount)
+            if eventually(lambda again=again: (now := self.awa.get("settlements/" + again))["outcome"] == "completed" and now)["status"] == "CONFIRMING":
+                self.answer(again, amount_booked=way not in ("suspense", "late"))
             if way == "late":
                 self.refused(self.awa.post(f"breaks/{lost['id']}/close", reason="lost", book_to=wallet["id"]), 409, "has booked this line")
             self.awa.post("reconciliations", account=self.operator["id"]).ok()
@@ -412,6 +483,12 @@ class HiddenDebits(RestoreCase):
         self.assertEqual(self.house.balance(wallet), 20_000)
         self.refused(self.entry(wallet, customer, 10_000), 409, "lost_request")
         self.assertNotIn("pending debit", str(self.house.end_hold("merchant_hold")))
+
+        nameless = re.sub("<Refs>.*?</Refs>", "", statement(treasury["external_id"], 9_990_000, [(-400, "one"), (-400, "another")]))
+        nameless = nameless.replace("BOOK", "PDNG", 1).replace("9989200", "9989600")
+        self.house.accept(self.awa.call("POST", "bank-statements?account=" + treasury["id"], nameless).ok())
+        self.close(*self.breaks_of(treasury), book_to="cost")
+        self.hold_stands("pending debit")
 
 
 class LateStatement(RestoreCase):

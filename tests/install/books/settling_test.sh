@@ -77,3 +77,11 @@ test_a_lost_payment_that_was_booked_without_its_reference_counts_once() {
 test_a_lost_payment_counts_once_whatever_is_booked_around_it() {
   cases restored_merchants AroundBookings
 }
+
+test_the_late_lines_of_lost_payments_change_no_wallet() {
+  cases restored_merchants LateLines
+}
+
+test_new_orders_after_a_restore_ask_first_and_are_paid() {
+  cases restored_merchants NewOrders
+}

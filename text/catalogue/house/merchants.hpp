@@ -133,13 +133,24 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "nouveau"},
     {"lost_order_is_booked", "{id} has booked this line since the last comparison",
      "{id} a comptabilisé cette ligne depuis le dernier rapprochement"},
+    {"rail_must_answer_first",
+     "{id} may have been paid before a backup was restored, and its rail has not answered yet. Try again "
+     "later.",
+     "{id} a pu être payé avant la restauration d'une sauvegarde, et son canal n'a pas encore répondu. "
+     "Réessayez plus tard."},
+    {"lost_order_has_come",
+     "{id} has this reference and has booked this amount. Book only what is still missing, such as a charge.",
+     "{id} porte cette référence et a comptabilisé ce montant. Ne comptabilisez que ce qui manque encore, "
+     "des frais par exemple."},
     {"may_be_booked_by_hand",
-     "{id} was paid before a backup was restored, and people may have booked it by hand since. It completes "
-     "within a minute after two people have said whether they have booked its amount and its fee, to any "
-     "account or in a sum. For example: {command}",
-     "{id} a été payé avant la restauration d'une sauvegarde, et a pu être comptabilisé à la main depuis. Il "
-     "aboutit dans la minute, une fois que deux personnes ont dit si son montant et ses frais sont "
-     "comptabilisés, sur un compte quelconque ou dans un total. Par exemple : {command}"},
+     "{id} was paid before a backup was restored, and people may have booked it by hand since, also in a "
+     "sum. If that booking is in suspense or on a wrong account, first move it to the customer. Then two "
+     "people say whether the customer's account has the amount and the fee already. It completes within a "
+     "minute, or when that account can pay the fee. For example: {command}",
+     "{id} a été payé avant la restauration d'une sauvegarde, et a pu être comptabilisé à la main depuis, "
+     "même dans un total. Si cette écriture est en suspens ou sur un mauvais compte, imputez-la d'abord au "
+     "client. Puis deux personnes disent si le compte du client porte déjà le montant et les frais. Il "
+     "aboutit dans la minute, ou dès que ce compte peut payer les frais. Par exemple : {command}"},
     {"awaits_no_booked_parts", "{name} is no payment that waits for this answer. Its break has the command.",
      "{name} n'est pas un paiement qui attend cette réponse. Son écart donne la commande."},
     {"lost_payment_completes", "{id} completes. Its amount: {amount}. Its fee and tax: {fee}.",
@@ -156,9 +167,10 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "deux fois. Importez le relevé qui porte sa ligne et rapprochez, ou rapprochez-les à la main. Annulez "
      "un rapprochement avec une ligne ultérieure."},
     {"may_repeat_lost_debit",
-     "after a restore, people have booked a debit of {amount} by hand, which may be this very payment",
-     "après une restauration, un débit de {amount} a été comptabilisé à la main, et il peut s'agir de ce "
-     "même paiement"},
+     "after a restore, people have booked a debit of {amount} by hand, which may contain this very payment: "
+     "ask the bank, and reject it if so, or it is paid twice",
+     "après une restauration, un débit de {amount} a été comptabilisé à la main, et il peut contenir ce même "
+     "paiement : interrogez la banque, et rejetez-le dans ce cas, sinon il est payé deux fois"},
     {"lost_before_freeze",
      "for a frozen or listed account, only what was paid before that, after two people have set the record "
      "lost_request with this code",
