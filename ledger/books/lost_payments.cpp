@@ -6,6 +6,13 @@
 #include <algorithm>
 
 namespace settled {
+namespace {
+bool includes_fee(const HandBooking& booking, const Settlement& paid) {
+  return std::ranges::any_of(postings(paid), [&](const Posting& net) {
+    return net.account == bearer_of_fee(paid) && std::ranges::count(booking.postings, net) > 0;
+  });
+}
+}  // namespace
 
 void LostPayments::replace_bookings(const Settlement& paid, const std::function<PastPayment()>& its_past,
                                     LedgerBatch& batch) {
@@ -26,8 +33,9 @@ void LostPayments::replace_bookings(const Settlement& paid, const std::function<
   }
   all.forget(booking.journal);
 
+  const bool fee_is_apart = said && said->fee && !includes_fee(booking, paid);
   // What the customer gets comes before what it gives. A refund's fee is below zero.
-  if (said && said->fee && paid.fee > 0) give_fee_back(paid, batch);
+  if (fee_is_apart && paid.fee > 0) give_fee_back(paid, batch);
   if (!is_a_fact) take_back(booking, paid.id, batch);
   // Facts that this commit has written are settled already.
   if ((is_a_fact || said) && std::ranges::count(batch.facts, paid.id, &FactRow::settlement) == 0) {
@@ -41,7 +49,7 @@ void LostPayments::replace_bookings(const Settlement& paid, const std::function<
     else
       fact_operations_.settle(past, batch);
   }
-  if (said && said->fee && paid.fee < 0) give_fee_back(paid, batch);
+  if (fee_is_apart && paid.fee < 0) give_fee_back(paid, batch);
 }
 
 // People may have booked it to a wrong account, and moved it since. Then the customer gives it back. Unless

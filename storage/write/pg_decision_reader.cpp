@@ -6,6 +6,7 @@
 #include "ledger/state/breaks.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/pg/pg_array.hpp"
+#include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_flows.hpp"

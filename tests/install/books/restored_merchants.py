@@ -252,17 +252,19 @@ class WithoutReference(ResendCase):
         self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
         self.operator_shows()
         self.house.back_up()
-        lost = {"line": 7_000, "entry": -3_000, "fee": 5_000, "gap": 11_000, "unbooked": 13_000}
+        lost = {"line": 7_000, "entry": -3_000, "fee": 5_000, "gap": 11_000, "unbooked": 13_000, "net": 20_000}
         references = {key: self.send(key, amount)["reference"] for key, amount in lost.items()}
         before = [self.house.balance(one) for one in (wallet, self.operator)]
         self.restore_without_holds()
-        self.bank_shows(self.operator, (7_000, "a sale"), (-3_000, "a wage"), (5_000, references["fee"]), (13_000, references["unbooked"]))
+        self.bank_shows(self.operator, (7_000, "a sale"), (-3_000, "a wage"), (5_000, references["fee"]), (13_000, references["unbooked"]),
+                        (20_000, references["net"]))
         self.operator.stated += 11_000
         self.bank_shows(self.operator)
         for amount in (7_000, 5_000, 11_000):
             self.close(self.break_of(amount), book_to=wallet["id"])
         self.approve(self.entry(wallet, self.operator, 3_000)).ok()
         self.approve(self.entry(wallet, "income", 118)).ok()
+        self.house.fund(wallet, 19_528, references["net"])
 
         booked = self.house.balance(wallet)
         again = {key: self.waiting(self.order(key, amount)) for key, amount in lost.items()}
@@ -271,7 +273,7 @@ class WithoutReference(ResendCase):
         self.refused(self.awa.put("lost_payment/" + again["line"], amount_booked=True), 422, "fee_booked")
         self.assertEqual(self.house.balance(wallet), booked)
         for key, payment in again.items():
-            self.answer(payment, amount_booked=key != "unbooked", fee_booked=key == "fee")
+            self.answer(payment, amount_booked=key != "unbooked", fee_booked=key in ("fee", "net"))
         self.assertEqual([self.house.balance(one) for one in (wallet, self.operator)], before)
         self.awa.post("reconciliations").ok()
         by_hand = self.awa.get(f"accounts/{self.operator['id']}/proof")
