@@ -147,11 +147,13 @@ foreach(suite ${install_suites})
                        ENVIRONMENT "${test_environment}")
 endforeach()
 # These start a server for each of many tests. They begin first, so that no core waits for one of them at the end.
-set_tests_properties(install_archive install_evidence install_connectors install_vault install_cluster
-                     install_cluster_guards install_patroni install_tries install_facts install_bank_word
-                     install_late_news install_late_payments install_odd_debits install_chains install_controls
-                     install_own_books install_settling drill_world
-                     PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
+set(long_suites install_archive install_evidence install_vault install_cluster_guards install_bank_word
+                install_late_news install_late_payments install_odd_debits install_chains install_controls
+                install_own_books install_settling)
+set_tests_properties(${long_suites} install_connectors install_cluster install_patroni install_tries install_facts
+                     drill_world PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
+# CI has no time for these: ./dev check long.
+set_tests_properties(${long_suites} PROPERTIES LABELS "e2e;long")
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
