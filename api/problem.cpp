@@ -45,7 +45,27 @@ int weight_of(std::string_view item) {
 }
 
 // After these we cannot promise that the commit did not happen.
-bool doubtful(Errc code) { return code == Errc::database_unavailable || code == Errc::internal; }
+bool doubtful(Errc code) {
+  return code == Errc::database_unavailable || code == Errc::still_working || code == Errc::internal;
+}
+
+Refusal refusal_for(NoAnswer why) {
+  switch (why) {
+    case NoAnswer::away:
+      return {Errc::database_unavailable, "", say_account("part_away")};
+    case NoAnswer::silent:
+      return {Errc::database_unavailable, "", say_account("database_silent")};
+    case NoAnswer::unfinished:
+      return {Errc::still_working, "", say_account("still_working")};
+    case NoAnswer::not_recorded:
+      return {Errc::internal, "", say_control("not_recorded")};
+    case NoAnswer::busy:
+      return {Errc::overloaded, "", say_account("busy")};
+    case NoAnswer::fault:
+      break;
+  }
+  return {Errc::internal, "", say_account("answer_fault")};
+}
 
 }  // namespace
 
@@ -87,17 +107,9 @@ MoneyState money_after(const Refusal& refusal) {
 }
 
 Problem problem_of(NoAnswer why, MoneyState doubt) {
-  if (why == NoAnswer::not_recorded || why == NoAnswer::fault)
-    return problem_of({Errc::internal, "",
-                       why == NoAnswer::fault ? say_account("answer_fault") : say_control("not_recorded")},
-                      doubt);
   const bool busy = why == NoAnswer::busy;
-  auto problem =
-      busy ? problem_of({Errc::overloaded, "", say_account("busy")}, MoneyState::none)
-           : problem_of({Errc::database_unavailable, "",
-                         why == NoAnswer::silent ? say_account("database_silent") : say_account("part_away")},
-                        doubt);
-  problem.retry_after = busy ? 1 : 2;
+  auto problem = problem_of(refusal_for(why), busy ? MoneyState::none : doubt);
+  if (problem.code != Errc::internal) problem.retry_after = busy ? 1 : 2;
   return problem;
 }
 

@@ -83,6 +83,7 @@ constexpr std::array names{
     ErrcName{Errc::cover_short, "cover_short", false},
     ErrcName{Errc::chart_gap, "chart_gap", false},
     ErrcName{Errc::account_unavailable, "account_unavailable", false},
+    ErrcName{Errc::still_working, "still_working", true},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

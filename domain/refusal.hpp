@@ -88,6 +88,7 @@ enum class Errc : std::uint8_t {
   cover_short = 69,          // customers' money would not be covered, or no statement shows that it is
   chart_gap = 70,            // the chart has no number for an account
   account_unavailable = 71,  // it is frozen, which only the house may learn
+  still_working = 72,        // a long piece of work has outlasted its request, and goes on
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

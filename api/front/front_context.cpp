@@ -23,7 +23,8 @@ void FrontContext::await(SettlementId id, std::chrono::milliseconds patience,
             [end](caf::error&) { end(nullptr); });
 }
 
-void answer_error(Requester& asker, const caf::error& why) {
+void answer_error(Requester& asker, const caf::error& why, bool is_long_work) {
+  if (is_long_work && why == caf::sec::request_timeout) return asker.fail(NoAnswer::unfinished);
   if (why == search_too_long) return asker.decline(FrontContext::too_long({}));
   if (why != in_archive) return asker.fail(no_answer(why));
   asker.decline(in_the_archive());

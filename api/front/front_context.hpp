@@ -11,7 +11,8 @@ namespace settled {
 /// What an actor's error means for the client.
 NoAnswer no_answer(const caf::error& why);
 
-void answer_error(Requester& asker, const caf::error& why);
+/// `is_long_work`: the question had a longer limit than an ordinary one.
+void answer_error(Requester& asker, const caf::error& why, bool is_long_work = false);
 
 /// Copy it into whatever runs later.
 class FrontContext {
@@ -26,9 +27,11 @@ class FrontContext {
            LimitOf most = &FrontLimits::answer_max) const {
     const auto& actor = self->state.actors.*whom;
     if (!actor) return asker->fail(NoAnswer::away);
-    self->request(actor, self->state.limits.*most, std::move(question))
+    const FrontLimits& limits = self->state.limits;
+    const bool is_long_work = limits.*most > limits.answer_max;
+    self->request(actor, limits.*most, std::move(question))
         .then([asker, then](Answer& answer) { guarded(asker, [&] { then(*asker, answer); }); },
-              [asker](caf::error& why) { answer_error(*asker, why); });
+              [asker, is_long_work](caf::error& why) { answer_error(*asker, why, is_long_work); });
   }
 
   /// The same for what an answer can do without: if the actor fails, `then` gets null.

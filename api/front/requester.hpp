@@ -20,6 +20,7 @@ inline constexpr std::chrono::seconds patience_max{60};
 enum class NoAnswer : std::uint8_t {
   away,          // the actor that knows is not there
   silent,        // it did not answer in time
+  unfinished,    // the same for work that may take long, and goes on
   not_recorded,  // the database has refused the change
   busy,          // the request has waited too long for its turn
   fault,         // making the answer threw something

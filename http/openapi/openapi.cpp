@@ -296,7 +296,7 @@ std::vector<Errc> refusals_of(const Route& route) {
   const bool needs_actors = (route.read || route.read_orders) && !route.about_health;
   if (needs_actors)
     codes.insert(codes.end(), {Errc::overloaded, Errc::shutting_down, Errc::database_unavailable,
-                               Errc::no_owner, Errc::owner_lost, Errc::internal});
+                               Errc::still_working, Errc::no_owner, Errc::owner_lost, Errc::internal});
   if (route.needs_key())
     codes.insert(codes.end(), {Errc::unauthorized, Errc::forbidden, Errc::too_many_requests});
   return codes;

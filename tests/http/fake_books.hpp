@@ -443,7 +443,8 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [](const ReadInFlight&) { return InFlight{}; }};
 }
 
-inline SchedulerActor::behavior_type fake_scheduler(SchedulerActor::pointer, const Books& books) {
+inline SchedulerActor::behavior_type fake_scheduler(SchedulerActor::stateful_pointer<Kept<JobsReport>> self,
+                                                    const Books& books) {
   const auto report = [books] {
     JobsReport all;
     for (const auto& [name, runs] : books->job_runs)
@@ -456,12 +457,14 @@ inline SchedulerActor::behavior_type fake_scheduler(SchedulerActor::pointer, con
         const std::lock_guard lock(books->mutex);
         return report();
       },
-      [=](const RunJob& q) -> JobsReport {
+      [=](const RunJob& q) -> caf::result<JobsReport> {
+        if (books->silent)
+          return self->state.promises.emplace_back(self->make_response_promise<JobsReport>());
         const std::lock_guard lock(books->mutex);
         const auto at = books->job_runs.find(q.name);
         if (at == books->job_runs.end())
-          return {{},
-                  {Errc::not_found, "path:id", verbatim("there is no job of this name"), verbatim("retry")}};
+          return JobsReport{
+              {}, {Errc::not_found, "path:id", verbatim("there is no job of this name"), verbatim("retry")}};
         ++at->second;
         return report();
       },

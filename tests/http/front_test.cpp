@@ -549,6 +549,17 @@ BOOST_AUTO_TEST_CASE(a_search_that_waits_too_long_for_its_turn_is_turned_away) {
   BOOST_TEST(house.http->Get("/api/v1/settlements")->status == 200);
 }
 
+BOOST_AUTO_TEST_CASE(a_job_that_outlasts_its_request_is_not_blamed_on_the_database) {
+  FrontLimits limits;
+  limits.answer_max = 200ms;
+  limits.job_max = 300ms;
+  House house(limits);
+  house.books->silent = true;
+  const auto result = house.http->Post("/api/v1/jobs/retry/run");
+  check_problem(result, 503, "still_working", "");
+  BOOST_TEST(result->body.find("database") == std::string::npos);
+}
+
 BOOST_AUTO_TEST_CASE(silence_is_answered_with_503_and_the_same_key_finds_out) {
   FrontLimits limits;
   limits.answer_max = 200ms;

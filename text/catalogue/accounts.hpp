@@ -100,6 +100,10 @@ inline constexpr auto account_catalogue = std::to_array<Phrase>({
      "Idempotency-Key."},
     {"the_ledger", "the ledger", "le grand livre"},
     {"database_silent", "the database did not answer in time", "la base de données n'a pas répondu à temps"},
+    {"still_working",
+     "this takes longer than a request may wait, and goes on. Look at its result before you ask again",
+     "cela prend plus de temps qu'une requête ne peut attendre, et continue. Consultez le résultat avant de "
+     "redemander"},
     {"part_away", "this part of the service is restarting", "cette partie du service redémarre"},
     {"answer_fault", "the answer could not be made", "la réponse n'a pas pu être faite"},
     {"order_fault", "this order could not be recorded because of an error in the service",

@@ -75,6 +75,8 @@ void open_paying_treasury(Stand& stand, const std::string& currency);
 /// With its second person.
 void put_record(Stand& stand, const std::string& path, const std::string& record, const std::string& body);
 void approve_record(Stand& stand, const std::string& record, const tools::Reply& asked);
+/// Waits for the end of the run, however long it takes. Returns the job as JSON.
+std::string run_job(Stand& stand, const std::string& name);
 
 // What names and books share.
 

@@ -9,8 +9,10 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include <chrono>
 #include <cstdio>
 #include <memory>
+#include <thread>
 
 namespace settled::ctl {
 namespace {
@@ -80,9 +82,28 @@ int list_jobs(const Context& context) {
   return exit_ok;
 }
 
+/// For a run that has outlasted its request. Null: a restart has ended it.
+json await_job(ApiClient& client, const std::string& name) {
+  const auto look = [&] {
+    for (const auto& job : fetch(client, "/api/v1/jobs").value("jobs", json::array()))
+      if (text(job, "name") == name) return job;
+    return json::object();
+  };
+  auto job = look();
+  const auto started = text(job, "last_started");
+  while (job.value("running", false) && text(job, "last_started") == started) {
+    std::this_thread::sleep_for(std::chrono::seconds(1));
+    job = look();
+  }
+  return text(job, "last_started") == started && text(job, "last_ended") >= started ? job : json();
+}
+
 int run_job(const Context& context, const std::string& name) {
   ApiClient client(context);
-  const auto job = parsed(client.post("/api/v1/jobs/" + percent_encoded(name) + "/run", "{}"), client.url());
+  const auto answer = client.post("/api/v1/jobs/" + percent_encoded(name) + "/run", "{}");
+  const bool goes_on = answer.status == 503 && answer.body.find("\"still_working\"") != std::string::npos;
+  auto job = goes_on ? await_job(client, name) : json();
+  if (job.is_null()) job = parsed(answer, client.url());
   if (context.json)
     std::puts(dumped(job).c_str());
   else

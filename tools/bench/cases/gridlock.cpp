@@ -114,9 +114,7 @@ std::vector<Result> net_waiting(Lab& lab, double listed_ms) {
   const double before = stand.server().take_peak_mib();
   const auto began = now_us();
   open_all_day(stand, true);
-  while (must(stand.server().web(std::chrono::minutes(2))->post("/api/v1/jobs/nettings/run", "{}"), 200)
-             .body.find("orders netted: 0") == std::string::npos)
-    sleep_ms(1);
+  while (run_job(stand, "nettings").find("orders netted: 0") == std::string::npos) sleep_ms(1);
   auto time = figure("gridlock.waiting", static_cast<double>(now_us() - began) / 1e3, "ms", 12'000, {});
   is_done = true;
   const Traffic traffic = others.get();
@@ -139,6 +137,14 @@ void put_record(Stand& stand, const std::string& path, const std::string& record
       web->send("PUT", "/api/v1/" + path,
                 {{"X-API-Key", stand.server().api_key()}, {"Content-Type", "application/json"}}, body);
   if (asked.status != 200 && asked.status != 201) approve_record(stand, record, asked);
+}
+
+std::string run_job(Stand& stand, const std::string& name) {
+  const auto web = stand.server().web(std::chrono::minutes(2));
+  for (;;)  // a second request joins the run
+    if (const auto reply = web->post("/api/v1/jobs/" + name + "/run", "{}");
+        reply.body.find("still_working") == std::string::npos)
+      return must(reply, 200).body;
 }
 
 void approve_record(Stand& stand, const std::string& record, const tools::Reply& asked) {

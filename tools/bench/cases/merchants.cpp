@@ -59,7 +59,7 @@ std::vector<Result> merchants(Lab& lab) {
   const auto began = now_us();
   restart_with(lab, stand, plans_of_merchants);
   const auto started_s = static_cast<double>(now_us() - began) / 1e6;
-  lab.say(stand.server().web(std::chrono::minutes(10))->post("/api/v1/jobs/merchants/run", "{}").body);
+  lab.say(run_job(stand, "merchants"));
   while (count("select count(*) from accounts where kind = 'wallet' and balance <> 0") > 0 &&
          now_us() < began + 300'000'000)
     sleep_ms(500);
