@@ -1,6 +1,6 @@
 // One decision of two people about a list of payments in doubt. The second person approves exactly the list
 // that both have seen. A payment that has changed since then is left out.
-#include "domain/settlements/lost_payment.hpp"
+#include "domain/settlements/allowed.hpp"
 #include "ledger/operations/two_people.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -36,14 +36,9 @@ Sums totals_of(const std::vector<SettlementPtr>& rows) {
 
 /// Why a payment is in no doubt that people could end.
 std::optional<Refusal> no_doubt(const Settlement& s) {
-  if (awaits_booked_parts(s)) return ask_for_booked_parts(s);
-  if (s.status == Status::CONFIRMING) return std::nullopt;
-  const auto id = s.id.text();
-  const auto status = to_string(s.status);
-  if (final_status(s.status))
-    return Refusal{Errc::already_resolved, "", say_decision("settlement_is", id, status)};
-  return Refusal{Errc::illegal_transition, "", say_decision("no_doubt", id, status),
-                 say_decision("one_in_doubt")};
+  auto refusal = cannot_decide(ActionKind::resolve, "", s, {});
+  if (refusal) refusal->field.clear();
+  return refusal;
 }
 }  // namespace
 
