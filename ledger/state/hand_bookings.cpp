@@ -24,16 +24,23 @@ bool HandBooking::touches(AccountId account) const {
 void HandBookings::add_named(std::string_view reference, HandBooking booking) {
   auto bare = bare_reference(reference);
   if (bare.starts_with("ST") && bare.size() == reference_text({}).size()) bare.resize(short_reference_size);
-  if (!bare.empty()) named_.emplace(std::move(bare), std::move(booking));
+  if (bare.empty()) return;
+  keys_[booking.journal].references.push_back(bare);
+  named_.emplace(std::move(bare), std::move(booking));
 }
 
 void HandBookings::add_trace(AccountId account, Trace trace, JournalId journal, std::int64_t size) {
-  traces_[{account, trace}].emplace(journal, size);
+  if (traces_[{account, trace}].emplace(journal, size).second)
+    keys_[journal].places.emplace_back(account, trace);
 }
 
 void HandBookings::forget(JournalId journal) {
-  std::erase_if(named_, [journal](const auto& one) { return one.second.journal == journal; });
-  for (auto& [where, journals] : traces_) journals.erase(journal);
+  const auto kept = keys_.extract(journal);
+  if (!kept) return;
+  for (const std::string& reference : kept.mapped().references)
+    for (auto [at, end] = named_.equal_range(reference); at != end;)
+      at = at->second.journal == journal ? named_.erase(at) : std::next(at);
+  for (const Place& place : kept.mapped().places) traces_.at(place).erase(journal);
 }
 
 const HandBooking* HandBookings::find(const std::string& reference, const Settlement& s) const {

@@ -52,8 +52,16 @@ class HandBookings {
  private:
   const HandBooking* find(const std::string& reference, const Settlement& s) const;
 
+  using Place = std::pair<AccountId, Trace>;
+  /// Where one booking is kept.
+  struct Keys {
+    std::vector<std::string> references;
+    std::vector<Place> places;
+  };
+
   std::multimap<std::string, HandBooking> named_;  // by each bare reference; ours are cut short
-  std::map<std::pair<AccountId, Trace>, std::map<JournalId, std::int64_t>> traces_;
+  std::map<Place, std::map<JournalId, std::int64_t>> traces_;
+  std::map<JournalId, Keys> keys_;
 };
 
 inline AccountId account_of_customer(const Settlement& s) {
