@@ -1,8 +1,9 @@
 // A default and a merchant's settlement at the console.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { Door, freePort } from "./door.mjs";
-import { launchBrowser } from "./night.mjs";
+import { launchBrowser, until } from "./night.mjs";
 import { barriers, handsOn, openPage } from "./people.mjs";
 
 const door = new Door(await freePort());
@@ -43,6 +44,33 @@ test("an operator sees who holds a netting up, and two people settle what can be
   await sees(/ABIDCIAB pays 10/);
   await approve(`netting_decision/${id}`);
   assert.equal((await get(`netting-runs/${id}`)).settled, "255");
+});
+
+test("two people say what they have booked of a lost payment, and it completes", async () => {
+  await door.openAccount({ kind: "vostro", bank: "NIAMNENI", currency: "XOF" }, "700");
+  await door.openAccount({ kind: "nostro", bank: "DAKRSNDA", currency: "XOF" }, "700");
+  await door.sandbox("/sandbox/faults", { kind: "pending", ms: 600_000, count: 1 });
+  const order = { obligation_id: "lost", from_bank: "NIAMNENI", to_bank: "DAKRSNDA", amount: "700", currency: "XOF" };
+  const { id } = await post("settlements", order);
+  const hasStatus = (status) => until(status, async () => (await get(`settlements/${id}`)).status === status);
+  await hasStatus("CONFIRMING");
+  // The row that a restore in production leads to.
+  const asLost = "update settlement_transactions set last_outcome = 'completed' where obligation_id = 'lost'";
+  execFileSync("psql", [door.endpoint().database_url, "-qc", asLost]);
+  await door.stop("SIGTERM");
+  await door.start();
+
+  await visit(`payments/${id}`);
+  await sees(/paid before a backup was restored/);
+  await press(/^Say what is booked/);
+  await field("Its amount").selectOption("Booked by hand already");
+  await field("Its fee and tax").selectOption("Not booked yet");
+  await field("Reason").fill("funded on Monday");
+  assert.deepEqual(await barriers(page), []);
+  await submit();
+  await sees(/Its amount: booked by hand already.*Its fee and tax: to be booked now/);
+  await approve(`lost_payment/${id}`);
+  await hasStatus("COMPLETED");
 });
 
 test("the house gives a merchant a plan and settles it, and the merchant reads that", async () => {

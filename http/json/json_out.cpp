@@ -159,7 +159,8 @@ void settlement_shape(Shape out, const Settlement& s, const Viewer& viewer, cons
   out.id_or_null("compensated_by", view.compensated_by, {"The entry that gave the money back."});
   out.id_or_null("replaced_by", after.replaced_by, {"The same order, sent after this one had ended unpaid."});
   out.texts("actions", allowed_actions(viewer, s, after),
-            {.says = "What you may ask for now.", .one_of = "cancel|retry|resolve|book|compensate|decide"});
+            {.says = "What you may ask for now.",
+             .one_of = "cancel|retry|resolve|book|compensate|decide|say_booked"});
   out.text("trace_id", view.trace_id);
   out.time("created_at", view.created_at);
   out.time("locked_at", view.locked_at);

@@ -658,7 +658,7 @@ export const all = {
   break_late_success: ["The bank paid what we had given up", "La banque a payé ce que nous avions abandonné"],
   break_notice_conflict: ["Two amounts under one reference at the hub", "Deux montants sous une même référence au hub"],
   break_late_refusal: ["The bank did not pay what we booked", "La banque n'a pas payé ce que nous avons comptabilisé"],
-  break_contradiction: ["The bank no longer knows what it had accepted", "La banque ne connaît plus ce qu'elle avait accepté"],
+  break_contradiction: ["The bank's answer needs a decision", "La réponse de la banque demande une décision"],
   break_stuck_in_transit: ["Collected money arrives nowhere", "L'argent encaissé n'arrive nulle part"],
   break_no_verdict: ["No last word on what we had given up", "Pas de réponse finale sur ce que nous avions abandonné"],
   what_it_is: ["What", "Quoi"],
@@ -675,8 +675,8 @@ export const all = {
     "Nous l'avons abandonné, mais la banque dit avoir payé. Ne le renvoyez pas. Appelez-la. Si elle a raison, comptabilisez-le comme payé.",
   ],
   advice_contradiction: [
-    "The bank's answers leave open whether it has paid; the break has its words. Do not send it again. Call the bank, and record its answer.",
-    "Les réponses de la banque ne disent pas si elle a payé ; l'écart les cite. Ne le renvoyez pas. Appelez-la, et notez sa réponse.",
+    "The bank's answers leave open whether it has paid; the break has its words. Do not send it again. Call the bank, and record its answer. If a restore had lost it, open the payment and say what is booked.",
+    "Les réponses de la banque ne disent pas si elle a payé ; l'écart les cite. Ne le renvoyez pas. Appelez-la, et notez sa réponse. Si une restauration l'avait perdu, ouvrez le paiement et dites ce qui est comptabilisé.",
   ],
   advice_stuck_in_transit: [
     "The money was collected, but has neither reached the payee nor gone back. Remove what stops it. If that is not possible, close the break and say where the money goes.",
