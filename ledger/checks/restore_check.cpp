@@ -5,6 +5,7 @@
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/reconciliation/open_items.hpp"
+#include "domain/reconciliation/repeats.hpp"
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
@@ -16,7 +17,16 @@
 namespace settled {
 namespace {
 constexpr int later_tries_max = 6;  // next banks and replays
+
+/// 0: none has ended.
+Micros end_of_last_merchant_hold(const Records& records) {
+  Micros last = 0;
+  for (const auto name : records.names(merchant_hold_type.name))
+    for (const Record& version : records.history(merchant_hold_type.name, name))
+      if (version.removed() && version.state == RecordState::in_force) last = std::max(last, version.at);
+  return last;
 }
+}  // namespace
 
 bool RestoreCheck::awaits_statements(const Settlement& s) const {
   if (known.without_statement.empty()) return false;
@@ -62,7 +72,8 @@ bool RestoreCheck::is_of_a_customer(const Settlement& s) const {
 }
 
 bool RestoreCheck::is_recovering() const {
-  return settings_.clock() < known.restored_at + recovery_days * one_day || !merchant_hold(records_).empty();
+  const Micros since = std::max(known.restored_at, end_of_last_merchant_hold(records_));
+  return settings_.clock() < since + recovery_days * one_day || !merchant_hold(records_).empty();
 }
 
 bool RestoreCheck::asks_first(const Settlement& s) const {
@@ -94,7 +105,7 @@ bool RestoreCheck::may_complete(const Settlement& s) const {
 
 std::optional<Refusal> RestoreCheck::booked_by_its_order(const std::string& reference, const Posting& made,
                                                          LedgerStore& store) const {
-  if (!booked || !settings_.by_effect() || !reference.starts_with("ST")) return std::nullopt;
+  if (!booked || !settings_.by_effect() || !identifies_a_payment(reference)) return std::nullopt;
   const SettlementId paid = store.found_payment(reference, made);
   if (!paid) return std::nullopt;
   return Refusal{Errc::already_resolved, "", say_merchant("lost_order_has_come", paid.text())};

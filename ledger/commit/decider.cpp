@@ -304,6 +304,8 @@ std::optional<AccountChanged> Decider::open_account(const OpenAccount& request) 
 }
 
 std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
+  if (book_.restore.booked && !batch_.rows.changed.empty())
+    return std::nullopt;  // a lost payment may be among them
   const auto key = key_of(request.caller.client, request.idempotency_key);
   const auto* known = find_key(
       key, fundings_, [&] { return store_.find_funding(request.caller.client, request.idempotency_key); });

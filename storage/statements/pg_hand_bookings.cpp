@@ -1,5 +1,8 @@
 #include "storage/statements/pg_hand_bookings.hpp"
 
+#include "domain/reconciliation/open_items.hpp"
+#include "domain/rules/funding.hpp"
+#include "storage/rows/pg_search_index.hpp"
 #include "storage/statements/pg_items.hpp"
 #include "storage/statements/pg_undecided.hpp"
 #include "text/catalogue/house/merchants.hpp"
@@ -36,6 +39,18 @@ std::string is_of_lost_time() {
             and coalesce(least(its.booking_date, its.value_date), told.first_day) <= began::date + 7))))",
                      recoveries_sql());
 }
+
+/// A condition: the settlement `s` has ended since `restore.at`, and its rail had it before.
+constexpr const char* was_lost =
+    "s.finalized_at > restore.at and (s.attempts = 0 or s.last_sent_at < restore.at)";
+
+/// Selects what a rail may have written, if people have typed $1. A UUID is too long for them, so it lacks
+/// its hyphens or its last digit.
+constexpr const char* spellings_at_rails = R"(
+    select unnest(array[typed, lower(typed), upper(typed)]) from (
+      select $1::text union
+      select whole::uuid::text from (select left(letters_of($1) || to_hex(digit), 32) from generate_series(0, 15) digit) made(whole)
+      where whole ~ '^[0-9a-f]{32}$') all_typed(typed))";
 
 using Trace = HandBookings::Trace;
 
@@ -154,10 +169,10 @@ Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, Break
       select s.id from restore, unproved join ledger_entries e on e.account_id = $1 and e.version = unproved.version
       join settlement_transactions s on s.id = e.journal_id
       where ($2::uuid is null or exists (table booking)) and not exists (select from booking where line is not null and side <> sign(e.amount))
-        and s.finalized_at > restore.at and (s.attempts = 0 or s.last_sent_at < restore.at) and s.last_outcome = 'completed'
+        and {} and s.last_outcome = 'completed'
         and exists (select from settlement_attempts where settlement_id = s.id)
       limit 1)",
-                                 is_of_lost_time());
+                                 is_of_lost_time(), was_lost);
   const auto found = tx.exec_params(query, to_string(ours.uuid),
                                     to_book ? std::optional(to_string(to_book.uuid)) : std::nullopt);
   return found.empty() ? Text()
@@ -166,12 +181,17 @@ Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, Break
 
 SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& reference,
                                 const Posting& made) {
-  constexpr const char* query = R"(
-      select id from settlement_transactions
-      where id > (select first_id_at(min(since)) from restored_accounts) and left(reference, 16) = left($1, 16) and status = 'COMPLETED'
-        and (attempts = 0 or left($1, 16) in (select reference from unknown_references))
-        and $2 = case when $3::bigint > 0 then debit_account else credit_account end and abs($3) > amount / 2 and returned = 0 limit 1)";
-  const auto found = tx.exec_params(query, reference, to_string(made.account.uuid), made.amount);
+  const auto query = fmt::format(R"(
+      select s.id from (select max(since) as at from restored_accounts) restore, (select * from {} ours union all select * from {} at_rail) s
+      where s.status = 'COMPLETED' and s.returned = 0
+        and (left(s.reference, 16) = left($4, 16) or letters_of($1) in (letters_of(s.bank_reference), letters_of(left(s.bank_reference, {}))))
+        and ({} or left(s.reference, 16) in (select reference from unknown_references))
+        and $2 = case when $3::bigint > 0 then s.debit_account else s.credit_account end and abs($3) > s.amount / 2 limit 1)",
+                                 settlements_that_may_have(Searched::reference, "select left($4::text, 16)"),
+                                 settlements_that_may_have(Searched::bank_reference, spellings_at_rails),
+                                 funding_reference_max, was_lost);
+  const auto found =
+      tx.exec_params(query, reference, to_string(made.account.uuid), made.amount, bare_reference(reference));
   return found.empty() ? SettlementId{} : SettlementId{uuid_in(found[0][0])};
 }
 

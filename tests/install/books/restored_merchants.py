@@ -12,7 +12,13 @@ from merchant_case import MerchantCase, slice_of
 
 class RestoreCase(MerchantCase):
     def a_day_passes(self):
-        subprocess.run(["psql", self.house.endpoint["database_url"], "-qc", "update restored_accounts set since = since - interval '1 day'"], check=True)
+        self.days_pass(1)
+
+    def days_pass(self, days):
+        self.in_books(f"update restored_accounts set since = since - interval '{days} days'")
+
+    def in_books(self, statement_in_sql):
+        return subprocess.run(["psql", self.house.endpoint["database_url"], "-qAtc", statement_in_sql], check=True, capture_output=True, text=True).stdout.strip()
 
     def sheet(self, account, row):
         return self.awa.call("POST", "bank-statements?account=" + account["id"], f"Date;Debit;Credit;Balance\n{TODAY};{row}\n", Content_Type="text/csv").ok()
@@ -230,6 +236,9 @@ class ResendCase(RestoreCase):
         eventually(lambda: "lost_payment " + payment in str(self.house.open_breaks()))
         return payment
 
+    def asks_people(self, payment):
+        return "say_booked" in eventually(lambda: (now := self.awa.get("settlements/" + payment))["outcome"] == "completed" and now)["actions"]
+
     def answer(self, payment, amount_booked, fee_booked=False):
         self.house.agree("lost_payment/" + self.waiting(payment), amount_booked=amount_booked, fee_booked=fee_booked)
         self.paid(payment)
@@ -321,6 +330,53 @@ class AroundBookings(ResendCase):
         self.refused(self.awa.post(f"accounts/{wallet['id']}/fund", amount="500", currency="XOF", reference=funded["reference"]), 409, "has booked this amount")
 
 
+class LongHold(ResendCase):
+    def test_bookings_count_for_a_month_after_its_end(self):
+        wallet = self.shop.wallet
+        self.house.back_up()
+        self.send("lost", 700)
+        before = self.house.balance(wallet)
+        self.restore_without_holds()
+        self.days_pass(40)
+        self.house.start()
+        self.house.fund(wallet, 700, "by phone")
+        again = self.order("lost", 700)
+        self.assertTrue(self.asks_people(again))
+        self.answer(again, amount_booked=True)
+        self.assertEqual(self.house.balance(wallet), before)
+
+
+class BookedAfterwards(ResendCase):
+    def test_no_reference_of_a_payment_that_has_come_again_books_it_a_second_time(self):
+        wallet = self.shop.wallet
+        self.house.fund(wallet, 10_000, "takings")
+        self.house.back_up()
+        for amount in (700, -900):
+            self.send(f"lost{amount}", amount)
+        self.restore_without_holds()
+        sale, wage = (self.send(f"lost{amount}", amount) for amount in (700, -900))
+        new = self.send("new", 700)
+
+        def spellings(payment):
+            of_rail = payment["bank_reference"]
+            return {payment["reference"], payment["reference"][:16].lower(), of_rail[:35], of_rail.replace("-", "").upper()}
+
+        def fund(reference, amount=700):
+            return self.awa.post(f"accounts/{wallet['id']}/fund", amount=str(amount), currency="XOF", reference=reference)
+
+        for is_sealed in (False, True):
+            if is_sealed:
+                self.house.start(history_seal_every_s=1)
+                eventually(lambda: self.in_books("select count(*) > 0 from search_blocks where last_id >= (select id from settlement_transactions order by id desc limit 1)") == "t")
+            for reference in spellings(sale):
+                self.refused(fund(reference), 409, sale["id"])
+                self.refused(fund(reference, 684), 409, sale["id"])
+            for reference in spellings(wage):
+                self.refused(self.approve(self.entry(wallet, self.operator, 900, reference=reference)), 409, wage["id"])
+        self.approve(self.entry(wallet, self.operator, 10, reference=wage["reference"])).ok()
+        fund(new["reference"]).ok()
+
+
 class LateLines(ResendCase):
     def test_neither_a_line_of_two_payments_nor_the_lines_of_a_gap_change_the_wallet(self):
         wallet = self.shop.wallet
@@ -394,6 +450,7 @@ class SentAgain(ResendCase):
         before = [self.house.balance(one) for one in (wallet, other, self.operator)]
         self.restore_without_holds()
         self.operator_shows(*((amount, references[key]) for key, amount, *_ in cases))
+        is_corrected = False
         for key, amount, _, way in cases:
             lost = self.break_of(amount)
             if way == "by hand" and amount > 0:
@@ -406,7 +463,11 @@ class SentAgain(ResendCase):
             elif way != "late":
                 self.close(lost, book_to=wallet["id"] if way == "wallet" else way)
             again = self.order(key, amount)
-            if eventually(lambda again=again: (now := self.awa.get("settlements/" + again))["outcome"] == "completed" and now)["status"] == "CONFIRMING":
+            # A correction names no payment. From then on it may also have moved a booking that is not on the wallet.
+            is_corrected = is_corrected or way == "corrected"
+            asks = is_corrected and way not in ("wallet", "by hand")
+            self.assertEqual(self.asks_people(again), asks, key)
+            if asks:
                 self.answer(again, amount_booked=way not in ("suspense", "late"))
             if way == "late":
                 self.refused(self.awa.post(f"breaks/{lost['id']}/close", reason="lost", book_to=wallet["id"]), 409, "has booked this line")

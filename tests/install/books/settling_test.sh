@@ -85,3 +85,11 @@ test_the_late_lines_of_lost_payments_change_no_wallet() {
 test_new_orders_after_a_restore_ask_first_and_are_paid() {
   cases restored_merchants NewOrders
 }
+
+test_a_lost_payment_counts_once_after_a_hold_of_weeks() {
+  cases restored_merchants LongHold
+}
+
+test_a_lost_payment_that_has_come_again_is_not_booked_by_hand() {
+  cases restored_merchants BookedAfterwards
+}
