@@ -80,7 +80,7 @@ settled_tests(storage LINK settled_memory_store settled_storage settled_http)
 # The actors under virtual time and seeded order, with a ledger in memory and a simulated bank.
 add_library(settled_sim STATIC sim/virtual_actors.cpp sim/sim_bank.cpp sim/lossy_rail.cpp sim/sim_process.cpp
             sim/sim_books.cpp sim/sim_clients.cpp sim/sim_payroll.cpp sim/sim_statements.cpp sim/sim_treasury.cpp sim/sim_compliance.cpp sim/sim_file_bank.cpp
-            sim/sim_nettings.cpp sim/sim_merchant.cpp sim/scenario.cpp)
+            sim/sim_nettings.cpp sim/sim_merchant.cpp sim/sim_restore.cpp sim/scenario.cpp)
 target_link_libraries(settled_sim PUBLIC settled_memory_store settled_runtime settled_sandbox)
 add_executable(settled-sim sim/main.cpp)
 target_link_libraries(settled-sim PRIVATE settled_sim)
