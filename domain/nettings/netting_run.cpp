@@ -148,6 +148,9 @@ void NettingRun::hear(std::string_view message, bool executed, const std::string
 void NettingRun::doubt(std::string_view message, const std::string& note) {
   NettingInstruction& named = *std::ranges::find(instructions, message, &NettingInstruction::id);
   stop(named.id + " is disputed");
+  // Only sums are known of what it has settled. The next verdict shows whether they still cover all.
+  if (named.state == InstructionState::executed)
+    std::ranges::replace(fates, NettingFate::settled, NettingFate::at_bank);
   named.state = InstructionState::disputed;
   named.note = note;
 }

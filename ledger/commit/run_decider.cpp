@@ -140,6 +140,12 @@ Result<NettingOutlook> RunDecider::checked(const NettingChoice& choice) {
   if (auto refusal = run_.by_window ? Refusal{} : decider_.ordered_before({.obligations = outlook.settles});
       refusal.code != Errc::ok)
     return about_field("", std::move(refusal));
+  // The run that had released them may have been executed after all.
+  if (!run_.by_window)
+    for (const auto& [place, taker] : store_.find_netted(outlook.settles))
+      if (const Obligation& one = outlook.settles.at(place); taker != run_.id)
+        return Refusal{Errc::already_resolved, "",
+                       say_netting("taken_by_run", one.id, one.from, one.to, taker.text())};
   if (choice.option == NettingOption::release && run_.at_a_bank() && run_.restored_at != 0 &&
       choice.bank_reference.empty())
     return Refusal{Errc::missing_field, "/bank_reference",
@@ -231,7 +237,7 @@ std::optional<RunFound> RunDecider::follow(const FollowNettingRun& request) {
     refusal = hear(request.word);
   else if (request.tries_again)
     refusal = settle(run_.partial ? NettingOption::partial : NettingOption::all, request.caller);
-  else if (run_.state() == RunState::waiting)
+  else if (run_.state() == RunState::waiting && !run_.at_a_bank())
     if (const auto why = settle(NettingOption::all, with_second_person(request.caller));
         why && why->code != Errc::netting_infeasible)
       run_.wait_until = 0;  // money does not help, so people must look

@@ -246,12 +246,20 @@ std::vector<NettedBefore> read_netted(pqxx::transaction_base& tx,
   }
   const auto rows = tx.exec_params(
       R"(
-      select w.place, n.netting_id
-      from unnest($1::text[], $2::text[], $3::text[]) with ordinality as w(id, payer, payee, place)
+      with wanted as (select * from unnest($1::text[], $2::text[], $3::text[]) with ordinality as w(id, payer, payee, place))
+      select w.place, n.netting_id from wanted w
       join netted_obligations n
         on n.obligation_id = any(array(select stored from untrimmed_obligations u where u.id = w.id) || w.id)
        and n.from_bank = any(spellings(w.payer)) and n.to_bank = any(spellings(w.payee))
-      order by w.place)",
+      union all
+      -- A release ends a run. If its bank's word opens it again, it may have settled what it had released.
+      select w.place, r.id
+      from (select id, progress::json ->> 'fates' as fates from netting_runs
+            where state <> 'ended' and progress::json ->> 'fates' like '%r%' and progress::json ->> 'message' <> '' offset 0) r
+      cross join json_array_elements((select obligations::json from nettings where id = r.id)) with ordinality as owed(one, place)
+      join wanted w on w.id = one ->> 'id' and one ->> 'from' = any(spellings(w.payer)) and one ->> 'to' = any(spellings(w.payee))
+      where substr(r.fates, owed.place::int, 1) = 'r'
+      order by 1)",
       pqxx::binarystring(ids.bytes()), pqxx::binarystring(payers.bytes()),
       pqxx::binarystring(payees.bytes()));
   std::vector<NettedBefore> found;

@@ -96,7 +96,8 @@ class PgLedgerStore final : public PgLookUps {
       snapshot.epoch = row[0].as<std::int64_t>();
       snapshot.batch = row[1].as<std::int64_t>();
       snapshot.last_seq = row[2].as<std::int64_t>();
-      has_nettings_ = !tx.exec("select from netted_obligations limit 1").empty();
+      has_nettings_ =
+          !tx.exec("select from netted_obligations union all select from netting_runs limit 1").empty();
       const pqxx::binarystring hash(row[3]);
       snapshot.chain_started = hash.size() == snapshot.last_hash.size();
       if (snapshot.chain_started) std::copy(hash.begin(), hash.end(), snapshot.last_hash.begin());

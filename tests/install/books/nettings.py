@@ -181,6 +181,36 @@ class Nettings(NettingCase):
         self.assertEqual((run["state"], run["released"]), ("ended", "335"))
         self.assertEqual([one["legs"][0]["net"] for one in run["instructions"] if one["state"] == "executed"], ["-60", "60"])
 
+    def test_released_obligations_are_taken_again_while_the_bank_says_that_it_has_settled_them(self):
+        first = self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})["id"]
+        sent = self.decide("all")["instructions"][0]["id"]
+        self.decide("not_executed", instruction=sent, bank_reference="letter 1")
+        self.decide("release")
+        taken = self.awa.post("nettings", obligations=self.debts[:2], settlement_bank={"message": "sheet", "bank": "BCAOSNDA"}).ok()
+        self.decide("executed", instruction=sent, bank_reference="letter 2")
+        self.house.start()
+        self.refused(self.awa.post(f"netting-runs/{taken['id']}/decide", option="all", reason="now"), 409, first)
+        self.refused(self.awa.post("nettings", obligations=self.debts[4:]), 409, first)
+        self.refused(self.awa.post("settlements", **self.debts[4], method="LOCAL_ACH", allow_repeat=True), 409, first)
+        self.assertEqual([one["unsettled"] for one in self.awa.get("netting-runs")["data"] if one["id"] == first], ["335"])
+        back = self.decide("release")["instructions"][1]
+        self.assertEqual([int(leg["net"]) for leg in back["legs"]], [60, -35, -25])
+        self.assertEqual(self.decide("executed", instruction=back["id"], bank_reference="letter 3")["state"], "ended")
+        self.awa.post(f"netting-runs/{taken['id']}/decide", option="all", reason="now").ok(202)
+
+    def test_what_the_bank_has_not_executed_after_all_is_owed_again(self):
+        self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})
+        sent = self.decide("all")["instructions"][0]["id"]
+        self.decide("executed", instruction=sent, bank_reference="letter 1")
+        run = self.decide("not_executed", instruction=sent, bank_reference="letter 2")
+        self.assertEqual((run["settled"], run["owed"]), ("0", "335"))
+        run = self.decide("release")
+        self.assertEqual((run["state"], run["released"], len(run["instructions"])), ("ended", "335", 1))
+
+    def test_a_netting_at_a_bank_waits_until_its_time(self):
+        self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})
+        self.assertEqual(self.decide("wait", until=in_an_hour())["state"], "waiting")
+
     def test_a_freeze_ends_the_wait_and_is_named(self):
         self.net(on_default="decide")
         self.decide("wait", until=in_an_hour())
