@@ -8,6 +8,8 @@
 #include "text/catalogue/house/merchants.hpp"
 #include "text/words.hpp"
 
+#include <algorithm>
+
 namespace settled {
 namespace {
 void read_merchants_account(const JsonValue& value, MerchantPlan& plan, std::vector<Refusal>& problems) {
@@ -17,6 +19,7 @@ void read_merchants_account(const JsonValue& value, MerchantPlan& plan, std::vec
 
 MerchantPlan read_merchant_plan(const JsonValue& value, std::vector<Refusal>& problems) {
   constexpr int delay_max = 30, six_o_clock = 360;
+  constexpr int minute_max = 23 * 60;  // the job must come round before the day ends
   JsonFields fields(value, "",
                     {"merchant", "currency", "bank_account", "delay_days", "at", "weekdays", "minimum",
                      "reserve", "new_account"},
@@ -26,8 +29,9 @@ MerchantPlan read_merchant_plan(const JsonValue& value, std::vector<Refusal>& pr
   if (const JsonValue* account = fields.find("bank_account", true, JsonKind::object))
     read_merchants_account(*account, plan, problems);
   const auto time = fields.text("at", false);
-  if (!time.empty() && !minutes_from(time)) fields.refuse_word("at", time, verbatim("00:00 … 23:59 (UTC)"));
-  plan.minute = minutes_from(time).value_or(six_o_clock);
+  const int minute = time.empty() ? six_o_clock : minutes_from(time).value_or(minute_max + 1);
+  if (minute > minute_max) fields.refuse_word("at", time, verbatim("00:00 … 23:00 (UTC)"));
+  plan.minute = std::min(minute, minute_max);
   if (const JsonValue* days = fields.find("weekdays", false, JsonKind::array))
     for (const JsonValue& day : days->below)
       plan.weekdays.insert(fields.whole(day, "weekdays", 1, 7).value_or(1));

@@ -1,9 +1,11 @@
 #include "ledger/checks/funds_check.hpp"
 
+#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "text/catalogue/controls.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 
 #include <algorithm>
@@ -12,6 +14,11 @@ namespace settled {
 
 std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& s) const {
   const SettlementOrder& order = s.order;
+  // A plan's reserve is for refunds. Its own settlements have left it out already.
+  if (account.kind == AccountKind::wallet && is_spending(order) && !settles_a_merchant(s) &&
+      !core_.accounts().owner(&account).empty())
+    if (const auto plan = merchant_plan(records_.records(), account.id, settings_.clock()))
+      return available(account) - plan->reserve;
   // Money that goes back is what the others leave untouched.
   if (account.kind != AccountKind::nostro || turns_round(order)) return available(account);
   const auto free = available(account) - transit_.kept_from(account.id, s.id);
@@ -63,11 +70,13 @@ Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s)
     if (posting.account == account.id) asked = size_of(posting);
   const Currency currency = account.currency;
   auto refusal = insufficient_funds(core_.accounts().whole(account), asked);
-  if (available(account) >= asked)
+  if (available(account) >= asked) {
+    const auto left = format_for_people(std::max<std::int64_t>(0, spendable(account, s)), currency);
     refusal.detail =
-        say_control("kept_for_others", account.bank(),
-                    format_for_people(std::max<std::int64_t>(0, spendable(account, s)), currency),
-                    format_for_people(asked, currency));
+        account.kind == AccountKind::wallet
+            ? say_merchant("kept_as_reserve", left, format_for_people(asked, currency))
+            : say_control("kept_for_others", account.bank(), left, format_for_people(asked, currency));
+  }
   // A file pauses for both kinds of shortage.
   if (account.kind == AccountKind::nostro && at_operators(s.order) && !s.order.job)
     refusal.code = Errc::operator_funds;

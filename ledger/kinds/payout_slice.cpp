@@ -2,7 +2,10 @@
 // or of the whole dead letter that it replays.
 #include "ledger/kinds/kinds.hpp"
 #include "ledger/kinds/plan_steps.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payouts.hpp"
+
+#include <algorithm>
 
 namespace settled {
 namespace {
@@ -14,7 +17,13 @@ Objection payer_is_short(const PlanFacts& facts, const Settlement& s) {
              promised = facts.open.slices().promised(payer.id);
   if (available(payer) < needed)
     return about_field(input::amount, insufficient_funds(facts.core.accounts().whole(payer), needed));
-  if (available(payer) - promised >= needed) return std::nullopt;
+  const auto free = facts.funds.spendable(payer, s);
+  if (free < needed)
+    return Refusal{
+        Errc::insufficient_funds, input::amount,
+        say_merchant("kept_as_reserve", format_for_people(std::max<std::int64_t>(0, free), payer.currency),
+                     format_for_people(needed, payer.currency))};
+  if (free - promised >= needed) return std::nullopt;
   return Refusal{Errc::insufficient_funds, input::amount,
                  say_payout("promised_to_payouts", format_for_people(needed, payer.currency),
                             format_for_people(promised, payer.currency))};

@@ -1,7 +1,7 @@
 #include "ledger/kinds/plan_steps.hpp"
 
 #include "domain/settlements/kinds.hpp"
-#include "domain/wallets/fees.hpp"
+#include "domain/wallets/own_price.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
@@ -67,15 +67,10 @@ Result<AccountId> usable_named_account(const PlanFacts& facts, const SettlementO
 
 Objection charge(const PlanFacts& facts, Settlement& s, Charged what) {
   const Records& records = facts.records.records();
-  // A merchant that is paid from a wallet of ours has its own price too, if it bears that.
   const auto& accounts = facts.core.accounts();
   const std::string payee(what == Charged::transfer ? accounts.owner(accounts.find(s.credit_account)) : "");
-  const Currency currency = s.order.amount.currency;
-  const bool is_payees =
-      !payee.empty() &&
-      records.in_force(fee_schedule_type.name, fee_schedule_name(currency, what, payee), s.created_at) &&
-      fee_schedule(records, currency, s.created_at, what, payee)->payee_pays;
-  auto fee = fee_for(records, s.order.amount, s.created_at, what, is_payees ? payee : s.order.owner);
+  auto fee = fee_for(records, s.order.amount, s.created_at, what,
+                     whose_price(records, s.order.amount.currency, s.created_at, what, s.order.owner, payee));
   if (!fee) return std::move(fee.refusal());
   s.fee = fee->minor;
   s.payee_pays_fee = fee->payee_pays;

@@ -12,6 +12,7 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/windows.hpp"
 #include "text/json/json_text.hpp"
 
@@ -135,11 +136,15 @@ RecordsFound RuleOperations::change_record(const ChangeRecord& request, LedgerBa
 }
 
 RecordsFound RuleOperations::decide_record(const DecideRecord& request, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
   if (const Record* proposal = records_.records().proposed(request.kind, request.name);
-      request.approve && proposal)
+      request.approve && proposal) {
     if (auto refusals = check_open_payments(*proposal, open_); !refusals.empty())
       return {{}, std::move(refusals)};
-  const Micros now = settings_.clock();
+    if (is_further_account({request.caller, proposal->kind, proposal->name, proposal->value},
+                           records_.records(), now))
+      return {{}, {{Errc::digest_mismatch, "", say_merchant("other_plan_came_first")}}};
+  }
   risk_.rules_may_change();
   ways_.forget_operators();
   auto decided = records_.decide(request, now, core_, batch);

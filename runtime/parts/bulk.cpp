@@ -1,6 +1,7 @@
 // Files of payments: their store, and the supervisor that has them paid.
 #include "actors/bulk/bulk_supervisor.hpp"
 #include "domain/bulk/bulk_limits.hpp"
+#include "domain/wallets/own_price.hpp"
 #include "runtime/parts/parts.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk.hpp"
@@ -38,7 +39,8 @@ BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string&
                   .country = {},
                   .limits = context.process.house_policy->limits,
                   .operators = {},
-                  .in_house_fees = fee_schedule(all, currency, now, Charged::transfer, owner),
+                  .in_house_fees = fee_schedule(all, currency, now, Charged::transfer,
+                                                whose_price(all, currency, now, Charged::transfer, owner)),
                   .payout_fees = fee_schedule(all, currency, now, Charged::payout, owner)};
   for (std::size_t tier = 0; tier < facts.tiers.size(); ++tier)
     facts.tiers[tier] = wallet_limits(all, currency, static_cast<std::int16_t>(tier), now);

@@ -1,6 +1,7 @@
 // What a payment would cost.
 #include "domain/wallets/fees.hpp"
 
+#include "domain/wallets/own_price.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/body.hpp"
@@ -56,7 +57,9 @@ Task quote(Call& call) {
       ReadRecords{std::string(fee_schedule_type.name),
                   fee_schedule_name(request->amount.currency, request->what, request->merchant)},
       [request = *request, now = call.now](PendingRequest& asker, const RecordsFound& found) {
-        const auto fee = fee_for(found.records, request.amount, now, request.what, request.merchant);
+        const auto owner =
+            whose_price(found.records, request.amount.currency, now, request.what, request.merchant);
+        const auto fee = fee_for(found.records, request.amount, now, request.what, owner);
         if (!fee) return asker.refuse(problem_of(fee.refusal(), MoneyState::none));
         answer_with(asker, 200, quote_shape, request.amount, *fee);
       });

@@ -104,6 +104,31 @@ class Merchants(MerchantCase):
         self.house.agree("fee_schedule/XOF@" + self.name, paid_by="receiver", bands=[{"flat": "100"}])
         self.awa.transfer(self.house.wallet(500), self.shop.wallet, 500).ok(201)
         self.assertEqual(self.house.balance(self.shop.wallet), 382)
+        worker = self.house.wallet()
+        self.assertEqual(self.shop.post("fees/quote", amount="300", currency="XOF").ok()["receiver_gets"], "300")
+        self.shop.transfer(self.shop.wallet, worker, 300).ok(201)
+        self.assertEqual(self.house.balance(worker), 300)
+
+    def test_only_a_refund_takes_the_reserve(self):
+        self.plan(reserve="9000")
+        sale, other = self.sell(10_000), self.house.wallet()
+        terms = {"type": "disburse", "account": self.shop.wallet["id"], "payee_msisdn": "+221773000001", "amount": "765", "currency": "XOF"}
+        for answer in (self.shop.payout(self.shop.wallet, 765), self.shop.post("payments/initiate", **terms)):
+            self.refused(answer, 422, "only refunds may use")
+        self.refused(self.shop.transfer(self.shop.wallet, other, 765), 422, "insufficient_funds")
+        self.shop.transfer(self.shop.wallet, other, 764).ok(201)
+        self.assertEqual(self.ended("refunds/" + self.shop.post("refunds", payment=sale["id"], amount="5000").ok()["id"])["outcome"], "succeeded")
+
+    def test_two_first_plans_do_not_pass_the_wait_of_a_second_bank_account(self):
+        second = "merchant_plan/" + self.house.wallet(owner=self.name)["id"]
+        self.awa.put(second, **self.terms(OTHER_IBAN, "ABIDCIAB")).ok(202)
+        self.plan()
+        self.refused(self.kofi.approve(second), 409, "Propose it again")
+        self.house.agree(second, **self.terms(OTHER_IBAN, "ABIDCIAB"))
+        self.assertEqual(len(self.settle()["held_back"]), 1)
+
+    def test_a_time_that_the_job_could_miss_is_refused(self):
+        self.refused(self.awa.put(self.record, **self.terms(at="23:55")), 422, "23:00")
 
     def test_a_changed_bank_account_waits_also_after_a_removal_and_the_merchant_is_told(self):
         self.sell(10_000)

@@ -17,6 +17,20 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Time: {time}. Weekdays: {days}. Delay in days: {delay}. Minimum: {minimum}. Reserve: {reserve}.",
      "Heure : {time}. Jours de la semaine : {days}. Délai en jours : {delay}. Minimum : {minimum}. Réserve : "
      "{reserve}."},
+    {"kept_as_reserve",
+     "the wallet has {left} for this payment, and {amount} is asked. The rest is the reserve of its plan, "
+     "which "
+     "only refunds may use",
+     "le portefeuille dispose de {left} pour ce paiement, et {amount} est demandé. Le reste est la réserve "
+     "de son "
+     "plan, que seuls les remboursements peuvent utiliser"},
+    {"other_plan_came_first",
+     "Since this was proposed, the merchant has got a plan with another bank account, so this account must "
+     "wait. "
+     "Propose it again.",
+     "Depuis cette proposition, le marchand a reçu un plan avec un autre compte bancaire : celui-ci doit "
+     "donc "
+     "attendre. Refaites la proposition."},
     {"plan_has_other_account",
      "This is another bank account than before. The merchant is told, and it gets nothing for 48 hours.",
      "Ce compte bancaire diffère du précédent. Le marchand est averti, et rien n'y est versé pendant 48 "
@@ -158,6 +172,12 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"part_is_booked", "booked by hand already, so no balance changes",
      "écriture déjà passée à la main, aucun solde ne change"},
     {"part_is_not_booked", "to be booked now", "écriture à passer maintenant"},
+    {"late_line_has_entry",
+     "People have booked this payment by hand, and the entry {id} has no line yet. So a booking may count it "
+     "twice. Match that entry with its lines by hand.",
+     "Ce paiement a été comptabilisé à la main, et l'écriture {id} n'a pas encore de ligne. Une autre "
+     "écriture "
+     "peut donc le compter deux fois. Rapprochez celle-ci de ses lignes à la main."},
     {"lost_payment_lacks_line",
      "{id} was paid before a backup was restored, and is booked, but no line of that time is matched with "
      "it. So a line or gap that you book may count it twice. Import the statement with its line and "
