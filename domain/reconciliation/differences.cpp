@@ -425,7 +425,8 @@ class Explainer {
   void explain_late_line(const LeftItem& line) {
     StatementBreak& found = add(difference::unknown_to_us, line,
                                 booking(line) + "It is " + line.payment.id.text() +
-                                    ", which people had booked by hand after a restore. Close it to the "
+                                    ", which people had booked by hand after a restore. If that was a "
+                                    "journal entry, match the two by hand. Otherwise close it to the "
                                     "customer together with the break that takes that booking back.");
     found.payment = {};
     found.reference = line.name.text();

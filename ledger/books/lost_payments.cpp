@@ -2,6 +2,7 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/lost_payment.hpp"
+#include "ledger/checks/named_booking.hpp"
 
 #include <algorithm>
 
@@ -11,6 +12,12 @@ bool includes_fee(const HandBooking& booking, const Settlement& paid) {
   return std::ranges::any_of(postings(paid), [&](const Posting& net) {
     return net.account == bearer_of_fee(paid) && std::ranges::count(booking.postings, net) > 0;
   });
+}
+
+bool is_other_side(const HandBooking& other, const HandBooking& first, const Settlement& paid) {
+  const auto shares = [&](AccountId account) { return other.touches(account) && first.touches(account); };
+  return !other.closed && !first.closed && !shares(paid.debit_account) && !shares(paid.credit_account) &&
+         size_of(other.postings.front()) <= must_add(paid.order.amount.minor, std::abs(paid.fee));
 }
 }  // namespace
 
@@ -22,6 +29,7 @@ void LostPayments::replace_bookings(const Settlement& paid, const std::function<
   const HandBooking* named = all.named_after(paid);
   const auto said = booked_parts(records_, paid.id);
   if (!named && !said) return;
+  if (named && said && may_be_a_sum(all, *named, paid)) named = nullptr;
 
   HandBooking booking = named ? *named : HandBooking{};
   if (!named && said && said->amount) booking = in_place_of_booking(paid, batch);
@@ -37,6 +45,12 @@ void LostPayments::replace_bookings(const Settlement& paid, const std::function<
   // What the customer gets comes before what it gives. A refund's fee is below zero.
   if (fee_is_apart && paid.fee > 0) give_fee_back(paid, batch);
   if (!is_a_fact) take_back(booking, paid.id, batch);
+  // People may have booked the wallet and our account at the rail apart, both through clearing.
+  if (const HandBooking* other = named ? all.named_after(paid) : nullptr;
+      other && is_other_side(*other, booking, paid)) {
+    take_back(*other, paid.id, batch);
+    all.forget(other->journal);
+  }
   // Facts that this commit has written are settled already.
   if ((is_a_fact || said) && std::ranges::count(batch.facts, paid.id, &FactRow::settlement) == 0) {
     auto past = its_past();
@@ -86,10 +100,16 @@ void LostPayments::give_fee_back(const Settlement& paid, LedgerBatch& batch) {
 }
 
 void LostPayments::note_funding(const FundingRow& funding) {
-  if (funding.kind == "funding" && funding.caller != runtime_client && restore_.is_recovering() &&
-      core_.accounts().at(funding.account).kind == AccountKind::wallet)
-    restore_.booked.value().add_trace(funding.account, HandBookings::Trace::funding, funding.journal,
-                                      funding.amount.minor);
+  if (funding.kind != "funding" || funding.caller == runtime_client || !restore_.is_recovering()) return;
+  HandBookings& all = restore_.booked.value();
+  const AccountKind kind = core_.accounts().at(funding.account).kind;
+  const auto amount = funding.amount.minor;
+  if (kind == AccountKind::wallet)
+    all.add_trace(funding.account, HandBookings::Trace::funding, funding.journal, amount);
+  const auto clearing = core_.house_account(AccountKind::clearing, funding.amount.currency);
+  if (!clearing || (kind != AccountKind::wallet && kind != AccountKind::nostro)) return;
+  const auto posted = debit_normal(kind) ? amount : -amount;
+  all.add_named(funding.reference, {funding.journal, {{funding.account, posted}, {*clearing, -posted}}});
 }
 
 // Through suspense, which keeps what an account no longer has.

@@ -9,6 +9,7 @@
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
+#include "ledger/checks/named_booking.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -86,8 +87,9 @@ bool RestoreCheck::was_paid_before(const Settlement& s) const {
 }
 
 bool RestoreCheck::may_be_booked(const Settlement& s) const {
-  return booked && settings_.by_effect() && is_of_a_customer(s) && was_paid_before(s) &&
-         (booked->may_contain(s) || lacks_fee(s, {}));
+  if (!booked || !settings_.by_effect() || !is_of_a_customer(s) || !was_paid_before(s)) return false;
+  const HandBooking* named = booked->named_after(s);
+  return booked->may_contain(s) || (named && may_be_a_sum(*booked, *named, s)) || lacks_fee(s, {});
 }
 
 // Takings that were paid out whole have left nothing to pay it with.
@@ -125,6 +127,11 @@ Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& ori
     for (const auto& [journal, size] : booked->traces(s.debit_account, Trace::debit))
       if (size == whole_amount(s.order) ||
           (is_recovering() && !booked->traces(s.credit_account, Trace::credit).empty()))
+        return why(size);
+  // No rail can say whether a transfer between wallets is a lost one.
+  if (s.order.flow == Flow::transfer && is_recovering() && !booked->with_reference_of(s))
+    for (const auto& [journal, size] : booked->traces(s.debit_account, Trace::debit))
+      if (size >= s.order.amount.minor && booked->traces(s.credit_account, Trace::credit).contains(journal))
         return why(size);
   return {};
 }

@@ -20,6 +20,16 @@
 
 namespace settled {
 namespace {
+/// A funding credits a customer's account, and debits one of ours at a bank.
+std::optional<Refusal> funds_a_found_payment(LedgerBook& book, LedgerStore& store, AccountId id,
+                                             const Money& amount, const std::string& reference) {
+  const auto account = book.restore.booked ? book.accounts.account(id) : std::nullopt;
+  if (!account) return std::nullopt;
+  return book.restore.booked_by_its_order(
+      reference, {id, debit_normal(account->kind) ? amount.minor : -amount.minor}, store);
+}
+}  // namespace
+namespace {
 /// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.
 auto with_successors(const LedgerBatch& batch, auto decide) {
   const auto before = batch.opened.size();
@@ -71,13 +81,18 @@ bool Decider::decide_after_restore(QueuedRequest& request) {
     booked = store_.hand_bookings();
   }
   LedgerBatch& rows = batch_.rows;
-  const auto changed = rows.changed.size(), journals = rows.fundings.size(), records = rows.records.size();
+  const auto opened = rows.opened.size(), changed = rows.changed.size(), journals = rows.fundings.size(),
+             records = rows.records.size();
   if (!request.decide(*this)) return false;
   for (auto n = changed; n < rows.changed.size(); ++n)
     if (const SettlementPtr s = rows.changed[n].settlement;
         s->status == Status::COMPLETED && rows.changed[n].from != s->status)
       lost.replace_bookings(
           s, [&] { return past_of(as_changed(s)); }, rows);
+  for (auto n = opened; n < rows.opened.size(); ++n)
+    if (const SettlementPtr s = rows.opened[n].settlement; s->status == Status::COMPLETED)
+      lost.replace_bookings(
+          s, [&] { return past_of(s); }, rows);
   for (auto n = journals; n < rows.fundings.size(); ++n) lost.note_funding(rows.fundings[n]);
   if (rows.fundings.size() > journals && rows.records.size() > records) booked.reset();
   return true;
@@ -319,8 +334,7 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
   }
   if (auto refusal = funded_before(request.account, request.reference))
     return AccountChanged{.refusal = std::move(*refusal)};
-  if (auto refusal = book_.restore.booked_by_its_order(request.reference,
-                                                       {request.account, -request.amount.minor}, store_))
+  if (auto refusal = funds_a_found_payment(book_, store_, request.account, request.amount, request.reference))
     return AccountChanged{.refusal = std::move(*refusal)};
   auto answer = book_.accounts.fund(request, batch_.rows);
   if (answer.journal) fundings_.emplace(key, KnownFunding{request.request_digest, answer.journal});
@@ -346,8 +360,7 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
   if (const auto funding = book_.accounts.funding_to_approve(request)) {
     auto refusal = funded_before(funding->account, funding->reference);
     if (!refusal)
-      refusal = book_.restore.booked_by_its_order(funding->reference,
-                                                  {funding->account, -funding->amount.minor}, store_);
+      refusal = funds_a_found_payment(book_, store_, funding->account, funding->amount, funding->reference);
     if (refusal) return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
   }
   auto known = request.kind == break_closing_type.name

@@ -73,6 +73,12 @@ bool HandBookings::may_contain(const Settlement& s) const {
   if (s.fee != 0 && !fees.empty() && !(own && fees.contains(own->journal))) return true;
   const AccountId customer = account_of_customer(s);
   if (own && own->touches(customer)) return false;
+  const auto [first, end] = named_.equal_range(s.reference.substr(0, short_reference_size));
+  const auto is_on_other_accounts = [&s](const auto& one) {
+    const HandBooking& booking = one.second;
+    return !booking.closed && !booking.touches(s.debit_account) && !booking.touches(s.credit_account);
+  };
+  if (std::any_of(first, end, is_on_other_accounts)) return true;
   if (collects(s.order) && !traces(customer, Trace::funding).empty()) return true;
   const bool is_debited = !traces(s.debit_account, Trace::debit).empty(),
              is_credited = !traces(s.credit_account, Trace::credit).empty();

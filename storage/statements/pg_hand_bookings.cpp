@@ -52,6 +52,14 @@ constexpr const char* spellings_at_rails = R"(
       select whole::uuid::text from (select left(letters_of($1) || to_hex(digit), 32) from generate_series(0, 15) digit) made(whole)
       where whole ~ '^[0-9a-f]{32}$') all_typed(typed))";
 
+/// As much of it as all formats keep. People may have typed a word before it.
+std::string our_reference_in(std::string_view typed) {
+  const auto bare = bare_reference(typed);
+  auto at = bare.find("ST");
+  while (at != std::string::npos && (bare[at + 2] < '0' || bare[at + 2] > '7')) at = bare.find("ST", at + 1);
+  return at == std::string::npos ? "" : bare.substr(at, short_reference_size);
+}
+
 using Trace = HandBookings::Trace;
 
 /// `names_one` payment by our reference, and so contains no other.
@@ -100,11 +108,11 @@ void read_closed_breaks(pqxx::transaction_base& tx, HandBookings& all) {
   }
 }
 
-/// One posting of a funding or an entry. The house's own costs leave no trace.
+/// One posting of a funding or an entry. The house's own costs and fundings leave no trace.
 void trace_posting(HandBookings& all, const pqxx::row& row, const Posting& made) {
   const JournalId journal{uuid_in(row["id"])};
   const auto is = [&row](const char* column) { return row[column].as<bool>(); };
-  if (is("at_bank") && (is("with_customer") || !is("with_house")))
+  if (is("at_bank") && !is("is_funding") && (is("with_customer") || !is("with_house")))
     trace_at_bank(all, journal, made, is("names_one"));
   if (!is("of_customer")) return;
   if (is("with_house")) all.add_trace(made.account, Trace::fee, journal, size_of(made));
@@ -124,9 +132,9 @@ void read_fundings_and_entries(pqxx::transaction_base& tx, HandBookings& all) {
             join journal_entries j on j.id between first_id_at(began - interval '7 days') and first_id_at(ended) order by j.id, began) j,
            lateral (select account_id, amount from manual_lines where journal_id = j.id
                     union all
-                    select unnest(array[funded.id, clearing.id]), unnest(array[-j.amount, j.amount])
+                    select unnest(array[funded.id, clearing.id]), unnest(array[-j.amount, j.amount]) * case funded.kind when 'wallet' then 1 else -1 end
                     from accounts funded, (select id from accounts where kind = 'clearing' and bank = '' and currency = j.currency) clearing
-                    where j.kind = 'funding' and j.caller <> 'settled' and funded.id = j.account_id and funded.kind = 'wallet') posted
+                    where j.kind = 'funding' and j.caller <> 'settled' and funded.id = j.account_id and funded.kind in ('wallet','nostro')) posted
       join accounts a on a.id = posted.account_id,
            lateral (values (a.kind in ('nostro','treasury'), a.kind in ('wallet','vostro'), a.kind in ('fee','tax','income','cost','equity'))) role(at_bank, of_customer, of_house)
       window journal as (partition by j.id) order by at_bank desc, of_customer desc)",
@@ -184,15 +192,38 @@ SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& r
   const auto query = fmt::format(R"(
       select s.id from (select max(since) as at from restored_accounts) restore, (select * from {} ours union all select * from {} at_rail) s
       where s.status = 'COMPLETED' and s.returned = 0
-        and (left(s.reference, 16) = left($4, 16) or letters_of($1) in (letters_of(s.bank_reference), letters_of(left(s.bank_reference, {}))))
+        and (left(s.reference, 16) = $4 or letters_of($1) in (letters_of(s.bank_reference), letters_of(left(s.bank_reference, {}))))
         and ({} or left(s.reference, 16) in (select reference from unknown_references))
         and $2 = case when $3::bigint > 0 then s.debit_account else s.credit_account end and abs($3) > s.amount / 2 limit 1)",
-                                 settlements_that_may_have(Searched::reference, "select left($4::text, 16)"),
+                                 settlements_that_may_have(Searched::reference, "select $4::text"),
                                  settlements_that_may_have(Searched::bank_reference, spellings_at_rails),
                                  funding_reference_max, was_lost);
-  const auto found =
-      tx.exec_params(query, reference, to_string(made.account.uuid), made.amount, bare_reference(reference));
+  const auto found = tx.exec_params(query, reference, to_string(made.account.uuid), made.amount,
+                                    our_reference_in(reference));
   return found.empty() ? SettlementId{} : SettlementId{uuid_in(found[0][0])};
+}
+
+JournalId entry_for_late_line(pqxx::transaction_base& tx, BreakId id) {
+  const auto entries = tx.exec_params(R"(
+      select e.journal_id, b.account_id, l.keys from breaks b
+      join bank_statement_lines l on l.id = substring(b.item from '^line (\d+)')::bigint and l.ours
+      join reconciliation_open_items entry on entry.account_id = b.account_id and not entry.is_line
+      join ledger_entries e on e.account_id = b.account_id and e.version = entry.id and sign(e.amount) = sign(b.posting)
+      where b.id = $1 and e.at > (select max(since) from restored_accounts) and exists (select from manual_lines where journal_id = e.journal_id)
+      order by abs(e.amount - b.posting) limit 1)",
+                                      to_string(id.uuid));
+  if (entries.empty()) return {};
+  constexpr const char* references = "select left(unnest(string_to_array($1, ' ')), 16)";
+  const auto payments = fmt::format("select id from {} s where left(reference, 16) in ({})",
+                                    settlements_that_may_have(Searched::reference, references), references);
+  for (const auto& row : tx.exec_params(payments, entries[0][2].c_str())) {
+    const SettlementId paid{uuid_in(row[0])};
+    const auto key = take_back_key({paid.uuid}, {uuid_in(entries[0][1])}, paid);
+    if (!tx.exec_params("select from journal_entries where caller = 'settled' and idem_key = $1", key)
+             .empty())
+      return {uuid_in(entries[0][0])};
+  }
+  return {};
 }
 
 void name_bearers_of_late_lines(pqxx::transaction_base& tx, AccountId ours, Leftovers& left) {

@@ -22,5 +22,7 @@ void name_bearers_of_gaps(pqxx::transaction_base& tx, AccountId ours, Leftovers&
 /// Marks the late line of a payment that had changed no balance, because people had booked it without that
 /// line.
 void name_bearers_of_late_lines(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);
+/// The journal entry without a line that may have booked the late line of this break already.
+JournalId entry_for_late_line(pqxx::transaction_base& tx, BreakId id);
 
 }  // namespace settled

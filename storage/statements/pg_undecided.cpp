@@ -99,6 +99,9 @@ std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId i
   if (const SettlementId paid = sent_again(tx, id))
     return Refusal{Errc::illegal_transition, input::subject,
                    say_merchant("lost_order_is_booked", paid.text()), say_try("compare_again")};
+  if (const JournalId entry = entry_for_late_line(tx, id))
+    return Refusal{Errc::illegal_transition, input::subject,
+                   say_merchant("late_line_has_entry", entry.text())};
   constexpr const char* booked = R"(
       select from breaks b, reconciled_accounts r, lateral (
         select journal_id, at from manual_lines where account_id = b.account_id and amount = b.posting

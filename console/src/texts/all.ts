@@ -675,8 +675,8 @@ export const all = {
     "Nous l'avons abandonné, mais la banque dit avoir payé. Ne le renvoyez pas. Appelez-la. Si elle a raison, comptabilisez-le comme payé.",
   ],
   advice_contradiction: [
-    "The bank's answers leave open whether it has paid; the break has its words. Do not send it again. Call the bank, and record its answer. If a restore had lost it, open the payment and say what is booked.",
-    "Les réponses de la banque ne disent pas si elle a payé ; l'écart les cite. Ne le renvoyez pas. Appelez-la, et notez sa réponse. Si une restauration l'avait perdu, ouvrez le paiement et dites ce qui est comptabilisé.",
+    "Do not send it again. If a restore had lost it, open the payment and say what is booked. Otherwise the bank's answers leave open whether it has paid: call the bank, and record its answer.",
+    "Ne le renvoyez pas. Si une restauration l'avait perdu, ouvrez le paiement et dites ce qui est comptabilisé. Sinon, les réponses de la banque ne disent pas si elle a payé : appelez-la, et notez sa réponse.",
   ],
   advice_stuck_in_transit: [
     "The money was collected, but has neither reached the payee nor gone back. Remove what stops it. If that is not possible, close the break and say where the money goes.",

@@ -377,6 +377,80 @@ class BookedAfterwards(ResendCase):
         fund(new["reference"]).ok()
 
 
+class OddBookings(ResendCase):
+    def test_a_sum_a_wrong_wallet_the_operators_account_and_a_transfer_count_once(self):
+        shops = [self.house.merchant(f"odd-{n}", 20_000) for n in range(5)]
+        stranger, friends = self.house.wallet(), [self.house.wallet(), self.house.wallet()]
+        self.house.back_up()
+
+        def send(shop, amount):
+            self.shop = shops[shop]
+            return self.send(f"lost{amount}", amount)["reference"]
+
+        def again(shop, amount):
+            self.shop = shops[shop]
+            return self.order(f"lost{amount}", amount)
+
+        def transfer(n):
+            terms = {"sender_msisdn": shops[4].wallet["msisdn"], "receiver_msisdn": friends[n]["msisdn"], "amount": "500", "currency": "XOF"}
+            return shops[4].call("POST", "transfers", terms, Idempotency_Key=f"to-{n}").ok()["id"]
+
+        lost = {amount: send(shop, amount) for shop, amount in ((0, 7_000), (0, 5_000), (1, -7_000), (1, -5_000), (2, 7_100), (2, 300), (3, 7_200))}
+        named, _ = (self.awa.get("settlements/" + transfer(n))["reference"] for n in (0, 1))
+        accounts = [*(shop.wallet for shop in shops), stranger, *friends, self.operator]
+        before = [self.house.balance(one) for one in accounts]
+        self.restore_without_holds()
+
+        self.house.fund(shops[0].wallet, 12_000, lost[7_000])
+        for amount in (5_000, 7_000):
+            self.answer(again(0, amount), amount_booked=True)
+
+        for amount in (300, 7_100):
+            for account in (shops[2].wallet, self.operator):
+                self.house.fund(account, amount, lost[amount])
+            send(2, amount)
+        for account in (shops[2].wallet, self.operator):
+            self.refused(self.awa.post(f"accounts/{account['id']}/fund", amount="300", currency="XOF", reference="TEST-" + lost[300]), 409, "has booked this amount")
+
+        self.house.fund(stranger, 7_200, lost[7_200])
+        waits = self.waiting(again(3, 7_200))
+        self.approve(self.entry(stranger, shops[3].wallet, 7_200)).ok()
+        self.answer(waits, amount_booked=True)
+
+        self.approve(self.entry(shops[1].wallet, self.operator, 12_000, reference=lost[-7_000])).ok()
+        for amount in (-5_000, -7_000):
+            self.answer(again(1, amount), amount_booked=True)
+
+        self.approve(self.entry(shops[4].wallet, friends[0], 500, reference=named)).ok()
+        self.approve(self.entry(shops[4].wallet, friends[1], 500)).ok()
+        transfer(0)
+        held = transfer(1)
+        self.assertEqual([one["settlement"] for one in self.house.held()], [held])
+        self.assertEqual([self.house.balance(one) for one in accounts], before)
+        self.assertEqual(self.awa.get("suspense")["data"], [])
+
+
+class EntryBeforeLine(ResendCase):
+    def test_the_line_is_matched_with_the_entry_and_not_booked_again(self):
+        wallet = self.shop.wallet
+        self.house.fund(wallet, 10_000, "takings")
+        self.operator_shows()
+        self.house.back_up()
+        reference = self.send("wage", -3_600)["reference"]
+        self.restore_without_holds()
+        self.bank_shows(self.operator, (-3_600, reference))
+        entry = self.entry(wallet, self.operator, 3_600)
+        self.approve(entry).ok()
+        self.answer(self.order("wage", -3_600), amount_booked=True)
+        self.awa.post("reconciliations").ok()
+        self.refused(self.awa.post(f"breaks/{self.break_of(3_600)['id']}/close", reason="lost", book_to=wallet["id"]), 409, entry["id"])
+        left = self.awa.get(f"accounts/{self.operator['id']}/proof")
+        self.awa.post("matches", account=self.operator["id"], **{side: [one["id"] for one in left[side]] for side in ("lines", "entries")}).ok()
+        self.kofi.approve("hand_match/" + self.house.proposed("hand_match")[0]).ok()
+        self.awa.post("reconciliations").ok()
+        self.assertEqual((self.house.balance(wallet), self.house.open_breaks()), (6_400, []))
+
+
 class LateLines(ResendCase):
     def test_neither_a_line_of_two_payments_nor_the_lines_of_a_gap_change_the_wallet(self):
         wallet = self.shop.wallet

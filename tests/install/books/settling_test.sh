@@ -93,3 +93,11 @@ test_a_lost_payment_counts_once_after_a_hold_of_weeks() {
 test_a_lost_payment_that_has_come_again_is_not_booked_by_hand() {
   cases restored_merchants BookedAfterwards
 }
+
+test_a_lost_payment_counts_once_in_a_sum_or_on_other_accounts() {
+  cases restored_merchants OddBookings
+}
+
+test_the_line_of_a_lost_payment_is_not_booked_beside_its_entry() {
+  cases restored_merchants EntryBeforeLine
+}
