@@ -113,9 +113,9 @@ class Merchants(MerchantCase):
         self.plan(reserve="9000")
         sale, other = self.sell(10_000), self.house.wallet()
         terms = {"type": "disburse", "account": self.shop.wallet["id"], "payee_msisdn": "+221773000001", "amount": "765", "currency": "XOF"}
-        for answer in (self.shop.payout(self.shop.wallet, 765), self.shop.post("payments/initiate", **terms)):
-            self.refused(answer, 422, "only refunds may use")
-        self.refused(self.shop.transfer(self.shop.wallet, other, 765), 422, "insufficient_funds")
+        self.refused(self.shop.payout(self.shop.wallet, 765), 422, "only refunds may use")
+        for answer in (self.shop.transfer(self.shop.wallet, other, 765), self.shop.post("payments/initiate", **terms)):
+            self.assertIn("only refunds may use", self.awa.get("settlements/" + answer.ok(422)["existing"])["failure"]["detail"])
         self.shop.transfer(self.shop.wallet, other, 764).ok(201)
         self.assertEqual(self.ended("refunds/" + self.shop.post("refunds", payment=sale["id"], amount="5000").ok()["id"])["outcome"], "succeeded")
 

@@ -439,11 +439,10 @@ class EntryBeforeLine(ResendCase):
         reference = self.send("wage", -3_600)["reference"]
         self.restore_without_holds()
         self.bank_shows(self.operator, (-3_600, reference))
-        entry = self.entry(wallet, self.operator, 3_600)
-        self.approve(entry).ok()
+        self.approve(self.entry(wallet, self.operator, 3_600)).ok()
         self.answer(self.order("wage", -3_600), amount_booked=True)
         self.awa.post("reconciliations").ok()
-        self.refused(self.awa.post(f"breaks/{self.break_of(3_600)['id']}/close", reason="lost", book_to=wallet["id"]), 409, entry["id"])
+        self.refused(self.awa.post(f"breaks/{self.break_of(3_600)['id']}/close", reason="lost", book_to=wallet["id"]), 409, "has no line yet")
         left = self.awa.get(f"accounts/{self.operator['id']}/proof")
         self.awa.post("matches", account=self.operator["id"], **{side: [one["id"] for one in left[side]] for side in ("lines", "entries")}).ok()
         self.kofi.approve("hand_match/" + self.house.proposed("hand_match")[0]).ok()
