@@ -80,6 +80,17 @@ NetAmounts NettingRun::legs_for(std::span<const Obligation> more) const {
   return legs;
 }
 
+std::int64_t NettingRun::sum_at_stake() const {
+  if (state() == RunState::ended) return 0;
+  auto sum =
+      sum_of_obligations(with_fate(NettingFate::owed)) + sum_of_obligations(with_fate(NettingFate::at_bank));
+  if (!at_a_bank()) return sum;
+  sum += sum_of_obligations(with_fate(NettingFate::released));
+  for (const NettingInstruction& one : instructions)
+    if (one.is_open()) sum = std::max(sum, one.amount());
+  return std::max(sum, NettingInstruction{.legs = legs_for({})}.amount());
+}
+
 std::optional<Refusal> NettingRun::take(std::vector<Obligation> owed) {
   if (owed.size() > netting_obligations_max)
     return Refusal{Errc::invalid_value, input::window,

@@ -91,6 +91,8 @@ struct NettingRun {
   /// What the bank must still move for the obligations that are settled or at the bank, and for these. No leg
   /// is 0.
   NetAmounts legs_for(std::span<const Obligation> more) const;
+  /// For lists and concerns. A run that its bank's word has opened again may owe only the way back.
+  std::int64_t sum_at_stake() const;
 
   /// They are all owed. Errors: those of `net`, several currencies, too many.
   std::optional<Refusal> take(std::vector<Obligation> owed);

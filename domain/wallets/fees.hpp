@@ -48,6 +48,11 @@ std::optional<FeeSchedule> fee_schedule(const Records& records, Currency currenc
                                         const std::string& owner = {});
 const Record* fee_schedule_record(const Records& records, Currency currency, Micros now, Charged what,
                                   const std::string& owner);
+/// The `owner` whose price counts; empty: the general one. A merchant's own price for transfers counts only
+/// where it bears it, so what it pays for receiving never falls on its payees. `receiver` owns the wallet
+/// that a transfer credits.
+std::string whose_price(const Records& records, Currency currency, Micros now, Charged what,
+                        const std::string& sender, const std::string& receiver = {});
 /// By the schedule that holds at this time. Refuses amounts that no account can hold, and those that would
 /// leave the payee nothing.
 Result<Fee> fee_for(const Records& records, const Money& amount, Micros now, Charged what = Charged::transfer,

@@ -68,6 +68,10 @@ Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s)
   std::int64_t asked = 0;
   for (const Posting& posting : core_.lowering(s))
     if (posting.account == account.id) asked = size_of(posting);
+  return insufficient(account, s, asked);
+}
+
+Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s, std::int64_t asked) const {
   const Currency currency = account.currency;
   auto refusal = insufficient_funds(core_.accounts().whole(account), asked);
   if (available(account) >= asked) {

@@ -38,6 +38,8 @@ class FundsCheck {
   Text why_to_wait_for(const AccountRow& account, const Settlement& s) const;
   /// REQUIRES: the order lowers this account.
   Refusal insufficient(const AccountRow& account, const Settlement& s) const;
+  /// The same for an order that needs `asked` of it in all.
+  Refusal insufficient(const AccountRow& account, const Settlement& s, std::int64_t asked) const;
   /// Why these entries cannot be posted now: an account lacks funds, or would have too much.
   std::optional<Refusal> cannot_post(const Postings& postings) const;
   /// Counts a payment at an operator, or a slice, for its participant's share. `sign`: 1 it uses our funds,

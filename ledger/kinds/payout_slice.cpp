@@ -2,10 +2,7 @@
 // or of the whole dead letter that it replays.
 #include "ledger/kinds/kinds.hpp"
 #include "ledger/kinds/plan_steps.hpp"
-#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payouts.hpp"
-
-#include <algorithm>
 
 namespace settled {
 namespace {
@@ -15,14 +12,8 @@ Objection payer_is_short(const PlanFacts& facts, const Settlement& s) {
   const AccountRow& payer = facts.core.accounts().at(s.debit_account);
   const auto needed = must_add(s.order.amount.minor, s.fee),
              promised = facts.open.slices().promised(payer.id);
-  if (available(payer) < needed)
-    return about_field(input::amount, insufficient_funds(facts.core.accounts().whole(payer), needed));
   const auto free = facts.funds.spendable(payer, s);
-  if (free < needed)
-    return Refusal{
-        Errc::insufficient_funds, input::amount,
-        say_merchant("kept_as_reserve", format_for_people(std::max<std::int64_t>(0, free), payer.currency),
-                     format_for_people(needed, payer.currency))};
+  if (free < needed) return about_field(input::amount, facts.funds.insufficient(payer, s, needed));
   if (free - promised >= needed) return std::nullopt;
   return Refusal{Errc::insufficient_funds, input::amount,
                  say_payout("promised_to_payouts", format_for_people(needed, payer.currency),

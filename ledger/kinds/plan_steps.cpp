@@ -1,7 +1,7 @@
 #include "ledger/kinds/plan_steps.hpp"
 
 #include "domain/settlements/kinds.hpp"
-#include "domain/wallets/own_price.hpp"
+#include "domain/wallets/fees.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"

@@ -1,7 +1,7 @@
 // Files of payments: their store, and the supervisor that has them paid.
 #include "actors/bulk/bulk_supervisor.hpp"
 #include "domain/bulk/bulk_limits.hpp"
-#include "domain/wallets/own_price.hpp"
+#include "domain/wallets/fees.hpp"
 #include "runtime/parts/parts.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk.hpp"

@@ -8,22 +8,7 @@
 #include "storage/pg/pg_results.hpp"
 #include "text/words.hpp"
 
-#include <algorithm>
-
 namespace settled {
-namespace {
-/// For lists and concerns. A run that its bank's word has opened again may owe only the way back.
-std::int64_t sum_at_stake(const NettingRun& run) {
-  if (run.state() == RunState::ended) return 0;
-  auto sum = sum_of_obligations(run.with_fate(NettingFate::owed)) +
-             sum_of_obligations(run.with_fate(NettingFate::at_bank));
-  if (!run.at_a_bank()) return sum;
-  sum += sum_of_obligations(run.with_fate(NettingFate::released));
-  for (const NettingInstruction& one : run.instructions)
-    if (one.is_open()) sum = std::max(sum, one.amount());
-  return std::max(sum, NettingInstruction{.legs = run.legs_for({})}.amount());
-}
-}  // namespace
 
 std::optional<NettingRun> read_netting_run(pqxx::transaction_base& tx, JournalId id,
                                            const std::string& reference) {
@@ -54,7 +39,7 @@ void write_netting_run(pqxx::transaction_base& tx, const NettingRun& run) {
     insert into netting_runs values ($1, $2, $3, $4, $5, $6, $7, $8, $9::text[])
     on conflict (id) do update set (progress, changed_at, state, owed, sent) = ($3, $4, $5, $7, $9::text[]))",
                   to_string(run.id.uuid), run.reference, progress_of(run), run.changed_at,
-                  std::string(to_string(run.state())), std::string(run.currency().code()), sum_at_stake(run),
+                  std::string(to_string(run.state())), std::string(run.currency().code()), run.sum_at_stake(),
                   run.bank.connector, pqxx::binarystring(sent.bytes()));
   for (const Obligation& one : run.with_fate(NettingFate::released)) released.text(one.id);
   if (!run.by_window && released.size() > 0)

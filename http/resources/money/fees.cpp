@@ -1,7 +1,6 @@
 // What a payment would cost.
 #include "domain/wallets/fees.hpp"
 
-#include "domain/wallets/own_price.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/body.hpp"
