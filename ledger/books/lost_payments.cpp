@@ -2,7 +2,6 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/lost_payment.hpp"
-#include "ledger/checks/named_booking.hpp"
 
 #include <algorithm>
 
@@ -27,9 +26,15 @@ void LostPayments::replace_bookings(const Settlement& paid, const std::function<
   if (comes_unasked(paid.order) || is_own_transfer(paid.order)) return;
   HandBookings& all = restore_.booked.value();
   const HandBooking* named = all.named_after(paid);
-  const auto said = booked_parts(records_, paid.id);
+  auto said = booked_parts(records_, paid.id);
   if (!named && !said) return;
-  if (named && said && may_be_a_sum(all, *named, paid)) named = nullptr;
+  const bool is_in_a_sum = named && all.may_be_a_sum(*named, paid);
+  // Nobody is asked about a payment that needs no rail. A sum with its reference contains it.
+  if (is_in_a_sum && !said && settings_.by_effect())
+    said = BookedParts{
+        .amount = true,
+        .fee = all.traces(bearer_of_fee(paid), HandBookings::Trace::fee).contains(named->journal)};
+  if (is_in_a_sum && said) named = nullptr;
 
   HandBooking booking = named ? *named : HandBooking{};
   if (!named && said && said->amount) booking = in_place_of_booking(paid, batch);

@@ -9,7 +9,6 @@
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
-#include "ledger/checks/named_booking.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -89,7 +88,7 @@ bool RestoreCheck::was_paid_before(const Settlement& s) const {
 bool RestoreCheck::may_be_booked(const Settlement& s) const {
   if (!booked || !settings_.by_effect() || !is_of_a_customer(s) || !was_paid_before(s)) return false;
   const HandBooking* named = booked->named_after(s);
-  return booked->may_contain(s) || (named && may_be_a_sum(*booked, *named, s)) || lacks_fee(s, {});
+  return booked->may_contain(s) || (named && booked->may_be_a_sum(*named, s)) || lacks_fee(s, {});
 }
 
 // Takings that were paid out whole have left nothing to pay it with.

@@ -28,8 +28,7 @@ std::optional<Refusal> funds_a_found_payment(LedgerBook& book, LedgerStore& stor
   return book.restore.booked_by_its_order(
       reference, {id, debit_normal(account->kind) ? amount.minor : -amount.minor}, store);
 }
-}  // namespace
-namespace {
+
 /// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.
 auto with_successors(const LedgerBatch& batch, auto decide) {
   const auto before = batch.opened.size();
@@ -84,15 +83,14 @@ bool Decider::decide_after_restore(QueuedRequest& request) {
   const auto opened = rows.opened.size(), changed = rows.changed.size(), journals = rows.fundings.size(),
              records = rows.records.size();
   if (!request.decide(*this)) return false;
-  for (auto n = changed; n < rows.changed.size(); ++n)
-    if (const SettlementPtr s = rows.changed[n].settlement;
-        s->status == Status::COMPLETED && rows.changed[n].from != s->status)
+  std::vector<SettlementPtr> moved;
+  for (const auto& row : std::span(rows.changed).subspan(changed))
+    if (row.from != row.settlement->status) moved.push_back(row.settlement);
+  for (const auto& row : std::span(rows.opened).subspan(opened)) moved.push_back(row.settlement);
+  for (const SettlementPtr& s : moved)
+    if (s->status == Status::COMPLETED)
       lost.replace_bookings(
           s, [&] { return past_of(as_changed(s)); }, rows);
-  for (auto n = opened; n < rows.opened.size(); ++n)
-    if (const SettlementPtr s = rows.opened[n].settlement; s->status == Status::COMPLETED)
-      lost.replace_bookings(
-          s, [&] { return past_of(s); }, rows);
   for (auto n = journals; n < rows.fundings.size(); ++n) lost.note_funding(rows.fundings[n]);
   if (rows.fundings.size() > journals && rows.records.size() > records) booked.reset();
   return true;

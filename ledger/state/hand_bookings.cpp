@@ -86,6 +86,21 @@ bool HandBookings::may_contain(const Settlement& s) const {
   return is_debited || is_credited;
 }
 
+bool HandBookings::may_be_a_sum(const HandBooking& named, const Settlement& s) const {
+  const auto differs = [&s](const Posting& made) {
+    const auto more = size_of(made) - s.order.amount.minor;
+    return more != 0 && more != s.fee && more != -s.fee;
+  };
+  const auto& places = keys_.at(named.journal).places;
+  return std::ranges::any_of(named.postings, [&](const Posting& made) {
+    const auto may_contain_others = [&made](const Place& place) {
+      return place.first == made.account && place.second != Trace::fee && place.second != Trace::paid_out;
+    };
+    return (differs(named.postings.front()) || differs(made)) &&
+           std::ranges::any_of(places, may_contain_others);
+  });
+}
+
 bool HandBookings::has_funded(const Settlement& s) const {
   const auto fits = [&s](const auto& one) {
     return one.second == s.order.amount.minor || one.second == s.order.amount.minor - s.fee;

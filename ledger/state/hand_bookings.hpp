@@ -44,6 +44,9 @@ class HandBookings {
   const HandBooking* with_reference_of(const Settlement& s) const;
   /// True if only people can tell whether its amount or its fee is booked.
   bool may_contain(const Settlement& s) const;
+  /// True if `named`, which has this payment's reference, has another amount than it on an account whose
+  /// other payments are asked about. It may then be a sum, of which each takes back its own part.
+  bool may_be_a_sum(const HandBooking& named, const Settlement& s) const;
   /// For a payment that people say is booked: true if a funding has done that.
   bool has_funded(const Settlement& s) const;
   /// The sizes of the bookings with this trace.

@@ -137,7 +137,7 @@ void read_fundings_and_entries(pqxx::transaction_base& tx, HandBookings& all) {
                     where j.kind = 'funding' and j.caller <> 'settled' and funded.id = j.account_id and funded.kind in ('wallet','nostro')) posted
       join accounts a on a.id = posted.account_id,
            lateral (values (a.kind in ('nostro','treasury'), a.kind in ('wallet','vostro'), a.kind in ('fee','tax','income','cost','equity'))) role(at_bank, of_customer, of_house)
-      window journal as (partition by j.id) order by at_bank desc, of_customer desc)",
+      window journal as (partition by j.id) order by at_bank desc, of_customer desc, abs(posted.amount) desc, posted.amount desc)",
                                  recoveries_sql());
   std::map<std::pair<JournalId, std::string>, std::vector<Posting>> journals;
   for (const auto& row : tx.exec(query)) {
@@ -203,27 +203,18 @@ SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& r
   return found.empty() ? SettlementId{} : SettlementId{uuid_in(found[0][0])};
 }
 
-JournalId entry_for_late_line(pqxx::transaction_base& tx, BreakId id) {
-  const auto entries = tx.exec_params(R"(
-      select e.journal_id, b.account_id, l.keys from breaks b
-      join bank_statement_lines l on l.id = substring(b.item from '^line (\d+)')::bigint and l.ours
+std::string entry_for_late_line(pqxx::transaction_base& tx, BreakId id) {
+  const auto query = fmt::format(R"(
+      select made.entry from breaks b
+      join bank_statement_lines l on l.id = substring(b.item from '^line (\d+)')::bigint
       join reconciliation_open_items entry on entry.account_id = b.account_id and not entry.is_line
       join ledger_entries e on e.account_id = b.account_id and e.version = entry.id and sign(e.amount) = sign(b.posting)
-      where b.id = $1 and e.at > (select max(since) from restored_accounts) and exists (select from manual_lines where journal_id = e.journal_id)
+      join manual_lines made on made.journal_id = e.journal_id and made.account_id = e.account_id
+      where b.id = $1 and exists (select from {} recovery where e.at between began and ended) and (l.ours or {})
       order by abs(e.amount - b.posting) limit 1)",
-                                      to_string(id.uuid));
-  if (entries.empty()) return {};
-  constexpr const char* references = "select left(unnest(string_to_array($1, ' ')), 16)";
-  const auto payments = fmt::format("select id from {} s where left(reference, 16) in ({})",
-                                    settlements_that_may_have(Searched::reference, references), references);
-  for (const auto& row : tx.exec_params(payments, entries[0][2].c_str())) {
-    const SettlementId paid{uuid_in(row[0])};
-    const auto key = take_back_key({paid.uuid}, {uuid_in(entries[0][1])}, paid);
-    if (!tx.exec_params("select from journal_entries where caller = 'settled' and idem_key = $1", key)
-             .empty())
-      return {uuid_in(entries[0][0])};
-  }
-  return {};
+                                 recoveries_sql(), is_of_lost_time());
+  const auto entries = tx.exec_params(query, to_string(id.uuid));
+  return entries.empty() ? "" : entries[0][0].c_str();
 }
 
 void name_bearers_of_late_lines(pqxx::transaction_base& tx, AccountId ours, Leftovers& left) {

@@ -22,7 +22,8 @@ void name_bearers_of_gaps(pqxx::transaction_base& tx, AccountId ours, Leftovers&
 /// Marks the late line of a payment that had changed no balance, because people had booked it without that
 /// line.
 void name_bearers_of_late_lines(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);
-/// The journal entry without a line that may have booked the late line of this break already.
-JournalId entry_for_late_line(pqxx::transaction_base& tx, BreakId id);
+/// The id of a journal entry that was made after a restore and has no line. It may have booked this break's
+/// line. Empty: there is none.
+std::string entry_for_late_line(pqxx::transaction_base& tx, BreakId id);
 
 }  // namespace settled

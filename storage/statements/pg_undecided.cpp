@@ -92,6 +92,8 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
   }
   if (Text why = lost_payment_without_line(tx, ours, id); !why.empty() && !sent_again(tx, id))
     return refusal(std::move(why), {});
+  if (const auto entry = entry_for_late_line(tx, id); !entry.empty() && !sent_again(tx, id))
+    return refusal(say_merchant("late_line_has_entry", entry), {});
   return std::nullopt;
 }
 
@@ -99,9 +101,6 @@ std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId i
   if (const SettlementId paid = sent_again(tx, id))
     return Refusal{Errc::illegal_transition, input::subject,
                    say_merchant("lost_order_is_booked", paid.text()), say_try("compare_again")};
-  if (const JournalId entry = entry_for_late_line(tx, id))
-    return Refusal{Errc::illegal_transition, input::subject,
-                   say_merchant("late_line_has_entry", entry.text())};
   constexpr const char* booked = R"(
       select from breaks b, reconciled_accounts r, lateral (
         select journal_id, at from manual_lines where account_id = b.account_id and amount = b.posting

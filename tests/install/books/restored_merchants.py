@@ -430,7 +430,38 @@ class OddBookings(ResendCase):
         self.assertEqual(self.awa.get("suspense")["data"], [])
 
 
+class TransfersInOneEntry(ResendCase):
+    def test_the_one_whose_reference_it_has_takes_back_only_its_own_part(self):
+        shops = [self.house.merchant(f"sum-{n}", 20_000) for n in range(2)]
+        friends = [self.house.wallet() for _ in range(3)]
+        self.house.back_up()
+
+        def transfer(shop, friend, amount):
+            terms = {"sender_msisdn": shops[shop].wallet["msisdn"], "receiver_msisdn": friends[friend]["msisdn"], "amount": str(amount), "currency": "XOF"}
+            return shops[shop].call("POST", "transfers", terms, Idempotency_Key=f"of-{amount}").ok()["id"]
+
+        first, second = ((0, 0, 700), (1, 1, 700)), ((0, 0, 500), (1, 2, 500))
+        references = [self.awa.get("settlements/" + transfer(*one))["reference"] for one in first]
+        for one in second:
+            transfer(*one)
+        accounts = [*(shop.wallet for shop in shops), *friends]
+        before = [self.house.balance(one) for one in accounts]
+        self.restore_without_holds()
+
+        self.approve(self.entry(shops[0].wallet, friends[0], 1_200, reference=references[0])).ok()
+        lines = [{"account": friends[1]["id"], "credit": "700"}, {"account": friends[2]["id"], "credit": "500"}, {"account": shops[1].wallet["id"], "debit": "1200"}]
+        self.approve(self.entry(shops[1].wallet, friends[1], 1_200, reference=references[1], lines=lines)).ok()
+        for one in second:
+            self.two_people(f"settlements/{transfer(*one)}/decide", verdict="reject")
+        for one in first:
+            self.assertEqual(self.awa.get("settlements/" + transfer(*one))["status"], "COMPLETED")
+        self.assertEqual([self.house.balance(one) for one in accounts], before)
+        self.assertEqual(self.awa.get("suspense")["data"], [])
+
+
 class EntryBeforeLine(ResendCase):
+    order_comes_again = True
+
     def test_the_line_is_matched_with_the_entry_and_not_booked_again(self):
         wallet = self.shop.wallet
         self.house.fund(wallet, 10_000, "takings")
@@ -439,15 +470,41 @@ class EntryBeforeLine(ResendCase):
         reference = self.send("wage", -3_600)["reference"]
         self.restore_without_holds()
         self.bank_shows(self.operator, (-3_600, reference))
-        self.approve(self.entry(wallet, self.operator, 3_600)).ok()
-        self.answer(self.order("wage", -3_600), amount_booked=True)
+        entry = self.entry(wallet, self.operator, 3_600)
+        self.approve(entry).ok()
+        if self.order_comes_again:
+            self.answer(self.order("wage", -3_600), amount_booked=True)
         self.awa.post("reconciliations").ok()
-        self.refused(self.awa.post(f"breaks/{self.break_of(3_600)['id']}/close", reason="lost", book_to=wallet["id"]), 409, "has no line yet")
+        self.refused(self.awa.post(f"breaks/{self.break_of(3_600)['id']}/close", reason="lost", book_to=wallet["id"]), 409, entry["id"])
         left = self.awa.get(f"accounts/{self.operator['id']}/proof")
         self.awa.post("matches", account=self.operator["id"], **{side: [one["id"] for one in left[side]] for side in ("lines", "entries")}).ok()
         self.kofi.approve("hand_match/" + self.house.proposed("hand_match")[0]).ok()
         self.awa.post("reconciliations").ok()
         self.assertEqual((self.house.balance(wallet), self.house.open_breaks()), (6_400, []))
+
+
+class EntryWithoutOrder(EntryBeforeLine):
+    order_comes_again = False
+
+
+class WrongEntry(ResendCase):
+    def test_the_line_is_booked_once_the_break_of_the_entry_is_closed(self):
+        wallet = self.shop.wallet
+        self.house.fund(wallet, 10_000, "takings")
+        self.operator_shows()
+        self.house.back_up()
+        reference = self.send("bonus", -2_700)["reference"]
+        self.restore_without_holds()
+        self.bank_shows(self.operator, (-2_700, reference))
+        entry = self.entry(wallet, self.operator, 2_900)
+        self.approve(entry).ok()
+        self.awa.post("reconciliations").ok()
+        self.refused(self.awa.post(f"breaks/{self.break_of(2_700)['id']}/close", reason="lost", book_to=wallet["id"]), 409, entry["id"])
+        self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
+        self.awa.post("reconciliations").ok()
+        self.close(self.break_of(2_900), book_to=wallet["id"])
+        self.close(self.break_of(2_700), book_to=wallet["id"])
+        self.assertEqual((self.house.balance(wallet), self.house.open_breaks()), (7_300, []))
 
 
 class LateLines(ResendCase):

@@ -101,3 +101,15 @@ test_a_lost_payment_counts_once_in_a_sum_or_on_other_accounts() {
 test_the_line_of_a_lost_payment_is_not_booked_beside_its_entry() {
   cases restored_merchants EntryBeforeLine
 }
+
+test_the_line_of_a_lost_payment_is_not_booked_beside_its_entry_if_its_order_never_comes() {
+  cases restored_merchants EntryWithoutOrder
+}
+
+test_the_line_of_a_lost_payment_is_booked_once_a_wrong_entry_is_taken_back() {
+  cases restored_merchants WrongEntry
+}
+
+test_lost_transfers_that_one_entry_has_booked_count_once() {
+  cases restored_merchants TransfersInOneEntry
+}

@@ -19,18 +19,14 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "{reserve}."},
     {"kept_as_reserve",
      "the wallet has {left} for this payment, and {amount} is asked. The rest is the reserve of its plan, "
-     "which "
-     "only refunds may use",
+     "which only refunds may use",
      "le portefeuille dispose de {left} pour ce paiement, et {amount} est demandé. Le reste est la réserve "
-     "de son "
-     "plan, que seuls les remboursements peuvent utiliser"},
+     "de son plan, que seuls les remboursements peuvent utiliser"},
     {"other_plan_came_first",
      "Since this was proposed, the merchant has got a plan with another bank account, so this account must "
-     "wait. "
-     "Propose it again.",
+     "wait. Propose it again.",
      "Depuis cette proposition, le marchand a reçu un plan avec un autre compte bancaire : celui-ci doit "
-     "donc "
-     "attendre. Refaites la proposition."},
+     "donc attendre. Refaites la proposition."},
     {"plan_has_other_account",
      "This is another bank account than before. The merchant is told, and it gets nothing for 48 hours.",
      "Ce compte bancaire diffère du précédent. Le marchand est averti, et rien n'y est versé pendant 48 "
@@ -173,11 +169,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "écriture déjà passée à la main, aucun solde ne change"},
     {"part_is_not_booked", "to be booked now", "écriture à passer maintenant"},
     {"late_line_has_entry",
-     "People have booked this payment by hand, and the entry {id} has no line yet. So a booking may count it "
-     "twice. Match that entry with its lines by hand.",
-     "Ce paiement a été comptabilisé à la main, et l'écriture {id} n'a pas encore de ligne. Une autre "
-     "écriture "
-     "peut donc le compter deux fois. Rapprochez celle-ci de ses lignes à la main."},
+     "The entry {id} was made after a restore and has no line yet, so it may have booked this money "
+     "already. Match it with its lines by hand. If it has none, it becomes a break: close that first.",
+     "L'écriture {id}, passée après une restauration, n'a pas encore de ligne : elle a peut-être déjà "
+     "comptabilisé cette somme. Rapprochez-la de ses lignes à la main. Si elle n'en a aucune, elle devient "
+     "un écart : clôturez-le d'abord."},
     {"lost_payment_lacks_line",
      "{id} was paid before a backup was restored, and is booked, but no line of that time is matched with "
      "it. So a line or gap that you book may count it twice. Import the statement with its line and "
