@@ -18,7 +18,8 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       participants_(participants_from(records_.records())),
       risk_(std::move(snapshot.recent_payments)),
       sums_(snapshot.daily_sums),
-      customer_book_(core_.accounts(), std::move(snapshot.customers)) {
+      customer_book_(core_.accounts(), std::move(snapshot.customers)),
+      reopened_(snapshot.netting_runs) {
   compliance.load(snapshot.list_contents, snapshot.epoch);
   for (const SettlementPtr& s : snapshot.open) {
     open_.keep(s);

@@ -132,7 +132,7 @@ std::optional<Refusal> cannot_choose(const NettingRun& run, const NettingChoice&
         Errc::netting_infeasible, field,
         say_netting("bank_is_short_by", bank->bank, format_for_people(bank->short_by(), run.currency())),
         say_netting("other_option")};
-  if (outlook.settles.empty() && choice.option != NettingOption::release && run.legs_for({}).empty())
+  if (outlook.settles.empty() && choice.option != NettingOption::release)
     return Refusal{Errc::nothing_to_net, field, say_netting("option_settles_nothing"),
                    say_netting("other_option")};
   if (run.at_a_bank() && run.instructions.size() + outlook.positions.size() > instructions_max &&

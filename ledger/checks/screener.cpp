@@ -10,6 +10,7 @@
 #include "security/digest.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/merchants.hpp"
+#include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
@@ -206,6 +207,13 @@ std::optional<Refusal> Screener::before_the_freezes() const {
 
 std::optional<Refusal> Screener::before_the_lost_nettings() const { return netting_hold(records_); }
 
+std::optional<Refusal> Screener::claimed(const Obligation& owed) const {
+  const JournalId run = reopened_.claimant_of(owed);
+  if (!run) return std::nullopt;
+  return Refusal{Errc::already_resolved, "",
+                 say_netting("claimed_by_run", run.text(), owed.id, owed.from, owed.to)};
+}
+
 Text Screener::wallet_may_be_paid_out(const Settlement& s, std::string_view approved) const {
   const auto hold = merchant_hold(records_);
   if (hold.empty() || core_.accounts().owner(core_.accounts().find(s.debit_account)).empty()) return {};
@@ -221,8 +229,13 @@ std::optional<Refusal> Screener::unless_lost(const std::string& what, const std:
 }
 
 std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
-  if (pays_obligation(s.order) && !s.order.obligation_id.empty())
+  if (const SettlementOrder& order = s.order; pays_obligation(order) && !order.obligation_id.empty()) {
     if (auto refusal = before_the_lost_nettings()) return refusal;
+    if (auto refusal = reopened_.empty()
+                           ? std::nullopt
+                           : claimed({order.obligation_id, order.payer.bank, order.payee.bank, {}}))
+      return refusal;
+  }
   return frozen_or_suspended(s);
 }
 

@@ -6,6 +6,7 @@
 #include "domain/rules/rules.hpp"
 #include "ledger/compliance/customer_book.hpp"
 #include "ledger/state/ledger_core.hpp"
+#include "ledger/state/reopened_runs.hpp"
 #include "messages/compliance.hpp"
 
 #include <boost/unordered/unordered_flat_set.hpp>
@@ -15,16 +16,18 @@ namespace settled {
 class Screener {
  public:
   Screener(const ScreeningLists& lists, const LedgerCore& core, const Records& records, const Rules& rules,
-           const std::vector<Participant>& participants, const CustomerBook& customers)
+           const std::vector<Participant>& participants, const CustomerBook& customers,
+           const ReopenedRuns& reopened)
       : lists_(lists),
         core_(core),
         records_(records),
         rules_(rules),
         participants_(participants),
-        customers_(customers) {}
+        customers_(customers),
+        reopened_(reopened) {}
 
   Screener with_lists(const ScreeningLists& other) const {
-    return {other, core_, records_, rules_, participants_, customers_};
+    return {other, core_, records_, rules_, participants_, customers_, reopened_};
   }
   bool has_lists() const { return !lists_.empty(); }
   /// Why compliance must review it: the order's texts or its parties are listed. Empty: it need not. Hits
@@ -35,7 +38,7 @@ class Screener {
   /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen. After a restore a
   /// frozen one is held instead, because it may have been paid before its freeze.
   std::optional<Refusal> barred_party(const Settlement& s) const;
-  /// The same without the hold for lost nettings.
+  /// The same without what a netting at a settlement bank may have settled.
   std::optional<Refusal> frozen_or_suspended(const Settlement& s) const;
   std::optional<Refusal> frozen(const Posting& posting) const { return customers_.frozen(posting); }
   bool is_being_restored() const { return customers_.is_being_restored(); }
@@ -43,6 +46,8 @@ class Screener {
   std::optional<Refusal> before_the_freezes() const;
   /// No obligation is settled while a settlement bank may have settled it.
   std::optional<Refusal> before_the_lost_nettings() const;
+  /// Nor one that a reopened run claims.
+  std::optional<Refusal> claimed(const Obligation& owed) const;
   /// Why it must not leave under the hold for merchants' lost settlements. Empty: it takes no merchant's
   /// money, or two people have read this in `approved`.
   Text wallet_may_be_paid_out(const Settlement& s, std::string_view approved = {}) const;
@@ -87,6 +92,7 @@ class Screener {
   const Rules& rules_;
   const std::vector<Participant>& participants_;
   const CustomerBook& customers_;
+  const ReopenedRuns& reopened_;
   /// Texts that match nothing in these lists. The same parties pay again and again.
   mutable ScreeningLists known_lists_;
   mutable boost::unordered_flat_set<std::string> clean_names_, clean_codes_;

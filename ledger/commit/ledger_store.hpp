@@ -86,6 +86,8 @@ struct LedgerSnapshot {
   std::vector<Customer> customers = {};
   /// Of the lists that are in force or proposed, by their SHA-256.
   std::map<std::string, std::string> list_contents = {};
+  /// At least those that have not ended and have released obligations.
+  std::vector<NettingRun> netting_runs = {};
 };
 
 // What the database has recorded under an idempotency key.

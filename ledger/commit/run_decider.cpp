@@ -75,6 +75,7 @@ RunFound RunDecider::answer(Objection refusal) const {
 }
 
 Objection RunDecider::barred_at_bank(std::span<const Obligation> chosen) const {
+  if (auto refusal = book_.netting.claimed(chosen)) return refusal;
   NetAmounts banks = net_amounts(chosen);
   banks.merge(run_.legs_for({}));
   banks.try_emplace(run_.bank.bic);
@@ -140,12 +141,7 @@ Result<NettingOutlook> RunDecider::checked(const NettingChoice& choice) {
   if (auto refusal = run_.by_window ? Refusal{} : decider_.ordered_before({.obligations = outlook.settles});
       refusal.code != Errc::ok)
     return about_field("", std::move(refusal));
-  // The run that had released them may have been executed after all.
-  if (!run_.by_window)
-    for (const auto& [place, taker] : store_.find_netted(outlook.settles))
-      if (const Obligation& one = outlook.settles.at(place); taker != run_.id)
-        return Refusal{Errc::already_resolved, "",
-                       say_netting("taken_by_run", one.id, one.from, one.to, taker.text())};
+  if (auto refusal = book_.netting.claimed(outlook.settles)) return std::move(*refusal);
   if (choice.option == NettingOption::release && run_.at_a_bank() && run_.restored_at != 0 &&
       choice.bank_reference.empty())
     return Refusal{Errc::missing_field, "/bank_reference",

@@ -144,9 +144,17 @@ std::optional<Refusal> NettingOperations::unless_lost(const BookNetting& request
       hex_of(request.request_digest) + request.caller.client + ' ' + request.idempotency_key);
 }
 
+std::optional<Refusal> NettingOperations::claimed(std::span<const Obligation> obligations) const {
+  for (const Obligation& one : obligations)
+    if (auto refusal = screener_.claimed(one)) return refusal;
+  return std::nullopt;
+}
+
 // The rules that an order has to pass when it comes in.
 std::optional<Refusal> NettingOperations::barred(const BookNetting& request) const {
   if (request.by_window) return std::nullopt;  // its orders have passed them
+  if (auto refusal = claimed(request.obligations))
+    return about_field(input::obligations, std::move(*refusal));
   std::unordered_set<std::string_view> screened;
   for (std::size_t i = 0; i < request.obligations.size(); ++i) {
     const auto& o = request.obligations[i];
@@ -320,6 +328,7 @@ std::vector<SettlementPtr> NettingOperations::settle_netted(JournalId journal, s
   }
   return ended;
 }
+
 std::optional<Refusal> NettingOperations::cannot_take_part(const std::string& bank, Currency currency) const {
   if (auto refusal = barred({.obligations = {{"", bank, bank, {1, currency}}}}))
     return about_field("", std::move(*refusal));
@@ -339,6 +348,7 @@ void NettingOperations::record_run(const NettingRun& run, LedgerBatch& batch) {
   core_.event(batch, settings_.clock(), "netting.changed", run.id.uuid,
               payload.text("progress", hex_of(sha256(progress_of(run)))).done());
   batch.netting_runs.push_back(run);
+  reopened_.note(run);
 }
 
 }  // namespace settled

@@ -14,11 +14,13 @@ namespace settled {
 class NettingOperations {
  public:
   NettingOperations(const LedgerBookSettings& settings, LedgerCore& core, const Rules& rules,
-                    OpenOrders& open, const Screener& screener, OnBehalf& on_behalf, SettlementSteps& steps)
+                    OpenOrders& open, ReopenedRuns& reopened, const Screener& screener, OnBehalf& on_behalf,
+                    SettlementSteps& steps)
       : settings_(settings),
         core_(core),
         rules_(rules),
         open_(open),
+        reopened_(reopened),
         screener_(screener),
         on_behalf_(on_behalf),
         steps_(steps) {}
@@ -30,6 +32,8 @@ class NettingOperations {
   NettingWindowFound netting_window(const ReadNettingWindow& question, const LedgerBatch& batch = {}) const;
   /// A bank of these obligations is suspended or listed.
   std::optional<Refusal> barred(const BookNetting& request) const;
+  /// A reopened run claims one of them.
+  std::optional<Refusal> claimed(std::span<const Obligation> obligations) const;
   NettingBooked book_netting(JournalId journal, const BookNetting& request, LedgerBatch& batch);
   /// At a settlement bank: it is suspended, listed, or frozen here.
   std::optional<Refusal> cannot_take_part(const std::string& bank, Currency currency) const;
@@ -56,6 +60,7 @@ class NettingOperations {
   LedgerCore& core_;
   const Rules& rules_;
   OpenOrders& open_;
+  ReopenedRuns& reopened_;
   const Screener& screener_;
   OnBehalf& on_behalf_;
   SettlementSteps& steps_;

@@ -4,6 +4,7 @@
 #include "domain/rules/rule_records.hpp"
 #include "domain/written/written_amount.hpp"
 #include "ledger/state/breaks.hpp"
+#include "storage/books/pg_netting_runs.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_columns.hpp"
@@ -66,15 +67,15 @@ OpenBreak break_from(const pqxx::row& row) {
                           .book_to = {uuid_in(row[9])},
                           .payment = {uuid_in(row[10])}}}};
 }
-}  // namespace
 
-Records read_all_records(pqxx::transaction_base& tx) {
+Records read_records(pqxx::transaction_base& tx, const std::string& condition) {
   Records records;
   for (const auto& row : tx.exec(R"(
          select kind, name, version, state, coalesce(value, ''),
                 (extract(epoch from valid_from) * 1000000)::bigint, changed_by, approved_by, reason,
                 (extract(epoch from at) * 1000000)::bigint
-         from records order by kind, name, version)"))
+         from records where )" + condition +
+                                 " order by kind, name, version"))
     records.add({.kind = row[0].c_str(),
                  .name = row[1].c_str(),
                  .version = row[2].as<std::int64_t>(),
@@ -86,6 +87,13 @@ Records read_all_records(pqxx::transaction_base& tx) {
                  .reason = row[8].c_str(),
                  .at = row[9].as<std::int64_t>()});
   return records;
+}
+}  // namespace
+
+Records read_all_records(pqxx::transaction_base& tx) { return read_records(tx, "true"); }
+
+Records read_versions_of(pqxx::transaction_base& tx, std::string_view kind, const std::string& name) {
+  return read_records(tx, "kind = " + tx.quote(std::string(kind)) + " and name = " + tx.quote(name));
 }
 
 TransitLegs read_transit(pqxx::transaction_base& tx) {
@@ -251,14 +259,6 @@ std::vector<NettedBefore> read_netted(pqxx::transaction_base& tx,
       join netted_obligations n
         on n.obligation_id = any(array(select stored from untrimmed_obligations u where u.id = w.id) || w.id)
        and n.from_bank = any(spellings(w.payer)) and n.to_bank = any(spellings(w.payee))
-      union all
-      -- A release ends a run. If its bank's word opens it again, it may have settled what it had released.
-      select w.place, r.id
-      from (select id, progress::json ->> 'fates' as fates from netting_runs
-            where state <> 'ended' and progress::json ->> 'fates' like '%r%' and progress::json ->> 'message' <> '' offset 0) r
-      cross join json_array_elements((select obligations::json from nettings where id = r.id)) with ordinality as owed(one, place)
-      join wanted w on w.id = one ->> 'id' and one ->> 'from' = any(spellings(w.payer)) and one ->> 'to' = any(spellings(w.payee))
-      where substr(r.fates, owed.place::int, 1) = 'r'
       order by 1)",
       pqxx::binarystring(ids.bytes()), pqxx::binarystring(payers.bytes()),
       pqxx::binarystring(payees.bytes()));
@@ -279,6 +279,9 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
        tx.exec("select beneficiary, settlement_id from refused_slices order by settlement_id"))
     snapshot.refused_slices.emplace_back(recorded_party_id(row[0].c_str()), SettlementId{uuid_in(row[1])});
   read_after_restore(tx, snapshot.after_restore);
+  for (const auto& row : tx.exec(
+           "select id from netting_runs where state <> 'ended' and progress::json ->> 'fates' like '%r%'"))
+    snapshot.netting_runs.push_back(read_netting_run(tx, {uuid_in(row[0])}, "").value());
   for (const auto& row : tx.exec(R"(
          select s.id, a.shown
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id

@@ -10,6 +10,7 @@ namespace settled {
 void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot);
 /// With each version.
 Records read_all_records(pqxx::transaction_base& tx);
+Records read_versions_of(pqxx::transaction_base& tx, std::string_view kind, const std::string& name);
 std::vector<NettedBefore> read_netted(pqxx::transaction_base& tx, const std::vector<Obligation>& obligations);
 /// Finds the netting that was booked under this key.
 TransitLegs read_transit(pqxx::transaction_base& tx);

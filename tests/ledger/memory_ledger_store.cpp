@@ -399,6 +399,7 @@ class MemoryLedgerStore final : public LedgerStore {
     for (const auto& [id, one] : books_.turnovers) snapshot.accounts.set_turnover(id, one);
     for (const auto& [id, one] : books_.customers) snapshot.customers.push_back(one);
     snapshot.list_contents = books_.list_contents;
+    for (const auto& [id, run] : books_.netting_runs) snapshot.netting_runs.push_back(run);
     for (const Record& record : books_.records) snapshot.records.add(record);
     for (const auto& [id, incident] : books_.incidents)
       if (incident.closed_at == 0) snapshot.open_incidents.push_back(incident);

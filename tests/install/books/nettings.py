@@ -62,10 +62,14 @@ class NettingCase(BooksCase):
             self.skipTest(f"all else has passed, but there is no {schema}")
         subprocess.run(["xmllint", "--noout", "--schema", schema, *eventually(self.files_at_bank)], check=True)
 
+    def add_connector(self):
+        name = "here-" + self.banks[0].lower()
+        self.awa.post("connectors", name=name, type="on_us", settings={"banks": self.banks}).ok()
+        self.kofi.approve("connector/" + name).ok()
+        eventually(lambda: self.awa.call("GET", "connectors/" + name).status == 200)
+
     def queue_orders(self):
-        self.awa.post("connectors", name="here", type="on_us", settings={"banks": self.banks}).ok()
-        self.kofi.approve("connector/here").ok()
-        eventually(lambda: self.awa.call("GET", "connectors/here").status == 200)
+        self.add_connector()
         return [self.awa.post("settlements", **one, method="LOCAL_ACH", insufficient_funds="queue").ok()["id"] for one in self.debts]
 
 
@@ -182,6 +186,7 @@ class Nettings(NettingCase):
         self.assertEqual([one["legs"][0]["net"] for one in run["instructions"] if one["state"] == "executed"], ["-60", "60"])
 
     def test_released_obligations_are_taken_again_while_the_bank_says_that_it_has_settled_them(self):
+        self.add_connector()
         first = self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})["id"]
         sent = self.decide("all")["instructions"][0]["id"]
         self.decide("not_executed", instruction=sent, bank_reference="letter 1")
@@ -218,6 +223,47 @@ class Nettings(NettingCase):
         self.pay_in()
         self.once("open")
         self.refused(self.propose("all"), 409, self.banks[1])
+
+
+class Reopened(NettingCase):
+    """Two people have released the obligations. Then the bank says that it has settled them."""
+
+    def setUp(self):
+        super().setUp()
+        self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})
+        self.sent = self.decide("all")["instructions"][0]["id"]
+        self.decide("not_executed", instruction=self.sent, bank_reference="letter 1")
+        self.decide("release")
+        self.first = self.path, self.record
+
+    def bank_corrects_itself(self):
+        self.path, self.record = self.first
+        self.decide("executed", instruction=self.sent, bank_reference="letter 2")
+
+    def test_orders_from_the_time_in_between_wait_until_it_is_paid_back(self):
+        orders = self.queue_orders()
+        self.bank_corrects_itself()
+        self.house.start()
+        self.refused(self.awa.post("nettings", window={"currency": "XOF"}, partial=True), 422, "nothing_to_net")
+        self.house.fund(self.vostros[0], 130, "late-" + self.banks[0])
+        eventually(lambda: "may have settled" in str(self.awa.get("settlements/" + orders[0])))
+        self.assertEqual(self.balances(), [140, 60, 10])
+        back = self.decide("release")["instructions"][1]["id"]
+        self.decide("executed", instruction=back, bank_reference="letter 3")
+        eventually(lambda: self.balances() == [80, 95, 35])
+
+    def test_the_file_of_a_second_run_does_not_leave(self):
+        self.awa.post("connectors/files/hold", reason="maintenance").ok()
+        second = self.net(settlement_bank={"message": "pacs.029", "connector": "files"})["id"]
+        self.decide("all")
+        self.bank_corrects_itself()
+        self.awa.post("connectors/files/release", reason="back").ok()
+        eventually(lambda: {one["id"]: one["state"] for one in self.awa.get("netting-runs")["data"]}[second] == "in_doubt")
+        self.assertEqual(list(Path("bank/files/received").glob("*")), [])
+
+    def test_only_a_release_pays_it_back(self):
+        self.bank_corrects_itself()
+        self.refused(self.propose("all"), 422, "No obligation would settle")
 
 
 class Restored(NettingCase):

@@ -94,6 +94,12 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "can release what it still owes.",
      "L'obligation {id} de {from} envers {to} appartient à la compensation {run}, qui n'est pas terminée. "
      "Deux personnes peuvent libérer ce qui y reste dû."},
+    {"claimed_by_run",
+     "The bank of the netting {run} may have settled the obligation {id} of {from} to {to} after all. It "
+     "waits "
+     "until that netting has ended.",
+     "La banque de la compensation {run} a peut-être tout de même réglé l'obligation {id} de {from} envers "
+     "{to}. Celle-ci attend la fin de cette compensation."},
     {"job_nettings", "open nettings: {count}; orders netted: {orders}",
      "compensations ouvertes : {count} ; ordres compensés : {orders}"},
     {"not_with_this_message", "This message does not use it. Leave it out.",
