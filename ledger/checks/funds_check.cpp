@@ -1,6 +1,6 @@
 #include "ledger/checks/funds_check.hpp"
 
-#include "domain/merchants/merchant_settlement.hpp"
+#include "domain/merchants/merchant_plan.hpp"
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
@@ -14,9 +14,11 @@ namespace settled {
 
 std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& s) const {
   const SettlementOrder& order = s.order;
-  // A plan's reserve is for refunds. Its own settlements have left it out already.
-  if (account.kind == AccountKind::wallet && is_spending(order) && !settles_a_merchant(s) &&
-      !core_.accounts().owner(&account).empty())
+  // A plan's reserve is for refunds to others.
+  const auto owner = account.kind == AccountKind::wallet ? core_.accounts().owner(&account) : "";
+  if (!owner.empty() &&
+      (is_spending(order) || (order.flow == Flow::refund &&
+                              owner == core_.accounts().owner(core_.accounts().find(s.credit_account)))))
     if (const auto plan = merchant_plan(records_.records(), account.id, settings_.clock()))
       return available(account) - plan->reserve;
   // Money that goes back is what the others leave untouched.

@@ -108,7 +108,8 @@ BulkFound begin_bulk_check(pqxx::transaction_base& tx, const BeginBulk& q) {
     write_bulk_job(tx, job);
     insert_bulk_file(tx, job.id, q.content);
   }
-  BulkView view{.job = std::move(job), .counts = {}, .available = {available(*payer), payer->currency}};
+  BulkView view{
+      .job = std::move(job), .counts = {}, .available = {funds_for_a_file(tx, *payer), payer->currency}};
   if (payer->kind == AccountKind::wallet) view.payer_tier = payer->tier;
   view.payer_owner = payer->owner;
   return {.found = std::move(view), .refusals = {}};

@@ -69,7 +69,7 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
     if (auto refusal = cannot_be_second(q.caller, job.first_person, job.uploaded_at)) return refusal;
   if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
   const auto payer = read_paying_account(tx, job);
-  const auto has = payer ? available(*payer) : 0;
+  const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
   if (has < needed.minor)
     return Refusal{Errc::insufficient_funds, "",
                    say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),

@@ -54,7 +54,8 @@ std::vector<Text> remarks_on_payees(pqxx::transaction_base& tx, const BulkJob& j
 BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   BulkView view{.job = std::move(job), .counts = {}, .available = {}};
   view.available.currency = view.job.currency;
-  if (const auto payer = read_paying_account(tx, view.job)) view.available.minor = available(*payer);
+  if (const auto payer = read_paying_account(tx, view.job))
+    view.available.minor = funds_for_a_file(tx, *payer);
   if (view.job.state == BulkState::CHECKED) view.remarks = remarks_on_payees(tx, view.job);
   if (view.job.approved_by.empty()) return view;
   // A payment that goes on over another operator has a parent, which was rolled back and does not count.

@@ -1,9 +1,12 @@
 #include "storage/bulk/pg_bulk_rows.hpp"
 
 #include "domain/archived.hpp"
+#include "domain/compliance/compliance_records.hpp"
+#include "domain/merchants/merchant_plan.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "storage/write/pg_decision_reader.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/hex.hpp"
@@ -268,6 +271,12 @@ std::optional<Account> read_paying_account(pqxx::transaction_base& tx, const Bul
   const auto rows = tx.exec_params("select " + account_columns + " from accounts where id = $1::uuid",
                                    to_string(job.account.uuid));
   return rows.empty() ? std::nullopt : std::optional(account_from_row(rows[0]));
+}
+
+std::int64_t funds_for_a_file(pqxx::transaction_base& tx, const Account& payer) {
+  const auto plan =
+      merchant_plan(read_versions_of(tx, merchant_plan_type.name, payer.id.text()), payer.id, at_any_time);
+  return plan ? std::max<std::int64_t>(0, available(payer) - plan->reserve) : available(payer);
 }
 
 void insert_bulk_rows(pqxx::transaction_base& tx, const KeepBulkRows& all) {

@@ -24,6 +24,8 @@ std::vector<BulkJob> read_bulk_jobs(pqxx::transaction_base& tx, const std::strin
 BulkFound bulk_refused(Refusal why);
 BulkFound no_bulk_job(pqxx::transaction_base& tx, BulkId id);
 std::optional<Account> read_paying_account(pqxx::transaction_base& tx, const BulkJob& job);
+/// Without the reserve of a merchant's plan.
+std::int64_t funds_for_a_file(pqxx::transaction_base& tx, const Account& payer);
 
 /// The column list of a select from bulk_rows, and its rows.
 extern const std::string bulk_row_columns;

@@ -119,6 +119,36 @@ class Merchants(MerchantCase):
         self.shop.transfer(self.shop.wallet, other, 764).ok(201)
         self.assertEqual(self.ended("refunds/" + self.shop.post("refunds", payment=sale["id"], amount="5000").ok()["id"])["outcome"], "succeeded")
 
+    def test_a_settlement_that_has_waited_leaves_the_reserve(self):
+        def window(opens, closes):
+            terms = self.awa.get("records/window/always")["current"]["value"]
+            self.awa.call("PUT", "windows/always", terms | {"sessions": [{"opens": opens, "cut_off": closes, "closes": closes}]}).ok(202)
+            self.kofi.approve("window/always").ok()
+
+        self.plan(reserve="9000")
+        self.sell(20_000)
+        later = (datetime.datetime.now(datetime.timezone.utc).hour + 12) % 24
+        window(f"{later:02}:00", f"{later:02}:30")
+        try:
+            (waits,) = self.settle()["settlements"]
+            self.shop.transfer(self.shop.wallet, self.house.wallet(), 9_000).ok(201)
+        finally:
+            window("00:00", "23:59")
+        self.assertEqual(self.ended("payouts/" + waits)["status"], "FAILED")
+        self.assertEqual((self.settled()["amount"], self.house.balance(self.shop.wallet)), ("1528", 9_000))
+
+    def test_neither_a_refund_to_itself_nor_a_payroll_counts_on_the_reserve(self):
+        self.plan(reserve="9000")
+        self.sell(10_000)
+        own = self.house.wallet(owner=self.name)
+        self.shop.transfer(self.shop.wallet, own, 764).ok(201)
+        back = self.shop.transfer(own, self.shop.wallet, 764).ok(201)
+        self.shop.transfer(self.shop.wallet, own, 64).ok(201)
+        self.shop.post("refunds", payment=back["id"]).ok(422)
+        rows = f"msisdn,amount\n{self.house.wallet()['msisdn']},701\n"
+        job = self.awa.call("POST", "bulk?account=" + self.shop.wallet["id"], rows, Content_Type="text/csv").ok()
+        self.refused(self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]), 422, "700 XOF")
+
     def test_two_first_plans_do_not_pass_the_wait_of_a_second_bank_account(self):
         second = "merchant_plan/" + self.house.wallet(owner=self.name)["id"]
         self.awa.put(second, **self.terms(OTHER_IBAN, "ABIDCIAB")).ok(202)
