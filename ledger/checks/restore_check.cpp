@@ -112,6 +112,17 @@ std::optional<Refusal> RestoreCheck::booked_by_its_order(const std::string& refe
   return Refusal{Errc::already_resolved, "", say_merchant("lost_order_has_come", paid.text())};
 }
 
+std::optional<Refusal> RestoreCheck::cannot_reverse(EntryId id, LedgerStore& store) const {
+  const Record* posted =
+      id && booked ? records_.in_force(journal_entry_type.name, id.text(), at_any_time) : nullptr;
+  const JournalEntry entry = posted ? journal_entry_from(*posted) : JournalEntry{};
+  if (!settings_.by_effect() || !identifies_a_payment(entry.reference)) return std::nullopt;
+  for (const auto& line : entry.lines)
+    if (const SettlementId paid = store.found_payment(entry.reference, {line.account, line.amount}))
+      return Refusal{Errc::already_resolved, "", say_merchant("entry_was_taken_back", paid.text())};
+  return std::nullopt;
+}
+
 Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
   using Trace = HandBookings::Trace;
   if (!booked || !settings_.by_effect()) return {};
@@ -127,11 +138,9 @@ Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& ori
       if (size == whole_amount(s.order) ||
           (is_recovering() && !booked->traces(s.credit_account, Trace::credit).empty()))
         return why(size);
-  // No rail can say whether a transfer between wallets is a lost one.
-  if (s.order.flow == Flow::transfer && is_recovering() && !booked->with_reference_of(s))
-    for (const auto& [journal, size] : booked->traces(s.debit_account, Trace::debit))
-      if (size >= s.order.amount.minor && booked->traces(s.credit_account, Trace::credit).contains(journal))
-        return why(size);
+  if (const auto size = s.order.flow == Flow::transfer ? booked->may_contain_transfer(s) : 0;
+      size != 0 && is_recovering())
+    return say_merchant("may_repeat_lost_transfer", format_for_people(size, s.order.amount.currency));
   return {};
 }
 

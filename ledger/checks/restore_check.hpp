@@ -1,6 +1,7 @@
 // What a restore changes for orders. Any new one may be a lost payment, sent again under its old key. A bank
 // of files cannot be asked about that: only its statement shows it.
 #pragma once
+#include "domain/books/journal_entry.hpp"
 #include "domain/settlements/lost_payment.hpp"
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/ledger_book_settings.hpp"
@@ -38,6 +39,8 @@ class RestoreCheck {
   /// Refuses a funding, or a line of an entry, for a lost payment whose order has come again meanwhile.
   std::optional<Refusal> booked_by_its_order(const std::string& reference, const Posting& made,
                                              LedgerStore& store) const;
+  /// Refuses the reversal of an entry that its order has taken back.
+  std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
 
   AfterRestore known;
   /// Nothing: there was no restore, or people have booked more since it was read.

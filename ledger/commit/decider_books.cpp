@@ -103,6 +103,8 @@ std::optional<RecordsFound> Decider::approve_in_own_books(const DecideRecord& re
   if (!own_books_are_stored()) return std::nullopt;
   if (request.kind == journal_entry_type.name) {
     const JournalEntry entry = journal_entry_from(proposal);
+    if (auto refusal = book_.restore.cannot_reverse(entry.reverses, store_))
+      return RecordsFound{{}, {std::move(*refusal)}};
     for (const auto& line : entry.lines)
       if (auto refusal =
               book_.restore.booked_by_its_order(entry.reference, {line.account, line.amount}, store_))

@@ -91,14 +91,32 @@ bool HandBookings::may_be_a_sum(const HandBooking& named, const Settlement& s) c
     const auto more = size_of(made) - s.order.amount.minor;
     return more != 0 && more != s.fee && more != -s.fee;
   };
-  const auto& places = keys_.at(named.journal).places;
-  return std::ranges::any_of(named.postings, [&](const Posting& made) {
-    const auto may_contain_others = [&made](const Place& place) {
+  const auto is_asked_about = [&](const Posting& made) {
+    return std::ranges::any_of(keys_.at(named.journal).places, [&made](const Place& place) {
       return place.first == made.account && place.second != Trace::fee && place.second != Trace::paid_out;
-    };
-    return (differs(named.postings.front()) || differs(made)) &&
-           std::ranges::any_of(places, may_contain_others);
-  });
+    });
+  };
+  return std::ranges::count_if(named.postings, is_asked_about) > 2 ||
+         std::ranges::any_of(named.postings, [&](const Posting& made) {
+           return is_asked_about(made) && (differs(named.postings.front()) || differs(made));
+         });
+}
+
+std::int64_t HandBookings::may_contain_transfer(const Settlement& s) const {
+  const HandBooking* own = with_reference_of(s);
+  const auto& fees = traces(bearer_of_fee(s), Trace::fee);
+  for (const auto& [journal, size] : fees)
+    if (s.fee != 0 && (own ? !fees.contains(own->journal) : size == s.fee)) return size;
+  // An entry has one line for each wallet, so one that has both paid and received shows any size, or none.
+  if (own)
+    return own->touches(s.debit_account) && own->touches(s.credit_account) ? 0
+                                                                           : size_of(own->postings.front());
+  const auto& credits = traces(s.credit_account, Trace::credit);
+  for (const auto& [journal, size] : traces(s.debit_account, Trace::debit))
+    if (credits.contains(journal) || size == s.order.amount.minor) return size;
+  for (const auto& [journal, size] : credits)
+    if (size == s.order.amount.minor) return size;
+  return 0;
 }
 
 bool HandBookings::has_funded(const Settlement& s) const {

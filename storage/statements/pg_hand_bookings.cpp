@@ -125,7 +125,10 @@ void trace_posting(HandBookings& all, const pqxx::row& row, const Posting& made)
 
 void read_fundings_and_entries(pqxx::transaction_base& tx, HandBookings& all) {
   const auto query = fmt::format(R"(
-      select j.id, j.reference, posted.account_id, posted.amount, j.at > began as is_later, j.kind = 'funding' as is_funding,
+      select j.id, j.reference, bool_or(at_bank and exists (
+               select from breaks where account_id = a.id and state = 'closed' and closed_by <> 'settled' and posting = -posted.amount
+                                    and item = 'entry ' || entry_of(a.id, j.id, j.at))) over journal as was_undone,
+             posted.account_id, posted.amount, j.at > began as is_later, j.kind = 'funding' as is_funding,
              j.reference ~ '^ST[0-7][0-9A-Z]{{25}}$' as names_one, a.kind = 'suspense' as of_suspense, at_bank, of_customer,
              bool_or(of_customer) over journal as with_customer, bool_or(of_house) over journal as with_house
       from (select distinct on (j.id) j.*, began from {} recovery
@@ -137,13 +140,14 @@ void read_fundings_and_entries(pqxx::transaction_base& tx, HandBookings& all) {
                     where j.kind = 'funding' and j.caller <> 'settled' and funded.id = j.account_id and funded.kind in ('wallet','nostro')) posted
       join accounts a on a.id = posted.account_id,
            lateral (values (a.kind in ('nostro','treasury'), a.kind in ('wallet','vostro'), a.kind in ('fee','tax','income','cost','equity'))) role(at_bank, of_customer, of_house)
-      window journal as (partition by j.id) order by at_bank desc, of_customer desc, abs(posted.amount) desc, posted.amount desc)",
+      window journal as (partition by j.id) order by at_bank desc, of_customer desc, abs(posted.amount) desc, posted.amount desc, a.id)",
                                  recoveries_sql());
   std::map<std::pair<JournalId, std::string>, std::vector<Posting>> journals;
   for (const auto& row : tx.exec(query)) {
     const Posting made{{uuid_in(row["account_id"])}, number_in(row["amount"])};
     if (row["is_later"].as<bool>()) trace_posting(all, row, made);
-    if (!row["of_suspense"].as<bool>())
+    // Its break has undone it at the bank. Only people know whether its wallet has got the money back.
+    if (!row["of_suspense"].as<bool>() && !row["was_undone"].as<bool>())
       journals[{{uuid_in(row["id"])}, row["reference"].c_str()}].push_back(made);
   }
   for (auto& [name, posted] : journals) all.add_named(name.second, {name.first, std::move(posted)});
@@ -154,9 +158,13 @@ HandBookings read_hand_bookings(pqxx::transaction_base& tx) {
   HandBookings all;
   read_closed_breaks(tx, all);
   read_fundings_and_entries(tx, all);
-  for (const auto& taken_back : tx.exec("select distinct split_part(idem_key, ' ', 1) from journal_entries "
-                                        "where caller = 'settled' and idem_key between 'jrn_0' and 'jrn_8'"))
-    all.forget(JournalId::from(taken_back[0].c_str()).value_or(JournalId{}));
+  constexpr const char* taken_back_or_reversed = R"(
+      select split_part(idem_key, ' ', 1) from journal_entries where caller = 'settled' and idem_key between 'jrn_0' and 'jrn_8'
+      union
+      select type_id('jrn', journal_id) from records join manual_lines on entry in (name, value::json ->> 'reverses')
+      where kind = 'journal_entry' and state = 'in_force' and value::json ->> 'reverses' <> '')";
+  for (const auto& gone : tx.exec(taken_back_or_reversed))
+    all.forget(JournalId::from(gone[0].c_str()).value_or(JournalId{}));
   return all;
 }
 
@@ -207,8 +215,11 @@ std::string entry_for_late_line(pqxx::transaction_base& tx, BreakId id) {
   const auto query = fmt::format(R"(
       select made.entry from breaks b
       join bank_statement_lines l on l.id = substring(b.item from '^line (\d+)')::bigint
-      join reconciliation_open_items entry on entry.account_id = b.account_id and not entry.is_line
-      join ledger_entries e on e.account_id = b.account_id and e.version = entry.id and sign(e.amount) = sign(b.posting)
+      cross join lateral (select id from reconciliation_open_items where account_id = b.account_id and not is_line
+                          union all
+                          select version from ledger_entries join reconciled_accounts using (account_id)
+                          where account_id = b.account_id and version > last_version) unmatched
+      join ledger_entries e on e.account_id = b.account_id and e.version = unmatched.id and sign(e.amount) = sign(b.posting)
       join manual_lines made on made.journal_id = e.journal_id and made.account_id = e.account_id
       where b.id = $1 and exists (select from {} recovery where e.at between began and ended) and (l.ours or {})
       order by abs(e.amount - b.posting) limit 1)",

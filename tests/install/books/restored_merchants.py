@@ -430,33 +430,84 @@ class OddBookings(ResendCase):
         self.assertEqual(self.awa.get("suspense")["data"], [])
 
 
-class TransfersInOneEntry(ResendCase):
-    def test_the_one_whose_reference_it_has_takes_back_only_its_own_part(self):
-        shops = [self.house.merchant(f"sum-{n}", 20_000) for n in range(2)]
-        friends = [self.house.wallet() for _ in range(3)]
+class LostTransfers(ResendCase):
+    """Each case has the wallets 0 to 3 of its own. A transfer is its sender, its receiver and its amount."""
+
+    def lose(self, *transfers):
+        self.shops = [self.house.merchant(f"{self.name}-{n}", 20_000) for n in range(4)]
+        self.wallets = [shop.wallet for shop in self.shops]
         self.house.back_up()
-
-        def transfer(shop, friend, amount):
-            terms = {"sender_msisdn": shops[shop].wallet["msisdn"], "receiver_msisdn": friends[friend]["msisdn"], "amount": str(amount), "currency": "XOF"}
-            return shops[shop].call("POST", "transfers", terms, Idempotency_Key=f"of-{amount}").ok()["id"]
-
-        first, second = ((0, 0, 700), (1, 1, 700)), ((0, 0, 500), (1, 2, 500))
-        references = [self.awa.get("settlements/" + transfer(*one))["reference"] for one in first]
-        for one in second:
-            transfer(*one)
-        accounts = [*(shop.wallet for shop in shops), *friends]
-        before = [self.house.balance(one) for one in accounts]
+        references = [self.transfer(*one)["reference"] for one in transfers]
+        self.before = self.balances()
         self.restore_without_holds()
+        return references[0]
 
-        self.approve(self.entry(shops[0].wallet, friends[0], 1_200, reference=references[0])).ok()
-        lines = [{"account": friends[1]["id"], "credit": "700"}, {"account": friends[2]["id"], "credit": "500"}, {"account": shops[1].wallet["id"], "debit": "1200"}]
-        self.approve(self.entry(shops[1].wallet, friends[1], 1_200, reference=references[1], lines=lines)).ok()
-        for one in second:
-            self.two_people(f"settlements/{transfer(*one)}/decide", verdict="reject")
-        for one in first:
-            self.assertEqual(self.awa.get("settlements/" + transfer(*one))["status"], "COMPLETED")
-        self.assertEqual([self.house.balance(one) for one in accounts], before)
-        self.assertEqual(self.awa.get("suspense")["data"], [])
+    def balances(self):
+        return [self.house.balance(one) for one in self.wallets]
+
+    def transfer(self, sender, receiver, amount):
+        terms = {"sender_msisdn": self.wallets[sender]["msisdn"], "receiver_msisdn": self.wallets[receiver]["msisdn"], "amount": str(amount), "currency": "XOF"}
+        return self.awa.get("settlements/" + self.shops[sender].call("POST", "transfers", terms, Idempotency_Key="lost").ok()["id"])
+
+    def book(self, changes, **more):
+        lines = [{"account": wallet["id"], "credit" if change > 0 else "debit": str(abs(change))} for wallet, change in zip(self.wallets, changes) if change]
+        entry = self.awa.post("journal-entries", reason="lost", currency="XOF", lines=lines, **more)
+        self.approve(entry).ok()
+        return entry
+
+    def is_rejected(self, *transfer):
+        held = self.transfer(*transfer)["id"]
+        self.assertIn("this very transfer", str(self.house.held()))
+        self.two_people(f"settlements/{held}/decide", verdict="reject")
+
+    def completes(self, *transfer):
+        self.assertEqual(self.transfer(*transfer)["status"], "COMPLETED")
+
+    def tearDown(self):
+        self.assertEqual((self.balances(), self.awa.get("suspense")["data"]), (self.before, []))
+
+    def in_one_entry(self, named, other, changes):
+        self.book(changes, reference=self.lose(named, other))
+        self.is_rejected(*other)
+        self.completes(*named)
+
+    def test_two_to_one_receiver(self):
+        self.in_one_entry((0, 1, 700), (2, 1, 500), [-700, 1_200, -500])
+
+    def test_a_chain(self):
+        self.in_one_entry((0, 1, 700), (1, 2, 500), [-700, 200, 500])
+
+    def test_a_chain_that_leaves_nothing_in_the_middle(self):
+        self.book([-700, 0, 700], reference=self.lose((0, 1, 700), (1, 2, 700)))
+        self.is_rejected(1, 2, 700)
+        self.is_rejected(0, 1, 700)
+
+    def test_equal_ones_between_other_wallets(self):
+        self.in_one_entry((0, 1, 700), (2, 3, 700), [-700, 700, -700, 700])
+
+    def test_there_and_back(self):
+        self.book([-200, 200], reference=self.lose((0, 1, 700), (1, 0, 500)))
+        self.is_rejected(0, 1, 700)
+        self.is_rejected(1, 0, 500)
+
+    def test_a_reversed_entry_is_not_taken_back(self):
+        entry = self.book([-700, 700], reference=self.lose((0, 1, 700)))
+        self.approve(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="it will come again")).ok()
+        self.completes(0, 1, 700)
+
+    def test_an_entry_that_was_taken_back_is_not_reversed(self):
+        entry = self.book([-700, 700], reference=self.lose((0, 1, 700)))
+        self.completes(0, 1, 700)
+        self.refused(self.approve(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="it has come again")), 409, "undo it twice")
+
+    def test_a_fee_in_its_own_entry(self):
+        self.house.agree("fee_schedule/XOF", paid_by="sender", bands=[{"flat": "100"}])
+        try:
+            self.book([-700, 700], reference=self.lose((0, 1, 700)))
+            self.approve(self.entry(self.wallets[0], "income", 20_000 - 700 - self.before[0])).ok()
+            self.is_rejected(0, 1, 700)
+        finally:
+            self.house.agree("fee_schedule/XOF", paid_by="sender", bands=[{"flat": "0"}])
 
 
 class EntryBeforeLine(ResendCase):
@@ -505,6 +556,23 @@ class WrongEntry(ResendCase):
         self.close(self.break_of(2_900), book_to=wallet["id"])
         self.close(self.break_of(2_700), book_to=wallet["id"])
         self.assertEqual((self.house.balance(wallet), self.house.open_breaks()), (7_300, []))
+
+
+class UndoneEntry(ResendCase):
+    def test_its_order_asks_people_and_takes_nothing_back(self):
+        wallet = self.shop.wallet
+        self.house.fund(wallet, 10_000, "takings")
+        self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
+        self.house.back_up()
+        reference = self.send("wage", -3_000)["reference"]
+        self.restore_without_holds()
+        self.approve(self.entry(wallet, self.operator, 3_000, reference=reference)).ok()
+        self.operator_shows()
+        self.close(self.break_of(3_000), book_to=wallet["id"])
+        self.bank_shows(self.operator, (-3_000, reference))
+        self.answer(self.order("wage", -3_000), amount_booked=False)
+        self.awa.post("reconciliations").ok()
+        self.assertEqual((self.house.balance(wallet), self.house.open_breaks()), (7_000, []))
 
 
 class LateLines(ResendCase):

@@ -6,6 +6,10 @@ test_a_netting_survives_a_default_and_settles_each_obligation_once() {
   cases nettings Nettings
 }
 
+test_nothing_else_settles_what_a_bank_has_executed_after_its_release() {
+  cases nettings Reopened
+}
+
 test_a_merchant_gets_each_franc_of_its_takings_once() {
   cases merchants Merchants
 }
@@ -110,6 +114,10 @@ test_the_line_of_a_lost_payment_is_booked_once_a_wrong_entry_is_taken_back() {
   cases restored_merchants WrongEntry
 }
 
-test_lost_transfers_that_one_entry_has_booked_count_once() {
-  cases restored_merchants TransfersInOneEntry
+test_lost_transfers_count_once_however_entries_have_booked_them() {
+  cases restored_merchants LostTransfers
+}
+
+test_an_entry_that_its_break_has_undone_is_not_taken_back_again() {
+  cases restored_merchants UndoneEntry
 }

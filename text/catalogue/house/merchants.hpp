@@ -170,10 +170,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"part_is_not_booked", "to be booked now", "écriture à passer maintenant"},
     {"late_line_has_entry",
      "The entry {id} was made after a restore and has no line yet, so it may have booked this money "
-     "already. Match it with its lines by hand. If it has none, it becomes a break: close that first.",
+     "already. Match it with its lines by hand. If it has none, it becomes a break: close that first, "
+     "to the account that the entry has charged.",
      "L'écriture {id}, passée après une restauration, n'a pas encore de ligne : elle a peut-être déjà "
      "comptabilisé cette somme. Rapprochez-la de ses lignes à la main. Si elle n'en a aucune, elle devient "
-     "un écart : clôturez-le d'abord."},
+     "un écart : clôturez-le d'abord, sur le compte que l'écriture a mouvementé."},
     {"lost_payment_lacks_line",
      "{id} was paid before a backup was restored, and is booked, but no line of that time is matched with "
      "it. So a line or gap that you book may count it twice. Import the statement with its line and "
@@ -187,6 +188,15 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "ask the bank, and reject it if so, or it is paid twice",
      "après une restauration, un débit de {amount} a été comptabilisé à la main, et il peut contenir ce même "
      "paiement : interrogez la banque, et rejetez-le dans ce cas, sinon il est payé deux fois"},
+    {"may_repeat_lost_transfer",
+     "after a restore, people have booked {amount} by hand, which may contain this very transfer or its fee: "
+     "if so, reject it, and book by hand what is missing",
+     "après une restauration, {amount} a été comptabilisé à la main, et peut contenir ce même transfert ou "
+     "ses "
+     "frais : dans ce cas, rejetez-le, et comptabilisez à la main ce qui manque"},
+    {"entry_was_taken_back",
+     "The lost order {id} has come again and has taken this entry back. A reversal would undo it twice.",
+     "L'ordre perdu {id} est revenu et a déjà annulé cette écriture. Une extourne l'annulerait deux fois."},
     {"lost_before_freeze",
      "for a frozen or listed account, only what was paid before that, after two people have set the record "
      "lost_request with this code",
