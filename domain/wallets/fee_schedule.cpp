@@ -7,6 +7,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,7 @@
 #include "ledger/checks/restore_check.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_settlement.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"

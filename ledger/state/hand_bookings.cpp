@@ -89,7 +89,8 @@ bool HandBookings::may_contain(const Settlement& s) const {
 bool HandBookings::may_be_a_sum(const HandBooking& named, const Settlement& s) const {
   const auto differs = [&s](const Posting& made) {
     const auto more = size_of(made) - s.order.amount.minor;
-    return more != 0 && more != s.fee && more != -s.fee;
+    const bool may_have_fee = s.order.flow != Flow::transfer || made.account == bearer_of_fee(s);
+    return more != 0 && !(may_have_fee && std::abs(more) == std::abs(s.fee));
   };
   const auto is_asked_about = [&](const Posting& made) {
     return std::ranges::any_of(keys_.at(named.journal).places, [&made](const Place& place) {

@@ -447,7 +447,7 @@ class LostTransfers(ResendCase):
 
     def transfer(self, sender, receiver, amount):
         terms = {"sender_msisdn": self.wallets[sender]["msisdn"], "receiver_msisdn": self.wallets[receiver]["msisdn"], "amount": str(amount), "currency": "XOF"}
-        return self.awa.get("settlements/" + self.shops[sender].call("POST", "transfers", terms, Idempotency_Key="lost").ok()["id"])
+        return self.awa.get("settlements/" + self.shops[sender].call("POST", "transfers", terms, Idempotency_Key=f"of-{amount}").ok()["id"])
 
     def book(self, changes, **more):
         lines = [{"account": wallet["id"], "credit" if change > 0 else "debit": str(abs(change))} for wallet, change in zip(self.wallets, changes) if change]
@@ -470,6 +470,9 @@ class LostTransfers(ResendCase):
         self.book(changes, reference=self.lose(named, other))
         self.is_rejected(*other)
         self.completes(*named)
+
+    def test_two_between_the_same_wallets(self):
+        self.in_one_entry((0, 1, 700), (0, 1, 500), [-1_200, 1_200])
 
     def test_two_to_one_receiver(self):
         self.in_one_entry((0, 1, 700), (2, 1, 500), [-700, 1_200, -500])
@@ -500,14 +503,20 @@ class LostTransfers(ResendCase):
         self.completes(0, 1, 700)
         self.refused(self.approve(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="it has come again")), 409, "undo it twice")
 
+    def costs_118(self, up_from):
+        bands = [{"up_to": str(up_from - 1), "flat": "0"}, {"flat": "100"}]
+        self.house.agree("fee_schedule/XOF", paid_by="sender", bands=bands)
+        self.addCleanup(self.house.agree, "fee_schedule/XOF", paid_by="sender", bands=[{"flat": "0"}])
+
     def test_a_fee_in_its_own_entry(self):
-        self.house.agree("fee_schedule/XOF", paid_by="sender", bands=[{"flat": "100"}])
-        try:
-            self.book([-700, 700], reference=self.lose((0, 1, 700)))
-            self.approve(self.entry(self.wallets[0], "income", 20_000 - 700 - self.before[0])).ok()
-            self.is_rejected(0, 1, 700)
-        finally:
-            self.house.agree("fee_schedule/XOF", paid_by="sender", bands=[{"flat": "0"}])
+        self.costs_118(up_from=700)
+        self.book([-700, 700], reference=self.lose((0, 1, 700)))
+        self.approve(self.entry(self.wallets[0], "income", 118)).ok()
+        self.is_rejected(0, 1, 700)
+
+    def test_a_second_one_as_large_as_the_fee(self):
+        self.costs_118(up_from=700)
+        self.in_one_entry((0, 1, 700), (0, 1, 118), [-818, 818])
 
 
 class EntryBeforeLine(ResendCase):
