@@ -187,6 +187,7 @@ Result<Fee> fee_for(const Records& records, const Money& amount, Micros now, Cha
                    say_account("more_than", format_amount(fee.minor, currency))};
   return fee;
 }
+
 std::string whose_price(const Records& records, Currency currency, Micros now, Charged what,
                         const std::string& sender, const std::string& receiver) {
   if (what != Charged::transfer) return sender;

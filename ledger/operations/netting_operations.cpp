@@ -349,6 +349,15 @@ void NettingOperations::record_run(const NettingRun& run, LedgerBatch& batch) {
               payload.text("progress", hex_of(sha256(progress_of(run)))).done());
   batch.netting_runs.push_back(run);
   reopened_.note(run);
+  if (reopened_.empty()) return;
+  // These have had their turn in the queue.
+  steps_.stop_where(
+      [this](const Settlement& s) {
+        const SettlementOrder& order = s.order;
+        return pays_obligation(order) && !holds_nothing(s.status) &&
+               reopened_.claimant_of({order.obligation_id, order.payer.bank, order.payee.bank, {}});
+      },
+      Stop::superfluous, batch);
 }
 
 }  // namespace settled

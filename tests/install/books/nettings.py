@@ -261,6 +261,17 @@ class Reopened(NettingCase):
         eventually(lambda: {one["id"]: one["state"] for one in self.awa.get("netting-runs")["data"]}[second] == "in_doubt")
         self.assertEqual(list(Path("bank/files/received").glob("*")), [])
 
+    def test_an_order_that_holds_its_funds_is_not_sent(self):
+        self.house.add_api_bank(banks=self.banks)
+        self.house.account(1_000, kind="nostro", bank=self.banks[1])
+        self.awa.post("connectors/api/hold", reason="maintenance").ok()
+        path = "settlements/" + self.awa.post("settlements", **self.debts[0] | {"amount": "10"}, method="LOCAL_ACH").ok()["id"]
+        eventually(lambda: self.awa.get(path)["outcome"] == "not_sent")
+        self.bank_corrects_itself()
+        self.awa.post("connectors/api/release", reason="back").ok()
+        eventually(lambda: self.awa.get(path)["status"] in ("COMPLETED", "FAILED", "ROLLED_BACK"))
+        self.assertEqual(self.balances(), FUNDS)
+
     def test_only_a_release_pays_it_back(self):
         self.bank_corrects_itself()
         self.refused(self.propose("all"), 422, "No obligation would settle")
