@@ -3,10 +3,10 @@
 #pragma once
 
 #include "domain/access/access.hpp"
+#include "domain/nettings/reopened_runs.hpp"
 #include "domain/rules/rules.hpp"
 #include "ledger/compliance/customer_book.hpp"
 #include "ledger/state/ledger_core.hpp"
-#include "ledger/state/reopened_runs.hpp"
 #include "messages/compliance.hpp"
 
 #include <boost/unordered/unordered_flat_set.hpp>

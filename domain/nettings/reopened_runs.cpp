@@ -1,4 +1,4 @@
-#include "ledger/state/reopened_runs.hpp"
+#include "domain/nettings/reopened_runs.hpp"
 
 #include "domain/bank.hpp"
 #include "text/encoding/plain_text.hpp"
