@@ -535,7 +535,9 @@ class EntryBeforeLine(ResendCase):
         if self.order_comes_again:
             self.answer(self.order("wage", -3_600), amount_booked=True)
         self.awa.post("reconciliations").ok()
-        self.refused(self.awa.post(f"breaks/{self.break_of(3_600)['id']}/close", reason="lost", book_to=wallet["id"]), 409, entry["id"])
+        closing = self.awa.post(f"breaks/{self.break_of(3_600)['id']}/close", reason="lost", book_to=wallet["id"])
+        for words in ("has no line yet", entry["id"]):
+            self.refused(closing, 409, words)
         left = self.awa.get(f"accounts/{self.operator['id']}/proof")
         self.awa.post("matches", account=self.operator["id"], **{side: [one["id"] for one in left[side]] for side in ("lines", "entries")}).ok()
         self.kofi.approve("hand_match/" + self.house.proposed("hand_match")[0]).ok()
