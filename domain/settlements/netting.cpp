@@ -4,6 +4,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/windows.hpp"
+#include "text/encoding/plain_text.hpp"
 
 #include <algorithm>
 #include <map>
@@ -271,6 +272,15 @@ Result<DryRunComparison> dry_run_without(const std::vector<Obligation>& obligati
   out.newly_broken = breaks_only_in(out.without_excluded, out.with_all);
   out.healed = breaks_only_in(out.with_all, out.without_excluded);
   return out;
+}
+
+Obligation owed_by(const SettlementOrder& order) {
+  return {order.obligation_id, order.payer.bank, order.payee.bank, order.amount};
+}
+
+std::array<std::string, 3> in_one_spelling(const Obligation& owed) {
+  return {std::string(without_outer_blanks(owed.id)), std::string(short_bic(owed.from)),
+          std::string(short_bic(owed.to))};
 }
 
 }  // namespace settled

@@ -4,6 +4,7 @@
 #include "domain/money.hpp"
 #include "domain/settlements/settlement.hpp"
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -21,6 +22,11 @@ struct Obligation {
   Money amount;      // > 0
   Priority priority = Priority::NORMAL;
 };
+
+/// REQUIRES: the order pays an obligation.
+Obligation owed_by(const SettlementOrder& order);
+/// Its id, debtor and creditor. They are equal for all ways to write the same obligation.
+std::array<std::string, 3> in_one_spelling(const Obligation& owed);
 
 /// One side of a position: the ids of its obligations, and their sum in minor units.
 struct GrossSide {

@@ -231,10 +231,7 @@ std::optional<Refusal> Screener::unless_lost(const std::string& what, const std:
 std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
   if (const SettlementOrder& order = s.order; pays_obligation(order) && !order.obligation_id.empty()) {
     if (auto refusal = before_the_lost_nettings()) return refusal;
-    if (auto refusal = reopened_.empty()
-                           ? std::nullopt
-                           : claimed({order.obligation_id, order.payer.bank, order.payee.bank, {}}))
-      return refusal;
+    if (auto refusal = reopened_.empty() ? std::nullopt : claimed(owed_by(order))) return refusal;
   }
   return frozen_or_suspended(s);
 }

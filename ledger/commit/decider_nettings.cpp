@@ -16,10 +16,6 @@ ObligationKey key_of_owed(const Obligation& owed) {
   return {short_bic(owed.from), without_outer_blanks(owed.id)};
 }
 
-std::array<std::string_view, 3> in_one_spelling(const Obligation& owed) {
-  return {without_outer_blanks(owed.id), short_bic(owed.from), short_bic(owed.to)};
-}
-
 Text netted_in_words(LedgerStore& store, const Obligation& owed, JournalId netting) {
   if (store.is_open_run(netting))
     return say_netting("taken_by_run", owed.id, owed.from, owed.to, netting.text());
@@ -50,7 +46,7 @@ Refusal Decider::netted_before(const BookNetting& request) {
                    netted_in_words(store_, o, journal), say_window("not_netted_before")};
   };
   for (const NettingRow& row : batch_.rows.nettings) {
-    std::set<std::array<std::string_view, 3>> owed;
+    std::set<std::array<std::string, 3>> owed;
     for (const auto& o : row.owed) owed.insert(in_one_spelling(o));
     for (std::size_t i = 0; i < request.obligations.size(); ++i)
       if (owed.contains(in_one_spelling(request.obligations[i]))) return refuse(i, row.id);
@@ -93,7 +89,7 @@ void OrderDecider::find_netted_orders(const std::vector<const OpenSettlements*>&
     for (const auto& item : request->items)
       if (const SettlementOrder& order = item.order.order; pays_obligation(order)) {
         orders.push_back(&order);
-        owed.push_back({order.obligation_id, order.payer.bank, order.payee.bank, order.amount});
+        owed.push_back(owed_by(order));
       }
   if (owed.empty()) return;
   for (const NettedBefore& found : store_.find_netted(owed))
@@ -113,9 +109,8 @@ std::optional<Refusal> OrderDecider::netted_before(const SettlementOrder& order)
         netting = row.id;
   });
   if (!netting) return std::nullopt;
-  return Refusal{
-      Errc::obligation_exists, input::obligation_id,
-      netted_in_words(store_, {order.obligation_id, order.payer.bank, order.payee.bank, {}}, netting),
-      order.allow_repeat ? Text() : say_order("or_allow_repeat")};
+  return Refusal{Errc::obligation_exists, input::obligation_id,
+                 netted_in_words(store_, owed_by(order), netting),
+                 order.allow_repeat ? Text() : say_order("or_allow_repeat")};
 }
 }  // namespace settled

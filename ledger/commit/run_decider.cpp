@@ -49,9 +49,11 @@ Objection RunDecider::load(JournalId id, const std::string& reference) {
   if (run_.wait_until < now_ || is_restored) run_.wait_until = 0;
   if (run_.by_window) drop_orders_that_left();
   if (is_restored) stop_after_restore(run_);
-  if (const auto refusal =
-          run_.has_open_instruction() ? barred_at_bank(run_.with_fate(NettingFate::at_bank)) : std::nullopt)
-    run_.stop(refusal->detail.in(Lang::en));
+  if (!run_.has_open_instruction()) return std::nullopt;
+  const auto at_bank = run_.with_fate(NettingFate::at_bank);
+  auto refusal = book_.netting.claimed(at_bank);
+  if (!refusal) refusal = barred_at_bank(at_bank);
+  if (refusal) run_.stop(refusal->detail.in(Lang::en));
   return std::nullopt;
 }
 
@@ -75,7 +77,6 @@ RunFound RunDecider::answer(Objection refusal) const {
 }
 
 Objection RunDecider::barred_at_bank(std::span<const Obligation> chosen) const {
-  if (auto refusal = book_.netting.claimed(chosen)) return refusal;
   NetAmounts banks = net_amounts(chosen);
   banks.merge(run_.legs_for({}));
   banks.try_emplace(run_.bank.bic);

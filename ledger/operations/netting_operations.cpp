@@ -353,9 +353,8 @@ void NettingOperations::record_run(const NettingRun& run, LedgerBatch& batch) {
   // These have had their turn in the queue.
   steps_.stop_where(
       [this](const Settlement& s) {
-        const SettlementOrder& order = s.order;
-        return pays_obligation(order) && !holds_nothing(s.status) &&
-               reopened_.claimant_of({order.obligation_id, order.payer.bank, order.payee.bank, {}});
+        return pays_obligation(s.order) && !holds_nothing(s.status) &&
+               reopened_.claimant_of(owed_by(s.order));
       },
       Stop::superfluous, batch);
 }

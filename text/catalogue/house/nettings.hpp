@@ -96,8 +96,7 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "Deux personnes peuvent libérer ce qui y reste dû."},
     {"claimed_by_run",
      "The bank of the netting {run} may have settled the obligation {id} of {from} to {to} after all. It "
-     "waits "
-     "until that netting has ended.",
+     "waits until that netting has ended.",
      "La banque de la compensation {run} a peut-être tout de même réglé l'obligation {id} de {from} envers "
      "{to}. Celle-ci attend la fin de cette compensation."},
     {"job_nettings", "open nettings: {count}; orders netted: {orders}",
