@@ -352,7 +352,8 @@ class Explainer {
                      ? ". The bank has advised it, and a later statement lacks it or says that it has failed."
                      : ", and no statement has it."));
     if (entry.was_opening) found.detail += " It has booked an opening difference, which has changed since.";
-    if (entry.lacks_line || entry.was_opening) found.book_to = entry.beneficiary.account;
+    if (entry.by_hand) found.detail += " It is a journal entry: match it by hand, or undo it.";
+    if (entry.lacks_line || entry.was_opening || entry.by_hand) found.book_to = entry.beneficiary.account;
     if (!entry.lacks_line) return;
     // That line was the only word that it is paid.
     if (const auto at = left_.payments.find(entry.payment.id); at != left_.payments.end())

@@ -83,6 +83,7 @@ struct LeftItem {
 
   bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem; or of a line's payment
   bool was_opening = false;  // an entry that has booked an opening difference, which no longer fits
+  bool by_hand = false;      // a journal entry of people; `beneficiary` has its whole other side, or is none
 };
 
 /// An ended payment of which something is left over. Its facts say what that means.

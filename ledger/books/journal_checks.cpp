@@ -20,7 +20,7 @@ bool credits_a_customer(const Line& line) { return of_a_customer(line.kind) && l
 
 /// Refuses what has a route of its own.
 std::optional<Refusal> check_purpose(const JournalEntry& entry, const EntryFacts& known) {
-  if (entry.payment) return std::nullopt;
+  if (entry.payment || known.undoes_entry_without_line) return std::nullopt;
   const auto& lines = entry.lines;
   if (std::ranges::count_if(lines, has_statements, &Line::kind) > 1)
     return Refusal{Errc::invalid_value, input::lines, say_books("entry_is_transfer"),

@@ -220,8 +220,10 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   const auto& line = open->subject.difference;
   known.may_be_booked = !known.closed && line.posting > 0 && !line.payment && line.item.starts_with("line") &&
                         store_.returned_since_comparison(line.account, line.posting);
-  if (!known.closed && open->subject.kind == BreakSubject::Kind::statement && book_.settings().by_effect())
+  if (!known.closed && open->subject.kind == BreakSubject::Kind::statement && book_.settings().by_effect()) {
     known.undecided = store_.undecided_about(line.account, id);
+    known.leaves_entry = [this, id](AccountId to) { return store_.entry_left_standing(id, to); };
+  }
   if (!known.closed && !known.undecided && line.account) known.undecided = store_.booked_by_hand(id);
   known.doubled_for = [this, id](AccountId owner) {
     auto undone = store_.undone_credit(id, owner);

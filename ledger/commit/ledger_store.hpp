@@ -3,6 +3,7 @@
 #pragma once
 #include "domain/bank.hpp"
 #include "domain/books/cover.hpp"
+#include "domain/books/journal_entry.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/facts.hpp"
 #include "domain/settlements/tries.hpp"
@@ -199,6 +200,8 @@ class LedgerStore {
   virtual std::optional<Refusal> undone_credit(BreakId, AccountId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
   virtual HandBookings hand_bookings() { return {}; }
+  /// Why the break of a journal entry from after a restore cannot go to that account.
+  virtual std::optional<Refusal> entry_left_standing(BreakId, AccountId) { return std::nullopt; }
   /// The lost payment with this reference that has come again, and has made about this posting.
   virtual SettlementId found_payment(const std::string& /*reference*/, const Posting&) { return {}; }
   /// Why banks and operators may have paid more for wallets than the books know, since a restore.
@@ -213,6 +216,8 @@ class LedgerStore {
   virtual std::int64_t suspense_rest(Currency) { return 0; }
   /// A recent payment of this account with this amount.
   virtual SettlementId payment_like(AccountId, std::int64_t /*amount*/) { return {}; }
+  /// True if the last comparison has found no line for this entry, and no break has booked it since.
+  virtual bool lacks_its_line(EntryId) { return false; }
   /// As in Closing.
   virtual std::string figures_until(Date) { return {}; }
 

@@ -118,9 +118,11 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_statement(con
     return Refusal{Errc::illegal_transition, input::subject,
                    say_try("may_be_a_booked_return", format_for_people(proposed.posting, ours.currency)),
                    say_try("compare_again")};
+  const AccountId named = AccountId::from(book_to).value_or(AccountId{});
+  if (auto refusal = known.leaves_entry(named)) return std::move(*refusal);
   Difference found{.posting = {ours.id, proposed.posting}};
   if (book_to == to_suspense) return found;
-  const AccountRow* to = core_.accounts().find(AccountId::from(book_to).value_or(AccountId{}));
+  const AccountRow* to = core_.accounts().find(named);
   if (!to || to == &ours || to->currency != ours.currency || to->status != AccountStatus::open ||
       to->kind == AccountKind::transit)
     return Refusal{Errc::invalid_value, input::book_to, say("not_allowed", excerpt(book_to)),

@@ -41,6 +41,8 @@ struct BreakFacts {
       [](AccountId, const std::string&) { return std::nullopt; };
   /// Refuses to give an account a credit that may count twice.
   std::function<std::optional<Refusal>(AccountId)> doubled_for = [](AccountId) { return std::nullopt; };
+  /// Refuses an account that does not undo the break's journal entry. None stands for suspense.
+  std::function<std::optional<Refusal>(AccountId)> leaves_entry = [](AccountId) { return std::nullopt; };
   /// Its line names no payment, and may be a return that was booked a moment ago.
   bool may_be_booked = false;
   /// Why it cannot be booked yet.

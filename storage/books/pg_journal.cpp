@@ -92,6 +92,16 @@ JournalPage read_journal(pqxx::transaction_base& tx, ReadJournal question) {
   return page;
 }
 
+bool entry_lacks_its_line(pqxx::transaction_base& tx, EntryId id) {
+  constexpr const char* query = R"(
+      select from manual_lines made
+      join reconciliation_open_items o on o.account_id = made.account_id and not o.is_line and o.id = entry_of(made.account_id, made.journal_id, made.at)
+      where made.entry = $1 and not exists (
+        select from breaks b join journal_entries j on j.caller = 'settled' and j.idem_key = b.item || ' of ' || type_id('brk', b.id)
+        where b.account_id = o.account_id and b.item = 'entry ' || o.id))";
+  return !tx.exec_params(query, id.text()).empty();
+}
+
 SettlementId read_payment_like(pqxx::transaction_base& tx, AccountId payer, std::int64_t amount) {
   const auto rows =
       tx.exec_params(fmt::format(R"(

@@ -27,6 +27,7 @@ class Comparison {
     if (in_.distrusts_uploads) find_last_evidence();
     if (!find_range()) return forget_account();
     free_replaced_bookings();
+    find_reversals();
     references_of_files_ = find_parts(work_, id_);
     read_lines();
     read_entries();
@@ -51,6 +52,7 @@ class Comparison {
     Leftovers left = leftovers_of(in_, matching, match_hub_lines(work_, account_.id));
     describe_leftovers(work_, account_, rule_, left);
     add_gap(left);
+    name_bearers_of_entries(work_.transaction(), account_.id, left);
     name_bearers_of_gaps(work_.transaction(), account_.id, left);
     name_bearers_of_late_lines(work_.transaction(), account_.id, left);
     if (!has_nameless_debit(left)) end_wait_after_restore();
@@ -82,6 +84,17 @@ class Comparison {
           reopening("delete from reconciliation_matches", "account_id = $1 and entries = array[$2::bigint]"),
           id_, booking);
     }
+  }
+
+  /// A journal entry that has no line is matched with its reversal.
+  void find_reversals() {
+    for (const auto& row : work_.run(R"(
+           select entry_of($1, back.journal_id, back.at), entry_of($1, made.journal_id, made.at)
+           from records r join manual_lines back on back.entry = r.name and back.account_id = $1
+           join manual_lines made on made.entry = r.value::json ->> 'reverses' and made.account_id = $1
+           where r.kind = 'journal_entry' and r.state = 'in_force')",
+                                     id_))
+      replaced_.emplace(number_in(row[0]), number_in(row[1]));
   }
 
   void mark_items_with_breaks() {
@@ -358,6 +371,9 @@ class Comparison {
                      .funding = row[6] == "t"};
       if (const auto job = row[5])
         entry.file = files_.try_emplace(std::string(*job), files_.size() + 1).first->second;
+      if (const auto replaced = replaced_.find(entry.id); replaced != replaced_.end())
+        in_.bookings.emplace(in_.bookings.begin(), static_cast<std::uint32_t>(in_.entries.items.size()),
+                             ItemName{ItemName::Of::entry, replaced->second});
       if (const auto key = row[7]) note_booking(*key, entry);
       in_.entries.add_entry(entry, {row[8].value_or(""), row[9].value_or("")});
     });
@@ -370,8 +386,6 @@ class Comparison {
       in_.bookings.emplace_back(place, *item);
       entry.funding = item->of == ItemName::Of::opening;
     }
-    if (const auto replaced = replaced_.find(entry.id); replaced != replaced_.end())
-      in_.bookings.emplace(in_.bookings.begin(), place, ItemName{ItemName::Of::entry, replaced->second});
     if (const auto settlement = SettlementId::from(key.substr(key.rfind(' ') + 1)))
       adjustments_.emplace_back(place, *settlement);
   }

@@ -228,6 +228,38 @@ std::string entry_for_late_line(pqxx::transaction_base& tx, BreakId id) {
   return entries.empty() ? "" : entries[0][0].c_str();
 }
 
+std::optional<Refusal> read_entry_left_standing(pqxx::transaction_base& tx, BreakId id, AccountId to) {
+  const auto query = fmt::format(R"(
+      select made.entry from breaks b
+      join ledger_entries e on e.account_id = b.account_id and e.version = substring(b.item from '^entry (\d+)')::bigint
+      join manual_lines made on made.journal_id = e.journal_id join accounts a on a.id = made.account_id
+      where b.id = $1 and b.kind = 'not_at_bank' and a.kind in ('wallet','vostro') and not (a.id = $2 and made.amount = b.posting)
+        and exists (select from {} recovery where e.at between began and ended) limit 1)",
+                                 recoveries_sql());
+  const auto entries = tx.exec_params(query, to_string(id.uuid), to_string(to.uuid));
+  if (entries.empty()) return std::nullopt;
+  return Refusal{Errc::illegal_transition, input::book_to,
+                 say_merchant("entry_must_be_undone", entries[0][0].c_str())};
+}
+
+void name_bearers_of_entries(pqxx::transaction_base& tx, AccountId ours, Leftovers& left) {
+  constexpr const char* query = R"(
+      select e.version, (select account_id from manual_lines other join accounts a on a.id = account_id
+                         where other.journal_id = e.journal_id and other.amount = -made.amount and a.kind in ('wallet','vostro') limit 1)
+      from reconciliation_open_items o join ledger_entries e on e.account_id = o.account_id and e.version = o.id
+      join manual_lines made on made.journal_id = e.journal_id and made.account_id = e.account_id
+      where o.account_id = $1 and not o.is_line)";
+  std::map<std::int64_t, AccountId> bearers;
+  for (const auto& row : tx.exec_params(query, to_string(ours.uuid)))
+    bearers.emplace(number_in(row[0]), AccountId{uuid_in(row[1])});
+  for (LeftItem& item : left.items)
+    if (const auto at = bearers.find(item.name.id);
+        at != bearers.end() && item.name.of == ItemName::Of::entry) {
+      item.by_hand = true;
+      item.beneficiary.account = at->second;
+    }
+}
+
 void name_bearers_of_late_lines(pqxx::transaction_base& tx, AccountId ours, Leftovers& left) {
   constexpr const char* query = R"(
       select case debit_account when $1 then credit_account else debit_account end from settlement_transactions

@@ -19,11 +19,16 @@ Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, Break
 /// After a restore, a wallet may have borne a gap or an opening difference whose lines have come since. Names
 /// it in the opposite item.
 void name_bearers_of_gaps(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);
+/// Marks the journal entries, each with the customer that has got or given its whole amount.
+void name_bearers_of_entries(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);
 /// Marks the late line of a payment that had changed no balance, because people had booked it without that
 /// line.
 void name_bearers_of_late_lines(pqxx::transaction_base& tx, AccountId ours, Leftovers& left);
 /// The id of a journal entry that was made after a restore and has no line. It may have booked this break's
 /// line. Empty: there is none.
 std::string entry_for_late_line(pqxx::transaction_base& tx, BreakId id);
+/// Refuses to book the break of such an entry to `to`, unless that undoes it for its customers. Its line
+/// would reach them a second time.
+std::optional<Refusal> read_entry_left_standing(pqxx::transaction_base& tx, BreakId id, AccountId to);
 
 }  // namespace settled

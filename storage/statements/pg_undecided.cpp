@@ -108,9 +108,9 @@ std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId i
         select coalesce(arrival, t.id), ended_at from own_transfers t join settlement_transactions s using (id) where to_account = b.account_id and s.amount = b.posting
         union all
         select t.id, finalized_at from own_transfers t join settlement_transactions s using (id) where from_account = b.account_id and s.amount = -b.posting) own
-      where b.id = $1 and b.item like 'line %' and r.account_id = b.account_id and own.at > b.opened_at - interval '1 minute'
+      where b.id = $1 and b.item ~ '^(line|entry)' and r.account_id = b.account_id and own.at > b.opened_at - interval '1 minute'
         and (entry_of(b.account_id, own.journal_id, own.at) > r.last_version or not exists (
-          select from reconciliation_open_items where account_id = b.account_id and is_line and id = substring(b.item from '^line (\d+)')::bigint)))";
+          select from reconciliation_open_items where account_id = b.account_id and is_line = starts_with(b.item, 'line') and id = substring(b.item from ' (\d+)')::bigint)))";
   if (tx.exec_params(booked, to_string(id.uuid)).empty()) return std::nullopt;
   return Refusal{Errc::illegal_transition, input::subject, say_books("booked_by_hand_since"),
                  say_try("compare_again")};

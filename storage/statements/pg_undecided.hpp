@@ -31,8 +31,8 @@ std::string booked_to(std::string_view alias);
 /// Names the file or the suggestion that people must decide before they book this break of the account.
 std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours, BreakId id);
 
-/// Refuses to book a line while the comparison has not caught up with an entry or an own transfer of its
-/// amount, or with its own payment.
+/// Refuses to book a line or an entry while the comparison has not caught up with an entry or an own transfer
+/// of its amount, or with its own payment.
 std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId id);
 
 /// Refuses to give `owner` a credit that the bank has reversed, or that it has got by a file that was taken

@@ -59,6 +59,10 @@ class PgLookUps : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_undone_credit(tx, id, owner); });
   }
 
+  std::optional<Refusal> entry_left_standing(BreakId id, AccountId to) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_entry_left_standing(tx, id, to); });
+  }
+
   bool returned_since_comparison(AccountId ours, std::int64_t amount) override {
     return look_up([&](pqxx::transaction_base& tx) { return has_return_since_comparison(tx, ours, amount); });
   }
@@ -90,6 +94,10 @@ class PgLookUps : public LedgerStore {
       if (!item.id && item.amount.currency == currency) return item.amount.minor;
     return 0;
   }
+  bool lacks_its_line(EntryId id) override {
+    return look_up([&](pqxx::transaction_base& tx) { return entry_lacks_its_line(tx, id); });
+  }
+
   SettlementId payment_like(AccountId payer, std::int64_t amount) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_payment_like(tx, payer, amount); });
   }

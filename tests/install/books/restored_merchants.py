@@ -550,23 +550,67 @@ class EntryWithoutOrder(EntryBeforeLine):
 
 
 class WrongEntry(ResendCase):
-    def test_the_line_is_booked_once_the_break_of_the_entry_is_closed(self):
-        wallet = self.shop.wallet
-        self.house.fund(wallet, 10_000, "takings")
+    def setUp(self):
+        super().setUp()
+        self.wallet = self.shop.wallet
+        self.house.fund(self.wallet, 10_000, "takings")
         self.operator_shows()
         self.house.back_up()
         reference = self.send("bonus", -2_700)["reference"]
         self.restore_without_holds()
         self.bank_shows(self.operator, (-2_700, reference))
-        entry = self.entry(wallet, self.operator, 2_900)
+
+    def closing(self, amount, **how):
+        return self.awa.post(f"breaks/{self.break_of(amount)['id']}/close", reason="lost", **how)
+
+    def becomes_a_break(self, entry):
         self.approve(entry).ok()
         self.awa.post("reconciliations").ok()
-        self.refused(self.awa.post(f"breaks/{self.break_of(2_700)['id']}/close", reason="lost", book_to=wallet["id"]), 409, entry["id"])
+        self.refused(self.closing(2_700, book_to=self.wallet["id"]), 409, entry["id"])
         self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
         self.awa.post("reconciliations").ok()
-        self.close(self.break_of(2_900), book_to=wallet["id"])
-        self.close(self.break_of(2_700), book_to=wallet["id"])
-        self.assertEqual((self.house.balance(wallet), self.house.open_breaks()), (7_300, []))
+        for elsewhere in ("suspense", "income", self.house.wallet()["id"]):
+            self.refused(self.closing(2_900, book_to=elsewhere), 409, "reverse " + entry["id"])
+
+    def line_is_booked_once(self):
+        self.close(self.break_of(2_700), book_to=self.wallet["id"])
+        self.assertEqual((self.house.balance(self.wallet), self.house.open_breaks(), self.awa.get("suspense")["data"]), (7_300, [], []))
+
+
+class EntryThatItsBreakUndoes(WrongEntry):
+    def test_the_line_is_booked_once_the_break_of_the_entry_is_closed_as_proposed(self):
+        entry = self.entry(self.wallet, self.operator, 2_900)
+        self.becomes_a_break(entry)
+        self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="wrong").ok()
+        (reversal,) = self.house.proposed("journal_entry")
+        self.close(self.break_of(2_900))
+        self.refused(self.kofi.approve("journal_entry/" + reversal), 422, "from outside")
+        self.line_is_booked_once()
+
+
+class EntryOfTwoWallets(WrongEntry):
+    def test_the_line_is_booked_once_the_entry_is_reversed(self):
+        other = self.house.wallet(900)
+        lines = [{"account": self.wallet["id"], "debit": "2000"}, {"account": other["id"], "debit": "900"}, {"account": self.operator["id"], "credit": "2900"}]
+        entry = self.awa.post("journal-entries", reason="lost", currency="XOF", lines=lines)
+        self.becomes_a_break(entry)
+        self.refused(self.closing(2_900, book_to=self.wallet["id"]), 409, "reverse " + entry["id"])
+        self.approve(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="wrong")).ok()
+        self.awa.post("reconciliations").ok()
+        self.line_is_booked_once()
+        self.assertEqual(self.house.balance(other), 900)
+
+
+class ReversedEntry(WrongEntry):
+    def test_its_break_does_not_undo_it_a_second_time(self):
+        entry = self.entry(self.wallet, self.operator, 2_900)
+        self.becomes_a_break(entry)
+        stale = self.break_of(2_900)["id"]
+        self.closing(2_900).ok()
+        self.approve(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="wrong")).ok()
+        self.kofi.approve("break_closing/" + stale).ok(409)
+        self.awa.post("reconciliations").ok()
+        self.line_is_booked_once()
 
 
 class UndoneEntry(ResendCase):

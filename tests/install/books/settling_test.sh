@@ -111,7 +111,15 @@ test_the_line_of_a_lost_payment_is_not_booked_beside_its_entry_if_its_order_neve
 }
 
 test_the_line_of_a_lost_payment_is_booked_once_a_wrong_entry_is_taken_back() {
-  cases restored_merchants WrongEntry
+  cases restored_merchants EntryThatItsBreakUndoes
+}
+
+test_a_wrong_entry_of_several_wallets_is_reversed_and_not_booked() {
+  cases restored_merchants EntryOfTwoWallets
+}
+
+test_the_break_of_a_reversed_entry_is_not_booked() {
+  cases restored_merchants ReversedEntry
 }
 
 test_lost_transfers_count_once_however_entries_have_booked_them() {

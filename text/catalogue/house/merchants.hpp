@@ -170,11 +170,16 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"part_is_not_booked", "to be booked now", "écriture à passer maintenant"},
     {"late_line_has_entry",
      "The entry {id} was made after a restore and has no line yet, so it may have booked this money "
-     "already. Match it with its lines by hand. If it has none, it becomes a break: close that first, "
-     "to the account that the entry has charged.",
+     "already. Match it with its lines by hand. If it is wrong, reverse it and reconcile.",
      "L'écriture {id}, passée après une restauration, n'a pas encore de ligne : elle a peut-être déjà "
-     "comptabilisé cette somme. Rapprochez-la de ses lignes à la main. Si elle n'en a aucune, elle devient "
-     "un écart : clôturez-le d'abord, sur le compte que l'écriture a mouvementé."},
+     "comptabilisé cette somme. Rapprochez-la de ses lignes à la main. Si elle est fausse, extournez-la et "
+     "rapprochez."},
+    {"entry_must_be_undone",
+     "This entry was made after a restore, and would stay on its customer's account, where its line could be "
+     "booked again. Match it with its lines by hand, or undo it: settlectl books reverse {id}",
+     "Cette écriture, passée après une restauration, resterait sur le compte de son client, où sa ligne "
+     "pourrait être comptabilisée de nouveau. Rapprochez-la de ses lignes à la main, ou annulez-la : "
+     "settlectl books reverse {id}"},
     {"lost_payment_lacks_line",
      "{id} was paid before a backup was restored, and is booked, but no line of that time is matched with "
      "it. So a line or gap that you book may count it twice. Import the statement with its line and "
