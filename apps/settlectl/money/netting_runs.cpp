@@ -88,7 +88,10 @@ int print_netting_run(const Context& context, const json& run) {
   if (run.contains("id"))
     print(say_netting("ctl_netting_run", text(run, "id"), text(run, "state"), text(run, "currency"),
                       figure(run, "settled"), figure(run, "at_bank"), figure(run, "owed")));
-  if (has_released(run)) print(say_netting("ctl_run_released", figure(run, "released")));
+  if (has_released(run))
+    print(run.at("state") == "ended" || run.at("settlement_bank").is_null()
+              ? say_netting("ctl_run_released", figure(run, "released"))
+              : say_netting("ctl_run_reopened", figure(run, "released")));
   if (!text(run, "waits_until").empty()) print(say_netting("ctl_run_waits", moment(run, "waits_until")));
   const auto legs_of = [](const json& instruction) {
     std::vector<std::string> legs;

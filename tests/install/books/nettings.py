@@ -252,6 +252,12 @@ class Reopened(NettingCase):
         self.decide("executed", instruction=back, bank_reference="letter 3")
         eventually(lambda: self.balances() == [80, 95, 35])
 
+    def test_the_terminal_says_that_it_must_be_paid_back(self):
+        self.bank_corrects_itself()
+        shown = self.awa.ctl("settlement", "netting", "show", self.path.split("/")[1])
+        self.assertIn("release pays back", shown)
+        self.assertNotIn("name a new --key", shown)
+
     def test_the_file_of_a_second_run_does_not_leave(self):
         self.awa.post("connectors/files/hold", reason="maintenance").ok()
         second = self.net(settlement_bank={"message": "pacs.029", "connector": "files"})["id"]

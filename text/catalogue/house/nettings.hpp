@@ -147,6 +147,11 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "Released, and not settled here: {amount}. To net the same file again, name a new --key.",
      "Libéré, et non réglé ici : {amount}. Pour compenser de nouveau le même fichier, indiquez une autre "
      "--key."},
+    {"ctl_run_reopened",
+     "Released, but held until this netting has ended: {amount}. The option release pays back what the bank "
+     "has executed.",
+     "Libéré, mais retenu jusqu'à la fin de cette compensation : {amount}. L'option release rembourse ce que "
+     "la banque a exécuté."},
     {"ctl_run_waits", "It waits until {time}.", "Elle attend jusqu'à {time}."},
     {"ctl_record_word",
      "Without a report, two people record the bank's word: settlectl settlement netting decide {id} executed "
