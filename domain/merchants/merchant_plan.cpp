@@ -3,6 +3,7 @@
 #include "domain/access/access.hpp"
 #include "domain/bank.hpp"
 #include "domain/calendars/calendar.hpp"
+#include "domain/compliance/compliance_records.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/merchants.hpp"
@@ -76,6 +77,12 @@ MerchantPlan dated_plan(const Record& newest, const Records& records) {
     plan.pays_from = plan.account_since + new_account_wait;
   return plan;
 }
+
+/// The plan that this removal ends. Without one, it has no reserve.
+MerchantPlan removed_plan(const Record& removal, const Records& before) {
+  const Record* plan = before.in_force(removal.kind, removal.name, at_any_time);
+  return plan ? merchant_plan_in(*plan) : MerchantPlan{};
+}
 }  // namespace
 
 // The ledger checks its wallet.
@@ -83,7 +90,10 @@ const RecordType merchant_plan_type{
     .name = "merchant_plan",
     .purpose = "when and to which bank account a merchant's wallet is paid out",
     .check = [](const RecordCheck& check) { read_merchant_plan(check.value, check.problems); },
-    .widens = [](const Record& change, const Records&) { return !change.removed(); },
+    .widens =
+        [](const Record& change, const Records& before) {
+          return !change.removed() || removed_plan(change, before).reserve > 0;
+        },
     .is_a_limit = true,
     .at_once = true};
 
@@ -106,6 +116,10 @@ std::optional<MerchantPlan> merchant_plan(const Records& records, AccountId wall
 }
 
 InWords merchant_plan_in_words(const Record& proposal, const Records& records) {
+  if (proposal.removed()) {
+    const MerchantPlan ended = removed_plan(proposal, records);
+    return {{say_merchant("plan_ends", proposal.name, format_for_people(ended.reserve, ended.currency))}};
+  }
   const MerchantPlan plan = dated_plan(proposal, records);
   std::vector<std::string> days;
   std::ranges::transform(plan.weekdays, std::back_inserter(days),

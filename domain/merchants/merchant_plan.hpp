@@ -29,7 +29,7 @@ struct MerchantPlan {
   Micros cut_off(Micros now) const;
 };
 
-/// The record has the name of its wallet. A removal needs one person.
+/// The record has the name of its wallet. A removal needs one person, unless it frees a reserve.
 extern const RecordType merchant_plan_type;
 std::optional<MerchantPlan> merchant_plan(const Records& records, AccountId wallet, Micros now);
 InWords merchant_plan_in_words(const Record& proposal, const Records& records);

@@ -229,11 +229,11 @@ InWords setting_in_words(const Record& proposal, const Records& records) {
   const std::string& kind = proposal.kind;
   if (kind == netting_hold_type.name && proposal.removed()) return {{say_netting("end_netting_hold")}};
   if (kind == merchant_hold_type.name && proposal.removed()) return {{say_merchant("end_merchant_hold")}};
+  if (kind == merchant_plan_type.name) return merchant_plan_in_words(proposal, records);
   if (proposal.removed()) return {{say_approval("setting_removed", kind, proposal.name)}};
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
   if (kind == netting_decision_type.name) return netting_decision_in_words(proposal);
   if (kind == lost_payment_type.name) return lost_payment_in_words(proposal);
-  if (kind == merchant_plan_type.name) return merchant_plan_in_words(proposal, records);
   if (kind == client_type.name)
     return {{say_approval("client_becomes", client_in_words(proposal.name, value))}};
   if (kind == key_type.name) return {{say_approval("key_for", holder_in_words(value, records))}};

@@ -1,5 +1,6 @@
 #include "ledger/checks/merchant_check.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
@@ -56,7 +57,7 @@ bool is_further_account(const ChangeRecord& change, const Records& records, Micr
       continue;
     const auto other = merchant_plan(records, AccountId::from(wallet).value(), now);
     if (other && other->pays_from <= now && other->payee.id.id == text_of(*account, "account_number") &&
-        other->payee.bank == text_of(*account, "bank"))
+        one_bank(other->payee.bank, text_of(*account, "bank")))
       return false;
     has_had_a_plan = true;
   }

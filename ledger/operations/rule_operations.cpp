@@ -151,8 +151,8 @@ RecordsFound RuleOperations::decide_record(const DecideRecord& request, LedgerBa
   if (is_rule(request.kind)) rules_ = rules_from(records_.records());
   if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
   if (request.kind == merchant_plan_type.name && request.approve && decided.refusals.empty())
-    tell_of_new_account(merchant_plan(records_.records(), AccountId::from(request.name).value(), now).value(),
-                        now, core_, batch);
+    if (const auto plan = merchant_plan(records_.records(), AccountId::from(request.name).value(), now))
+      tell_of_new_account(*plan, now, core_, batch);
   return decided;
 }
 

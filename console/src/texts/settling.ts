@@ -42,8 +42,8 @@ export const settlingTexts = {
   ],
   plan_stop: ["Stop the plan", "Arrêter le plan"],
   plan_stop_effect: [
-    "No further settlement is made. Payouts that are under way go on.",
-    "Plus aucun reversement n'est créé. Les virements en cours continuent.",
+    "No further settlement is made. Payouts that are under way go on. If there is a reserve, a second person must agree.",
+    "Plus aucun reversement n'est créé. Les virements en cours continuent. S'il y a une réserve, une seconde personne doit approuver.",
   ],
   settle_now: ["Settle now", "Reverser maintenant"],
   settle_now_effect: ["What is due goes to the approved bank account.", "Ce qui est dû part vers le compte bancaire approuvé."],

@@ -157,6 +157,21 @@ class Merchants(MerchantCase):
         self.house.agree(second, **self.terms(OTHER_IBAN, "ABIDCIAB"))
         self.assertEqual(len(self.settle()["held_back"]), 1)
 
+    def test_a_further_wallet_does_not_wait_for_the_same_account_in_another_spelling(self):
+        self.plan()
+        self.house.agree("merchant_plan/" + self.house.wallet(owner=self.name)["id"], **self.terms(bank="DAKRSNDAXXX"))
+        self.assertEqual(self.settle()["held_back"], [])
+
+    def test_two_people_remove_a_plan_that_keeps_a_reserve(self):
+        self.plan(reserve="9000")
+        self.sell(10_000)
+        self.house.enrol(self.name + "-clerk").call("DELETE", "records/" + self.record).ok(403)
+        self.awa.call("DELETE", "records/" + self.record).ok(202)
+        self.assertIn("can then spend its reserve of 9", " ".join(self.kofi.get("records/" + self.record)["proposal"]["words"]))
+        self.shop.payout(self.shop.wallet, 9_000).ok(422)
+        self.kofi.approve(self.record).ok()
+        self.shop.payout(self.shop.wallet, 9_000).ok()
+
     def test_a_time_that_the_job_could_miss_is_refused(self):
         self.refused(self.awa.put(self.record, **self.terms(at="23:55")), 422, "23:00")
 

@@ -31,6 +31,9 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "This is another bank account than before. The merchant is told, and it gets nothing for 48 hours.",
      "Ce compte bancaire diffère du précédent. Le marchand est averti, et rien n'y est versé pendant 48 "
      "heures."},
+    {"plan_ends",
+     "The wallet {id} is no longer paid out. Its merchant can then spend its reserve of {amount}.",
+     "Le portefeuille {id} n'est plus reversé. Son marchand pourra alors dépenser sa réserve de {amount}."},
     {"next_settlement_pays",
      "This payout cannot be replayed: the merchant's next settlement pays its money again.",
      "Ce virement ne peut pas être rejoué : le prochain règlement du marchand en reverse le montant."},

@@ -70,7 +70,7 @@ export function Wallet({ merchant, wallet }: Props) {
               verb={t("plan_stop")}
               danger
               effects={[t("plan_stop_effect")]}
-              act={() => call("DELETE", recordPath("merchant_plan", id))}
+              act={() => call("DELETE", recordPath("merchant_plan", id)).then(followProposal)}
               close={close}
             />
           )}
