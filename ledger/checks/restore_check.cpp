@@ -27,6 +27,29 @@ Micros end_of_last_merchant_hold(const Records& records) {
       if (version.removed() && version.state == RecordState::in_force) last = std::max(last, version.at);
   return last;
 }
+
+/// The lost payment that has come again, and whose reference this entry has.
+SettlementId named_by(const JournalEntry& entry, LedgerStore& store) {
+  if (!identifies_a_payment(entry.reference)) return {};
+  for (const auto& line : entry.lines)
+    if (const SettlementId paid = store.found_payment(entry.reference, {line.account, line.amount}))
+      return paid;
+  return {};
+}
+
+/// A lost payment of one of this entry's customers that people have since said is booked.
+SettlementId said_to_be_in(const JournalEntry& entry, Micros posted_at, const Records& records,
+                           LedgerStore& store) {
+  for (const Record* answer : records.in_force(lost_payment_type.name, at_any_time)) {
+    const BookedParts said = booked_parts_from(*answer);
+    if (answer->at < posted_at || !(said.amount || said.fee)) continue;
+    if (const auto paid = store.find(SettlementId::from(answer->name).value_or(SettlementId{}));
+        paid &&
+        std::ranges::count(entry.lines, account_of_customer(**paid), &JournalEntry::Line::account) > 0)
+      return (*paid)->id;
+  }
+  return {};
+}
 }  // namespace
 
 bool RestoreCheck::awaits_statements(const Settlement& s) const {
@@ -113,15 +136,25 @@ std::optional<Refusal> RestoreCheck::booked_by_its_order(const std::string& refe
   return Refusal{Errc::already_resolved, "", say_merchant("lost_order_has_come", paid.text())};
 }
 
+std::optional<Refusal> RestoreCheck::may_book_a_transfer(const JournalEntry& entry) const {
+  if (entry.no_transfer || entry.reverses || entry.item || entry.payment || !booked ||
+      !settings_.by_effect() || std::ranges::none_of(entry.lines, of_a_customer, &JournalEntry::Line::kind) ||
+      !is_recovering())
+    return std::nullopt;
+  return Refusal{Errc::missing_field, "/no_transfer", say_merchant("entry_may_be_a_transfer"),
+                 say_merchant("send_again_or_no_transfer")};
+}
+
 std::optional<Refusal> RestoreCheck::cannot_reverse(EntryId id, LedgerStore& store) const {
-  const Record* posted =
-      id && booked ? records_.in_force(journal_entry_type.name, id.text(), at_any_time) : nullptr;
-  const JournalEntry entry = posted ? journal_entry_from(*posted) : JournalEntry{};
-  if (!settings_.by_effect() || !identifies_a_payment(entry.reference)) return std::nullopt;
-  for (const auto& line : entry.lines)
-    if (const SettlementId paid = store.found_payment(entry.reference, {line.account, line.amount}))
-      return Refusal{Errc::already_resolved, "", say_merchant("entry_was_taken_back", paid.text())};
-  return std::nullopt;
+  const Record* posted = id && booked && settings_.by_effect()
+                             ? records_.in_force(journal_entry_type.name, id.text(), at_any_time)
+                             : nullptr;
+  if (!posted) return std::nullopt;
+  const JournalEntry entry = journal_entry_from(*posted);
+  SettlementId paid = named_by(entry, store);
+  if (!paid) paid = said_to_be_in(entry, posted->at, records_, store);
+  if (!paid) return std::nullopt;
+  return Refusal{Errc::already_resolved, "", say_merchant("entry_was_taken_back", paid.text())};
 }
 
 Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
@@ -139,9 +172,6 @@ Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& ori
       if (size == whole_amount(s.order) ||
           (is_recovering() && !booked->traces(s.credit_account, Trace::credit).empty()))
         return why(size);
-  if (const auto size = s.order.flow == Flow::transfer ? booked->may_contain_transfer(s) : 0;
-      size != 0 && is_recovering())
-    return say_merchant("may_repeat_lost_transfer", format_for_people(size, s.order.amount.currency));
   return {};
 }
 

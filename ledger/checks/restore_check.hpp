@@ -39,7 +39,10 @@ class RestoreCheck {
   /// Refuses a funding, or a line of an entry, for a lost payment whose order has come again meanwhile.
   std::optional<Refusal> booked_by_its_order(const std::string& reference, const Posting& made,
                                              LedgerStore& store) const;
-  /// Refuses the reversal of an entry that its order has taken back.
+  /// No rail can tell a lost transfer between customers from a new one, so no entry may book one. Refuses an
+  /// entry on a customer's account until its people say that it does not.
+  std::optional<Refusal> may_book_a_transfer(const JournalEntry& entry) const;
+  /// Refuses the reversal of an entry that a lost order has taken back, or may count as its booking.
   std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
 
   AfterRestore known;

@@ -43,6 +43,7 @@ std::optional<EntryFacts> Decider::facts_of(const JournalEntry& entry, const std
     const SettlementId named = payment_named_in(reason + entry.reference);
     known.like_refund_of = named ? named : store_.payment_like(line.account, -line.amount);
   }
+  known.may_be_a_transfer = book_.restore.may_book_a_transfer(entry);
   known.undoes_entry_without_line = entry.reverses && store_.lacks_its_line(entry.reverses);
   if (!entry.item)
     known.reference_taken = funded_before(JournalOperations::main_line(entry).account, entry.reference);

@@ -103,23 +103,6 @@ bool HandBookings::may_be_a_sum(const HandBooking& named, const Settlement& s) c
          });
 }
 
-std::int64_t HandBookings::may_contain_transfer(const Settlement& s) const {
-  const HandBooking* own = with_reference_of(s);
-  const auto& fees = traces(bearer_of_fee(s), Trace::fee);
-  for (const auto& [journal, size] : fees)
-    if (s.fee != 0 && (own ? !fees.contains(own->journal) : size == s.fee)) return size;
-  // An entry has one line for each wallet, so one that has both paid and received shows any size, or none.
-  if (own)
-    return own->touches(s.debit_account) && own->touches(s.credit_account) ? 0
-                                                                           : size_of(own->postings.front());
-  const auto& credits = traces(s.credit_account, Trace::credit);
-  for (const auto& [journal, size] : traces(s.debit_account, Trace::debit))
-    if (credits.contains(journal) || size == s.order.amount.minor) return size;
-  for (const auto& [journal, size] : credits)
-    if (size == s.order.amount.minor) return size;
-  return 0;
-}
-
 bool HandBookings::has_funded(const Settlement& s) const {
   const auto fits = [&s](const auto& one) {
     return one.second == s.order.amount.minor || one.second == s.order.amount.minor - s.fee;

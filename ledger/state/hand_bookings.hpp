@@ -47,9 +47,6 @@ class HandBookings {
   /// True if `named`, which has this payment's reference, has other amounts or more accounts than it. It may
   /// then be a sum, of which each payment takes back its own part.
   bool may_be_a_sum(const HandBooking& named, const Settlement& s) const;
-  /// No rail can say whether a transfer between wallets is a lost one. Returns the size of a booking that may
-  /// contain it or its fee, and that it would not take back. 0: there is none.
-  std::int64_t may_contain_transfer(const Settlement& s) const;
   /// For a payment that people say is booked: true if a funding has done that.
   bool has_funded(const Settlement& s) const;
   /// The sizes of the bookings with this trace.

@@ -11,6 +11,9 @@ from merchant_case import MerchantCase, slice_of
 
 
 class RestoreCase(MerchantCase):
+    def entry(self, *lines, **more):
+        return super().entry(*lines, **{"no_transfer": True} | more)
+
     def a_day_passes(self):
         self.days_pass(1)
 
@@ -422,10 +425,8 @@ class OddBookings(ResendCase):
             self.answer(again(1, amount), amount_booked=True)
 
         self.approve(self.entry(shops[4].wallet, friends[0], 500, reference=named)).ok()
-        self.approve(self.entry(shops[4].wallet, friends[1], 500)).ok()
         transfer(0)
-        held = transfer(1)
-        self.assertEqual([one["settlement"] for one in self.house.held()], [held])
+        transfer(1)
         self.assertEqual([self.house.balance(one) for one in accounts], before)
         self.assertEqual(self.awa.get("suspense")["data"], [])
 
@@ -449,16 +450,14 @@ class LostTransfers(ResendCase):
         terms = {"sender_msisdn": self.wallets[sender]["msisdn"], "receiver_msisdn": self.wallets[receiver]["msisdn"], "amount": str(amount), "currency": "XOF"}
         return self.awa.get("settlements/" + self.shops[sender].call("POST", "transfers", terms, Idempotency_Key=f"of-{amount}").ok()["id"])
 
-    def book(self, changes, **more):
+    def propose(self, changes, **more):
         lines = [{"account": wallet["id"], "credit" if change > 0 else "debit": str(abs(change))} for wallet, change in zip(self.wallets, changes) if change]
-        entry = self.awa.post("journal-entries", reason="lost", currency="XOF", lines=lines, **more)
+        return self.awa.post("journal-entries", reason="lost", currency="XOF", lines=lines, **more)
+
+    def book(self, changes, **more):
+        entry = self.propose(changes, no_transfer=True, **more)
         self.approve(entry).ok()
         return entry
-
-    def is_rejected(self, *transfer):
-        held = self.transfer(*transfer)["id"]
-        self.assertIn("this very transfer", str(self.house.held()))
-        self.two_people(f"settlements/{held}/decide", verdict="reject")
 
     def completes(self, *transfer):
         self.assertEqual(self.transfer(*transfer)["status"], "COMPLETED")
@@ -466,32 +465,38 @@ class LostTransfers(ResendCase):
     def tearDown(self):
         self.assertEqual((self.balances(), self.awa.get("suspense")["data"]), (self.before, []))
 
-    def in_one_entry(self, named, other, changes):
-        self.book(changes, reference=self.lose(named, other))
-        self.is_rejected(*other)
-        self.completes(*named)
+    def is_not_booked(self, entry):
+        self.refused(entry, 422, "is not booked by hand")
 
-    def test_two_between_the_same_wallets(self):
-        self.in_one_entry((0, 1, 700), (0, 1, 500), [-1_200, 1_200])
+    def test_they_are_sent_again_and_not_netted_in_an_entry(self):
+        chain = (0, 1, 700), (1, 2, 700), (0, 3, 300)
+        reference = self.lose(*chain)
+        self.is_not_booked(self.propose([-1_000, 0, 700, 300]))
+        self.is_not_booked(self.propose([-700, 700], reference=reference))
+        for transfer in chain:
+            self.completes(*transfer)
 
-    def test_two_to_one_receiver(self):
-        self.in_one_entry((0, 1, 700), (2, 1, 500), [-700, 1_200, -500])
+    def test_neither_one_side_nor_the_fee_is_booked(self):
+        self.costs_118(up_from=700)
+        self.lose((0, 1, 700))
+        for account, amount in (("clearing", 700), ("income", 118)):
+            self.is_not_booked(self.entry(self.wallets[0], account, amount, no_transfer=False))
+        self.completes(0, 1, 700)
 
-    def test_a_chain(self):
-        self.in_one_entry((0, 1, 700), (1, 2, 500), [-700, 200, 500])
+    def test_another_entry_holds_up_no_transfer_and_its_second_person_reads_the_claim(self):
+        self.lose((0, 1, 700))
+        earlier = set(self.house.proposed("journal_entry"))
+        lines = "--debit", self.wallets[0]["id"] + "=700", "--credit", self.wallets[1]["id"] + "=700"
+        self.awa.ctl("books", "add", "XOF", *lines, "--reason", "a wrong wallet", "--no-transfer")
+        (entry,) = set(self.house.proposed("journal_entry")) - earlier
+        self.assertIn("contains no transfer", str(self.kofi.get("records/journal_entry/" + entry)))
+        self.kofi.approve("journal_entry/" + entry).ok()
+        self.completes(0, 1, 700)
+        self.before[:2] = 18_600, 21_400
 
-    def test_a_chain_that_leaves_nothing_in_the_middle(self):
-        self.book([-700, 0, 700], reference=self.lose((0, 1, 700), (1, 2, 700)))
-        self.is_rejected(1, 2, 700)
-        self.is_rejected(0, 1, 700)
-
-    def test_equal_ones_between_other_wallets(self):
-        self.in_one_entry((0, 1, 700), (2, 3, 700), [-700, 700, -700, 700])
-
-    def test_there_and_back(self):
-        self.book([-200, 200], reference=self.lose((0, 1, 700), (1, 0, 500)))
-        self.is_rejected(0, 1, 700)
-        self.is_rejected(1, 0, 500)
+    def test_a_sum_with_its_reference_gives_back_its_own_part(self):
+        self.book([-1_200, 1_200], reference=self.lose((0, 1, 700), (0, 1, 500)))
+        self.completes(0, 1, 700)
 
     def test_a_reversed_entry_is_not_taken_back(self):
         entry = self.book([-700, 700], reference=self.lose((0, 1, 700)))
@@ -507,16 +512,6 @@ class LostTransfers(ResendCase):
         bands = [{"up_to": str(up_from - 1), "flat": "0"}, {"flat": "100"}]
         self.house.agree("fee_schedule/XOF", paid_by="sender", bands=bands)
         self.addCleanup(self.house.agree, "fee_schedule/XOF", paid_by="sender", bands=[{"flat": "0"}])
-
-    def test_a_fee_in_its_own_entry(self):
-        self.costs_118(up_from=700)
-        self.book([-700, 700], reference=self.lose((0, 1, 700)))
-        self.approve(self.entry(self.wallets[0], "income", 118)).ok()
-        self.is_rejected(0, 1, 700)
-
-    def test_a_second_one_as_large_as_the_fee(self):
-        self.costs_118(up_from=700)
-        self.in_one_entry((0, 1, 700), (0, 1, 118), [-818, 818])
 
 
 class EntryBeforeLine(ResendCase):
@@ -592,7 +587,7 @@ class EntryOfTwoWallets(WrongEntry):
     def test_the_line_is_booked_once_the_entry_is_reversed(self):
         other = self.house.wallet(900)
         lines = [{"account": self.wallet["id"], "debit": "2000"}, {"account": other["id"], "debit": "900"}, {"account": self.operator["id"], "credit": "2900"}]
-        entry = self.awa.post("journal-entries", reason="lost", currency="XOF", lines=lines)
+        entry = self.awa.post("journal-entries", reason="lost", currency="XOF", lines=lines, no_transfer=True)
         self.becomes_a_break(entry)
         self.refused(self.closing(2_900, book_to=self.wallet["id"]), 409, "reverse " + entry["id"])
         self.approve(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="wrong")).ok()
@@ -611,6 +606,33 @@ class ReversedEntry(WrongEntry):
         self.kofi.approve("break_closing/" + stale).ok(409)
         self.awa.post("reconciliations").ok()
         self.line_is_booked_once()
+
+
+class EntryOfLostWage(ResendCase):
+    def setUp(self):
+        super().setUp()
+        self.house.fund(self.shop.wallet, 10_000, "takings")
+        self.operator_shows()
+        self.house.back_up()
+        self.send("wage", -3_000)
+        self.restore_without_holds()
+        self.booked = self.entry(self.shop.wallet, self.operator, 3_000)
+        self.approve(self.booked).ok()
+        self.operator_shows()
+        self.wage = self.order("wage", -3_000)
+
+    def reverse(self):
+        return self.approve(self.awa.post(f"journal-entries/{self.booked['id']}/reverse", reason="no line"))
+
+
+class AnsweredEntry(EntryOfLostWage):
+    def test_it_is_not_reversed_once_its_order_counts_on_it_also_after_another_restore(self):
+        self.answer(self.wage, amount_booked=True)
+        self.refused(self.reverse(), 409, "undo it twice")
+        self.house.back_up()
+        self.house.wallet(1)
+        self.restore_without_holds()
+        self.refused(self.kofi.approve("journal_entry/" + self.house.proposed("journal_entry")[0]), 409, "undo it twice")
 
 
 class UndoneEntry(ResendCase):

@@ -122,7 +122,11 @@ test_the_break_of_a_reversed_entry_is_not_booked() {
   cases restored_merchants ReversedEntry
 }
 
-test_lost_transfers_count_once_however_entries_have_booked_them() {
+test_an_entry_that_a_lost_order_counts_on_is_not_reversed() {
+  cases restored_merchants AnsweredEntry
+}
+
+test_lost_transfers_are_sent_again_and_not_booked_by_hand() {
   cases restored_merchants LostTransfers
 }
 

@@ -179,9 +179,9 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "rapprochez."},
     {"entry_must_be_undone",
      "This entry was made after a restore, and would stay on its customer's account, where its line could be "
-     "booked again. Match it with its lines by hand, or undo it: settlectl books reverse {id}",
+     "booked again. Match it with its lines once they have come, or undo it: settlectl books reverse {id}",
      "Cette écriture, passée après une restauration, resterait sur le compte de son client, où sa ligne "
-     "pourrait être comptabilisée de nouveau. Rapprochez-la de ses lignes à la main, ou annulez-la : "
+     "pourrait être comptabilisée de nouveau. Rapprochez-la de ses lignes à leur arrivée, ou annulez-la : "
      "settlectl books reverse {id}"},
     {"lost_payment_lacks_line",
      "{id} was paid before a backup was restored, and is booked, but no line of that time is matched with "
@@ -196,15 +196,19 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "ask the bank, and reject it if so, or it is paid twice",
      "après une restauration, un débit de {amount} a été comptabilisé à la main, et il peut contenir ce même "
      "paiement : interrogez la banque, et rejetez-le dans ce cas, sinon il est payé deux fois"},
-    {"may_repeat_lost_transfer",
-     "after a restore, people have booked {amount} by hand, which may contain this very transfer or its fee: "
-     "if so, reject it, and book by hand what is missing",
-     "après une restauration, {amount} a été comptabilisé à la main, et peut contenir ce même transfert ou "
-     "ses "
-     "frais : dans ce cas, rejetez-le, et comptabilisez à la main ce qui manque"},
+    {"entry_may_be_a_transfer",
+     "A backup was restored. A lost transfer or refund between customers is not booked by hand, nor is its "
+     "fee: it would move twice when its order comes again.",
+     "Une sauvegarde a été restaurée. Un transfert ou un remboursement perdu entre clients ne se "
+     "comptabilise pas à la main, ni ses frais : il serait passé deux fois au retour de son ordre."},
+    {"send_again_or_no_transfer",
+     "have that order sent again, with its old key; or no_transfer, if the entry has no part of one",
+     "faites renvoyer cet ordre, avec son ancienne clé ; ou no_transfer, si l'écriture n'en contient rien"},
     {"entry_was_taken_back",
-     "The lost order {id} has come again and has taken this entry back. A reversal would undo it twice.",
-     "L'ordre perdu {id} est revenu et a déjà annulé cette écriture. Une extourne l'annulerait deux fois."},
+     "The lost order {id} has come again, and may count this entry as its booking. A reversal would undo it "
+     "twice. Wait for its line, or correct the wrong part with another entry.",
+     "L'ordre perdu {id} est revenu, et tient peut-être cette écriture pour la sienne. Une extourne "
+     "l'annulerait deux fois. Attendez sa ligne, ou corrigez la part fausse par une autre écriture."},
     {"lost_before_freeze",
      "for a frozen or listed account, only what was paid before that, after two people have set the record "
      "lost_request with this code",
