@@ -3,8 +3,10 @@
 #include "domain/access/access_key.hpp"
 #include "domain/archived.hpp"
 #include "domain/books/own_words.hpp"
+#include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
+#include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/lost_payment.hpp"
 #include "ledger/commit/run_decider.hpp"
@@ -27,6 +29,18 @@ std::optional<Refusal> funds_a_found_payment(LedgerBook& book, LedgerStore& stor
   if (!account) return std::nullopt;
   return book.restore.booked_by_its_order(
       reference, {id, debit_normal(account->kind) ? amount.minor : -amount.minor}, store);
+}
+
+/// `answer` says what is booked of a lost payment. Any later booking by hand may have made it untrue.
+std::optional<Refusal> answer_does_not_fit(const LedgerBook& book, const Record& answer) {
+  const auto* s = book.open_orders().find(SettlementId::from(answer.name).value_or(SettlementId{}));
+  if (!s || !awaits_booked_parts(*s))
+    return Refusal{Errc::illegal_transition, "", say_merchant("awaits_no_booked_parts", answer.name)};
+  for (const RecordType* type : {&journal_entry_type, &break_closing_type, &funding_type})
+    for (const Record* booking : book.records().records().in_force(type->name, at_any_time))
+      if (booking->at > answer.at)
+        return Refusal{Errc::digest_mismatch, "", say_merchant("booked_since_answer", booking->name)};
+  return std::nullopt;
 }
 
 /// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.
@@ -352,10 +366,7 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
     if (auto refusal = book_.restore.cannot_end_merchant_hold(request.name, store_))
       return RecordsFound{{}, {std::move(*refusal)}};
   if (open && request.kind == lost_payment_type.name)
-    if (const auto* s = book_.open_orders().find(SettlementId::from(request.name).value_or(SettlementId{}));
-        !s || !awaits_booked_parts(*s))
-      return RecordsFound{
-          {}, {{Errc::illegal_transition, "", say_merchant("awaits_no_booked_parts", request.name)}}};
+    if (auto refusal = answer_does_not_fit(book_, *open)) return RecordsFound{{}, {std::move(*refusal)}};
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request)) {
     auto refusal = funded_before(funding->account, funding->reference);

@@ -635,6 +635,16 @@ class AnsweredEntry(EntryOfLostWage):
         self.refused(self.kofi.approve("journal_entry/" + self.house.proposed("journal_entry")[0]), 409, "undo it twice")
 
 
+class StaleAnswer(EntryOfLostWage):
+    def test_it_is_given_again_after_a_reversal(self):
+        record = "lost_payment/" + self.waiting(self.wage)
+        self.awa.put(record, amount_booked=True, fee_booked=False).ok(202)
+        self.reverse().ok()
+        self.refused(self.kofi.approve(record), 409, "since this answer")
+        self.answer(self.wage, amount_booked=False)
+        self.assertEqual(self.house.balance(self.shop.wallet), 7_000)
+
+
 class UndoneEntry(ResendCase):
     def test_its_order_asks_people_and_takes_nothing_back(self):
         wallet = self.shop.wallet

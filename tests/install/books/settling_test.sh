@@ -126,6 +126,10 @@ test_an_entry_that_a_lost_order_counts_on_is_not_reversed() {
   cases restored_merchants AnsweredEntry
 }
 
+test_an_answer_that_a_later_booking_has_outdated_is_not_approved() {
+  cases restored_merchants StaleAnswer
+}
+
 test_lost_transfers_are_sent_again_and_not_booked_by_hand() {
   cases restored_merchants LostTransfers
 }

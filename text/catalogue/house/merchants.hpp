@@ -166,6 +166,10 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "aboutit dans la minute, ou dès que ce compte peut payer les frais. Par exemple : {command}"},
     {"awaits_no_booked_parts", "{name} is no payment that waits for this answer. Its break has the command.",
      "{name} n'est pas un paiement qui attend cette réponse. Son écart donne la commande."},
+    {"booked_since_answer",
+     "{name} has been booked by hand since this answer was proposed. Check the answer, and propose it again.",
+     "{name} a été comptabilisé à la main depuis que cette réponse a été proposée. Vérifiez-la, puis "
+     "refaites la proposition."},
     {"lost_payment_completes", "{id} completes. Its amount: {amount}. Its fee and tax: {fee}.",
      "{id} aboutit. Son montant : {amount}. Ses frais et leur taxe : {fee}."},
     {"part_is_booked", "booked by hand already, so no balance changes",
