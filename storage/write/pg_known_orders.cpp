@@ -31,16 +31,19 @@ constexpr const char* still_pays = R"((
           and (exists (select from breaks b where b.settlement_id = late.id and b.state = 'open' and b.kind = 'late_success')
                or (select sum(amount) from payment_facts f where f.settlement_id = late.id and f.kind = 'set_aside') < 0))))))";
 
-// As is_equal in domain/settlements/tries.cpp.
+// As is_equal in domain/settlements/tries.cpp. If the statistics know no payout, each index of payouts seems
+// empty, and any of them may be read whole. Only `equal_payouts` has the order that is asked for here, so it
+// is chosen while sorting is off. With `=` in place of `= any`, the planner would drop that order.
 constexpr const char* equal_payments = R"(
     select place, its, pays
     from unnest($1::text[], $2::text[], $3::bigint[], $4::text[], $5::uuid[], $6::text[], $7::bigint[])
          wanted(obligation, party, total, money, payer, order_file, place),
       lateral (select id, {1} as pays from (
-                 select * from settlement_transactions
+                (select * from settlement_transactions
                  where payout is not null and obligation_id <> '' and payout_amount = total and own_account = payer
-                   and hashtextextended(obligation_id || payee_party, 0) = hashtextextended(obligation || party, 0)
+                   and hashtextextended(obligation_id || payee_party, 0) = any(array[hashtextextended(obligation || party, 0)])
                    and obligation_id = obligation and payee_party = party
+                 order by hashtextextended(obligation_id || payee_party, 0) offset 0)
                union all
                  select * from settlement_transactions
                  where order_file <> '' and {0} and amount = total and currency = money
@@ -161,8 +164,11 @@ std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const 
   std::vector<KnownPayment> found(orders.size());
   if (places.size() == 0) return found;
   const auto bytes = [](PgArray& values) { return pqxx::binarystring(values.bytes()); };
-  for (const auto& row : tx.exec_prepared("find_equal", bytes(obligations), bytes(parties), bytes(totals),
-                                          bytes(currencies), bytes(payers), bytes(files), bytes(places)))
+  tx.exec0("set enable_sort = off");
+  const auto rows = tx.exec_prepared("find_equal", bytes(obligations), bytes(parties), bytes(totals),
+                                     bytes(currencies), bytes(payers), bytes(files), bytes(places));
+  tx.exec0("reset enable_sort");
+  for (const auto& row : rows)
     found.at(row["place"].as<std::size_t>()) = {settlement_from_row(row), row["pays"].as<bool>()};
   return found;
 }

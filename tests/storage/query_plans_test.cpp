@@ -68,6 +68,14 @@ struct ManySettlements : DatabaseFixture {
   void expect(const char* what, std::size_t found, const ListSettlements& search) const {
     expect_of(what, found, [&](pqxx::work& tx) { return search_settlements(tx, search).items.size(); });
   }
+  auto read_so_far() {
+    // A session reports what it has read before it leaves this list.
+    while (
+        query("select count(*) from pg_stat_activity where datname = current_database() and usename = user") >
+        1)
+      std::this_thread::yield();
+    return query(std::string(rows_read) + "pg_stat_user_tables" + of_settlements);
+  }
 };
 }  // namespace
 
@@ -133,14 +141,6 @@ BOOST_FIXTURE_TEST_CASE(the_start_of_a_day_is_found_in_few_entries_of_a_busy_acc
 }
 
 BOOST_FIXTURE_TEST_CASE(the_ledger_writer_reads_few_rows_of_a_large_table, ManySettlements) {
-  const auto read_so_far = [&] {
-    // A session reports what it has read before it leaves this list.
-    while (
-        query("select count(*) from pg_stat_activity where datname = current_database() and usename = user") >
-        1)
-      std::this_thread::yield();
-    return query(std::string(rows_read) + "pg_stat_user_tables" + of_settlements);
-  };
   execute("select pg_stat_force_next_flush()");
   const auto before = read_so_far();
   {
@@ -156,6 +156,32 @@ BOOST_FIXTURE_TEST_CASE(the_ledger_writer_reads_few_rows_of_a_large_table, ManyS
   const auto read = read_so_far() - before;
   BOOST_TEST(read >= 12);
   BOOST_TEST(read < few_rows);
+}
+
+BOOST_FIXTURE_TEST_CASE(an_equal_payout_is_found_in_few_rows_when_the_statistics_know_no_payout,
+                        ManySettlements) {
+  execute(R"(
+    update settlement_transactions set flow = 'payout_slice', kind = 'payout', payout = id, payout_amount = amount,
+           own_account = '01920000-0000-7000-8000-000000000001', obligation_id = 'wages', payee_party = 'IBAN/' || idem_key
+    where idem_key like 'key-1___')");
+  execute("select pg_stat_force_next_flush()");
+  const auto before = read_so_far();
+  {
+    SettlementOrder paid;
+    paid.flow = Flow::payout_slice;
+    paid.obligation_id = "wages";
+    paid.amount = {100, *currency_from("XOF")};
+    paid.payer.account = {uuid_from("01920000-0000-7000-8000-000000000001").value()};
+    paid.payee.id = recorded_party_id("IBAN/key-1500");
+    SettlementOrder fresh = paid;
+    fresh.payee.id.id = "another";
+    const auto store = make_pg_ledger_store({.database_url = url, .owner = "test"});
+    store->take_over();
+    const auto found = store->find_equal(std::array{NewOrder{&paid}, NewOrder{&fresh}});
+    BOOST_TEST(found.at(0).pays);
+    BOOST_TEST(!found.at(1).pays);
+  }
+  BOOST_TEST(read_so_far() - before < few_rows);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_filter_has_each_recorded_name_and_each_committed_one_and_few_others,
