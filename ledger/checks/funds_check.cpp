@@ -12,15 +12,29 @@
 
 namespace settled {
 
+std::int64_t FundsCheck::reserve_of(const AccountRow& account) const {
+  if (account.kind != AccountKind::wallet || core_.accounts().owner(&account).empty()) return 0;
+  const auto plan = merchant_plan(records_.records(), account.id, settings_.clock());
+  return plan ? plan->reserve : 0;
+}
+
+bool FundsCheck::refunds_another(const Settlement& s) const {
+  const auto owner_of = [this](AccountId id) { return core_.accounts().owner(core_.accounts().find(id)); };
+  return s.order.flow == Flow::repayment ||
+         (s.order.flow == Flow::refund && owner_of(s.debit_account) != owner_of(s.credit_account));
+}
+
+Text FundsCheck::takes_a_reserve(const Settlement& s) const {
+  if (!refunds_another(s)) return {};
+  const AccountRow& payer = core_.accounts().at(s.debit_account);
+  const auto left = available(payer) - asked_of(payer, s);
+  return left >= 0 && left < reserve_of(payer) ? say_merchant("refund_takes_reserve") : Text();
+}
+
 std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& s) const {
   const SettlementOrder& order = s.order;
-  // A plan's reserve is for refunds to others.
-  const auto owner = account.kind == AccountKind::wallet ? core_.accounts().owner(&account) : "";
-  if (!owner.empty() &&
-      (is_spending(order) || (order.flow == Flow::refund &&
-                              owner == core_.accounts().owner(core_.accounts().find(s.credit_account)))))
-    if (const auto plan = merchant_plan(records_.records(), account.id, settings_.clock()))
-      return available(account) - plan->reserve;
+  if (account.kind == AccountKind::wallet && (is_spending(order) || gives_back(order)) && !refunds_another(s))
+    return available(account) - reserve_of(account);
   // Money that goes back is what the others leave untouched.
   if (account.kind != AccountKind::nostro || turns_round(order)) return available(account);
   const auto free = available(account) - transit_.kept_from(account.id, s.id);
@@ -66,11 +80,14 @@ Text FundsCheck::why_to_wait_for(const AccountRow& account, const Settlement& s)
   return short_account(s) == &account ? insufficient(account, s).detail : say_order("waits_behind_others");
 }
 
-Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s) const {
-  std::int64_t asked = 0;
+std::int64_t FundsCheck::asked_of(const AccountRow& account, const Settlement& s) const {
   for (const Posting& posting : core_.lowering(s))
-    if (posting.account == account.id) asked = size_of(posting);
-  return insufficient(account, s, asked);
+    if (posting.account == account.id) return size_of(posting);
+  return 0;
+}
+
+Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s) const {
+  return insufficient(account, s, asked_of(account, s));
 }
 
 Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s, std::int64_t asked) const {

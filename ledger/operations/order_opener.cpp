@@ -10,6 +10,7 @@
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -146,6 +147,13 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
       !why.empty()) {
     if (s.order.flow == Flow::refund)
       return Refusal{Errc::forbidden, input::subject, std::move(why), say_control("own_key_or_mandate")};
+    found.hold(std::move(why));
+  }
+  // The house's own refund needs no review for this, but one that it has anyway shall cover it.
+  if (auto why = funds_.takes_a_reserve(s);
+      !why.empty() && (!caller.participant.empty() || admission.waiting == Waiting::compliance)) {
+    if (s.order.flow == Flow::refund && !caller.participant.empty())
+      return Refusal{Errc::insufficient_funds, input::subject, std::move(why), say_merchant("house_refunds")};
     found.hold(std::move(why));
   }
   if (review_outlasts_window(s.order) && admission.waiting == Waiting::compliance) s.next_cut_off = 0;

@@ -172,6 +172,8 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
             .why = funds_.why_to_wait_for(*account, s),
             .lacks = account};
   }
+  if (auto why = funds_.takes_a_reserve(s); !why.empty() && !was_shown(why, open_.approved_of(s.id)))
+    return {.next = Next::review, .why = std::move(why)};
   // The list of blocked parties may have changed while the order waited.
   if (auto why = screener_.held_because(s, open_.approved_of(s.id)); !why.empty())
     return {.next = Next::review, .why = std::move(why)};

@@ -76,6 +76,15 @@ bool was_held_for_its_beneficiary(const Settlement& s) {
   return is_held_for(s, "beneficiary_refused") || is_held_for(s, "replay_after_compliance");
 }
 
+Errc code_of_rejection(const Settlement& s) {
+  if (held_by_rule(s)) return Errc::risk_refused;
+  if (is_held_for(s, "held_for_compliance")) return Errc::blocked_party;
+  if (is_held_for(s, "refund_takes_reserve")) return Errc::insufficient_funds;
+  const bool for_a_right = is_held_for(s, "beyond_daily_sum") || is_held_for(s, "other_beneficiary") ||
+                           awaits_own_second_person(s);
+  return for_a_right ? Errc::risk_refused : Errc::blocked_party;
+}
+
 ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Refusal refusal) {
   return {.action = action, .settlement = s, .refusal = std::move(refusal)};
 }
@@ -280,10 +289,7 @@ ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& a
   // From here on it cannot fail.
   record_approval(a, approver, batch);
   auto why = Text::from_stored(s->phrase).value_or(verbatim(s->waiting_detail));
-  const bool for_a_right = !is_held_for(s, "held_for_compliance") &&
-                           (is_held_for(s, "beyond_daily_sum") || is_held_for(s, "other_beneficiary") ||
-                            awaits_own_second_person(s));
-  const auto code = held_by_rule(s) || for_a_right ? Errc::risk_refused : Errc::blocked_party;
+  const auto code = code_of_rejection(s);
   const auto rejected =
       is_own_transfer(s->order)
           ? Refusal{Errc::cancelled, "", say_order("cancelled_by", a.requested_by, a.reason)}

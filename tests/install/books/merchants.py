@@ -26,7 +26,7 @@ class Merchants(MerchantCase):
         self.assertEqual([int(first[name]) for name in SUMS], [10_000, 0, 200, 36, 9_764, 764])
         self.refused(self.shop.post("refunds", payment=sale["id"]), 422, "insufficient_funds")
         self.sell(5_000)
-        self.ended("refunds/" + self.shop.post("refunds", payment=sale["id"]).ok()["id"])
+        self.assertEqual(self.allowed(self.shop.post("refunds", payment=sale["id"]).ok()["id"]), "succeeded")
         self.assertEqual(self.tax_owed() - tax, 18)
         self.assertEqual(self.settle()["settlements"], [])
         self.sell(20_000)
@@ -117,7 +117,53 @@ class Merchants(MerchantCase):
         for answer in (self.shop.transfer(self.shop.wallet, other, 765), self.shop.post("payments/initiate", **terms)):
             self.assertIn("only refunds may use", self.awa.get("settlements/" + answer.ok(422)["existing"])["failure"]["detail"])
         self.shop.transfer(self.shop.wallet, other, 764).ok(201)
-        self.assertEqual(self.ended("refunds/" + self.shop.post("refunds", payment=sale["id"], amount="5000").ok()["id"])["outcome"], "succeeded")
+        self.assertEqual(self.allowed(self.awa.post("refunds", payment=sale["id"], amount="5000").ok()["id"]), "succeeded")
+
+    def in_review_for_the_reserve(self, refund):
+        eventually(lambda: any(one["settlement"] == refund and "reserve" in one["why"] for one in self.house.held()))
+        return refund
+
+    def allowed(self, refund):
+        self.house.release(self.in_review_for_the_reserve(refund))
+        return self.ended("refunds/" + refund)["outcome"]
+
+    def test_it_cannot_empty_its_reserve_by_refunding_a_friends_transfers(self):
+        self.plan(reserve="9000")
+        self.sell(10_000)
+        friend = self.house.merchant(next(names), 0)
+        self.shop.transfer(self.shop.wallet, friend.wallet, 764).ok(201)
+        first = friend.transfer(friend.wallet, self.shop.wallet, 750).ok(201)
+        self.shop.transfer(self.shop.wallet, friend.wallet, 750).ok(201)
+        self.refused(self.shop.post("refunds", payment=first["id"]), 422, "only the house")
+        friend.transfer(friend.wallet, self.shop.wallet, 750).ok(201)
+        self.shop.post("refunds", payment=first["id"], amount="700").ok()
+        self.assertEqual(self.house.balance(self.shop.wallet), 9_050)
+        self.shop.transfer(self.shop.wallet, friend.wallet, 50).ok(201)
+        self.awa.post("refunds", payment=first["id"]).ok()
+        self.assertEqual(self.house.balance(self.shop.wallet), 8_950)
+
+    def test_the_house_reviews_its_refund_of_a_sale_out_of_the_reserve(self):
+        self.plan(reserve="9000")
+        sale = self.sell(10_000)
+        self.assertEqual(self.ended("refunds/" + self.shop.post("refunds", payment=sale["id"], amount="500").ok()["id"])["outcome"], "succeeded")
+        balance = self.house.balance(self.shop.wallet)
+        rejected = self.in_review_for_the_reserve(self.shop.post("refunds", payment=sale["id"], amount="5000").ok()["id"])
+        self.two_people(f"settlements/{rejected}/decide", verdict="reject")
+        self.assertEqual((self.awa.get("settlements/" + rejected)["failure"]["code"], self.house.balance(self.shop.wallet)), ("insufficient_funds", balance))
+        waits = self.shop.post("refunds", payment=sale["id"], amount="5000").ok()["id"]
+        self.house.start()
+        self.assertEqual(self.allowed(waits), "succeeded")
+
+    def test_a_refund_that_has_waited_is_reviewed_if_it_now_needs_the_reserve(self):
+        self.plan(reserve="9000")
+        sale = self.sell(15_000)
+        admin, approver = (self.house.enrol(f"{self.name}-{role}", role, self.name, person=True) for role in ("admin", "approver"))
+        admin.put("second_person/" + self.name, daily_max={"XOF": "4000"}).ok(200)
+        refund = self.shop.post("refunds", payment=sale["id"], amount="5000").ok()["id"]
+        self.shop.transfer(self.shop.wallet, self.house.wallet(), 4_000).ok(201)
+        (waits,) = approver.get("approvals")["data"]
+        approver.post(f"approvals/{refund}/approve", digest=waits["digest"]).ok()
+        self.assertEqual(self.allowed(refund), "succeeded")
 
     def test_a_settlement_that_has_waited_leaves_the_reserve(self):
         def window(opens, closes):

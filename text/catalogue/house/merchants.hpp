@@ -22,6 +22,17 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "which only refunds may use",
      "le portefeuille dispose de {left} pour ce paiement, et {amount} est demandé. Le reste est la réserve "
      "de son plan, que seuls les remboursements peuvent utiliser"},
+    {"refund_takes_reserve",
+     "This refund can take its whole amount from the merchant's reserve, which only the house may allow",
+     "Ce remboursement peut être pris en entier sur la réserve du marchand, ce que seule la maison peut "
+     "autoriser"},
+    {"house_refunds", "a smaller amount, more money in the wallet, or a refund that the house sends",
+     "un montant plus faible, plus de fonds dans le portefeuille, ou un remboursement envoyé par la maison"},
+    {"may_be_lost",
+     "This order cannot end as {code} yet. A backup was restored, and only the next statement shows whether "
+     "it was paid before that.",
+     "Cet ordre ne peut pas encore finir en {code}. Une sauvegarde a été restaurée, et seul le prochain "
+     "relevé dira s'il a été payé avant."},
     {"other_plan_came_first",
      "Since this was proposed, the merchant has got a plan with another bank account, so this account must "
      "wait. Propose it again.",
@@ -166,6 +177,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "aboutit dans la minute, ou dès que ce compte peut payer les frais. Par exemple : {command}"},
     {"awaits_no_booked_parts", "{name} is no payment that waits for this answer. Its break has the command.",
      "{name} n'est pas un paiement qui attend cette réponse. Son écart donne la commande."},
+    {"found_since_proposal",
+     "The lost order {id} has come again since this was proposed, and has booked itself. Reject this, and "
+     "propose only what is still missing.",
+     "L'ordre perdu {id} est revenu depuis cette proposition, et s'est comptabilisé. Rejetez-la, et ne "
+     "proposez que ce qui manque encore."},
     {"booked_since_answer",
      "{name} has been booked by hand since this answer was proposed. Check the answer, and propose it again.",
      "{name} a été comptabilisé à la main depuis que cette réponse a été proposée. Vérifiez-la, puis "
@@ -213,6 +229,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "twice. Wait for its line, or correct the wrong part with another entry.",
      "L'ordre perdu {id} est revenu, et tient peut-être cette écriture pour la sienne. Une extourne "
      "l'annulerait deux fois. Attendez sa ligne, ou corrigez la part fausse par une autre écriture."},
+    {"remove_the_answer",
+     "if this entry is no part of it, two people first remove their answer: settlectl record remove "
+     "lost_payment {id}",
+     "si cette écriture n'en fait pas partie, deux personnes retirent d'abord leur réponse : settlectl "
+     "record remove lost_payment {id}"},
     {"lost_before_freeze",
      "for a frozen or listed account, only what was paid before that, after two people have set the record "
      "lost_request with this code",
