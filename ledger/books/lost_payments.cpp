@@ -94,10 +94,14 @@ AccountId LostPayments::house_account(AccountKind kind, const Settlement& paid, 
   return core_.own_account(kind, paid.order.amount.currency, settings_.ids, settings_.clock(), batch);
 }
 
-// People have booked it as income. The payment's own fee stays where a refund looks for it.
+// People have booked it as income, or have left it in clearing. The payment's own fee stays where a refund
+// looks for it.
 void LostPayments::give_fee_back(const Settlement& paid, LedgerBatch& batch) {
-  const AccountId income = house_account(AccountKind::income, paid, batch);
-  for (const Posting& part : {Posting{income, paid.fee - paid.tax}, {paid.tax_account, paid.tax}})
+  const bool was_netted = restore_.booked.value().has_funded_the_net(paid);
+  const AccountId source =
+      house_account(was_netted ? AccountKind::clearing : AccountKind::income, paid, batch);
+  const auto tax = was_netted ? 0 : paid.tax;
+  for (const Posting& part : {Posting{source, paid.fee - tax}, {paid.tax_account, tax}})
     if (part.amount > 0 ||
         (part.amount < 0 && available(core_.accounts().at(bearer_of_fee(paid))) >= -part.amount))
       facts_.adjust(part, bearer_of_fee(paid), adjustment_key("fee on " + part.account.text(), paid.id),

@@ -7,6 +7,8 @@
 #include "domain/payouts/payout.hpp"
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/reconciliation/repeats.hpp"
+#include "domain/records/decisions.hpp"
+#include "domain/rules/funding.hpp"
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
@@ -28,25 +30,39 @@ Micros end_of_last_merchant_hold(const Records& records) {
   return last;
 }
 
-/// The lost payment that has come again, and whose reference this entry has.
-SettlementId named_by(const JournalEntry& entry, LedgerStore& store) {
-  if (!identifies_a_payment(entry.reference)) return {};
-  for (const auto& line : entry.lines)
-    if (const SettlementId paid = store.found_payment(entry.reference, {line.account, line.amount}))
-      return paid;
+/// No booking before it is that of a lost payment. `latest` is the time of the last restore.
+Micros first_restore(const Records& records, Micros latest) {
+  for (const auto name : records.names(merchant_hold_type.name))
+    latest = std::min(latest, records.history(merchant_hold_type.name, name).front().at);
+  return latest;
+}
+
+/// The lost payment that has come again, and whose reference a booking by hand has.
+SettlementId named_by(const std::string& reference, const std::vector<Posting>& made, LedgerStore& store) {
+  if (!identifies_a_payment(reference)) return {};
+  for (const Posting& one : made)
+    if (const SettlementId paid = store.found_payment(reference, one)) return paid;
   return {};
 }
 
-/// A lost payment of one of this entry's customers that people have since said is booked.
+std::vector<Posting> postings_of(const JournalEntry& entry) {
+  std::vector<Posting> all;
+  all.reserve(entry.lines.size());
+  for (const auto& line : entry.lines) all.push_back({line.account, line.amount});
+  return all;
+}
+
+/// A lost payment on one of this entry's accounts that people have since said is booked.
 SettlementId said_to_be_in(const JournalEntry& entry, Micros posted_at, const Records& records,
                            LedgerStore& store) {
   for (const Record* answer : records.in_force(lost_payment_type.name, at_any_time)) {
     const BookedParts said = booked_parts_from(*answer);
     if (answer->at < posted_at || !(said.amount || said.fee)) continue;
-    if (const auto paid = store.find(SettlementId::from(answer->name).value_or(SettlementId{}));
-        paid &&
-        std::ranges::count(entry.lines, account_of_customer(**paid), &JournalEntry::Line::account) > 0)
-      return (*paid)->id;
+    const auto paid = store.find(SettlementId::from(answer->name).value_or(SettlementId{}));
+    const auto is_its_account = [&paid](const JournalEntry::Line& line) {
+      return line.account == (*paid)->debit_account || line.account == (*paid)->credit_account;
+    };
+    if (paid && std::ranges::any_of(entry.lines, is_its_account)) return (*paid)->id;
   }
   return {};
 }
@@ -128,12 +144,39 @@ bool RestoreCheck::may_complete(const Settlement& s) const {
   return said && !lacks_fee(s, *said);
 }
 
-std::optional<Refusal> RestoreCheck::booked_by_its_order(const std::string& reference, const Posting& made,
+std::optional<Refusal> RestoreCheck::booked_by_its_order(const std::string& reference,
+                                                         const std::vector<Posting>& made, Micros proposed_at,
                                                          LedgerStore& store) const {
-  if (!booked || !settings_.by_effect() || !identifies_a_payment(reference)) return std::nullopt;
-  const SettlementId paid = store.found_payment(reference, made);
-  if (!paid) return std::nullopt;
-  return Refusal{Errc::already_resolved, "", say_merchant("lost_order_has_come", paid.text())};
+  if (!booked || !settings_.by_effect()) return std::nullopt;
+  if (const SettlementId paid = named_by(reference, made, store))
+    return Refusal{Errc::already_resolved, "", say_merchant("lost_order_has_come", paid.text())};
+  if (proposed_at == 0 || !is_recovering()) return std::nullopt;
+  for (const Posting& one : made)
+    if (const SettlementId paid = store.found_since(one.account, proposed_at))
+      return Refusal{Errc::digest_mismatch, "", say_merchant("found_since_proposal", paid.text())};
+  return std::nullopt;
+}
+
+std::optional<Refusal> RestoreCheck::cannot_approve(const JournalEntry& entry, Micros proposed_at,
+                                                    LedgerStore& store) const {
+  if (auto refusal = cannot_reverse(entry.reverses, store)) return refusal;
+  return booked_by_its_order(entry.reference, postings_of(entry), proposed_at, store);
+}
+
+std::optional<Refusal> RestoreCheck::cannot_undo(BreakId id, LedgerStore& store) const {
+  return booked ? cannot_reverse(store.entry_of_break(id), store) : std::nullopt;
+}
+
+std::optional<Refusal> RestoreCheck::cannot_approve(const Record& answer, const OpenOrders& open) const {
+  if (answer.removed()) return std::nullopt;
+  const auto* s = open.find(SettlementId::from(answer.name).value_or(SettlementId{}));
+  if (!s || !awaits_booked_parts(*s))
+    return Refusal{Errc::illegal_transition, "", say_merchant("awaits_no_booked_parts", answer.name)};
+  for (const RecordType* type : {&journal_entry_type, &break_closing_type, &funding_type})
+    for (const Record* booking : records_.in_force(type->name, at_any_time))
+      if (booking->at > answer.at)
+        return Refusal{Errc::digest_mismatch, "", say_merchant("booked_since_answer", booking->name)};
+  return std::nullopt;
 }
 
 std::optional<Refusal> RestoreCheck::may_book_a_transfer(const JournalEntry& entry) const {
@@ -151,10 +194,13 @@ std::optional<Refusal> RestoreCheck::cannot_reverse(EntryId id, LedgerStore& sto
                              : nullptr;
   if (!posted) return std::nullopt;
   const JournalEntry entry = journal_entry_from(*posted);
-  SettlementId paid = named_by(entry, store);
-  if (!paid) paid = said_to_be_in(entry, posted->at, records_, store);
+  if (const SettlementId paid = named_by(entry.reference, postings_of(entry), store))
+    return Refusal{Errc::already_resolved, "", say_merchant("entry_was_taken_back", paid.text())};
+  if (posted->at < first_restore(records_, known.restored_at)) return std::nullopt;
+  const SettlementId paid = said_to_be_in(entry, posted->at, records_, store);
   if (!paid) return std::nullopt;
-  return Refusal{Errc::already_resolved, "", say_merchant("entry_was_taken_back", paid.text())};
+  return Refusal{Errc::already_resolved, "", say_merchant("entry_was_taken_back", paid.text()),
+                 say_merchant("remove_the_answer", paid.text())};
 }
 
 Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
@@ -173,6 +219,27 @@ Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& ori
           (is_recovering() && !booked->traces(s.credit_account, Trace::credit).empty()))
         return why(size);
   return {};
+}
+
+bool RestoreCheck::lacks_statements() const {
+  return !known.without_statement.empty() && settings_.by_effect() && !merchant_hold(records_).empty();
+}
+
+bool RestoreCheck::may_be_lost(const Settlement& s) const {
+  // Any other stop says itself that the money may have been paid, or must not be.
+  if (!lacks_statements() || !holds_nothing(s.status) ||
+      (s.stopped != Stop::no && s.stopped != Stop::recalled))
+    return false;
+  if (s.caller == runtime_client || needs_no_rail(s.order) || is_own_transfer(s.order) ||
+      out_of_transit(s.order))
+    return false;
+  const bool has_its_way = !is_slice(s.order) && s.debit_account && s.credit_account;
+  return std::ranges::any_of(known.without_statement, [&](AccountId id) {
+    if (has_its_way) return id == s.debit_account || id == s.credit_account;
+    const AccountRow& ours = core_.accounts().at(id);
+    return ours.kind == (is_slice(s.order) ? AccountKind::treasury : AccountKind::nostro) &&
+           ours.status == AccountStatus::open && ours.currency == s.order.amount.currency;
+  });
 }
 
 std::optional<Refusal> RestoreCheck::paid_before(const Settlement& s) const {

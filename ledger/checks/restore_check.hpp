@@ -6,6 +6,7 @@
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/ledger_core.hpp"
+#include "ledger/state/open_orders.hpp"
 
 namespace settled {
 
@@ -21,6 +22,11 @@ class RestoreCheck {
   /// people.
   bool may_have_left(const Settlement& slice, const std::string& connector) const;
 
+  /// True while an account has had no statement since the restore, and the merchants' hold stands.
+  bool lacks_statements() const;
+  /// True if only such a statement can tell that this order, which has not left, is unpaid. Its client would
+  /// order it again, so it neither fails nor is cancelled. Two people can still reject it.
+  bool may_be_lost(const Settlement& s) const;
   /// Why a waiting order ends if a bank has shown it. With any other reason its client would order it again.
   std::optional<Refusal> paid_before(const Settlement& s) const;
   std::optional<Refusal> cannot_cancel(const Settlement& s, LedgerStore& store);
@@ -36,20 +42,28 @@ class RestoreCheck {
   Text may_repeat_a_debit(const Settlement& s, const Settlement& original) const;
   bool is_recovering() const;
 
-  /// Refuses a funding, or a line of an entry, for a lost payment whose order has come again meanwhile.
-  std::optional<Refusal> booked_by_its_order(const std::string& reference, const Posting& made,
-                                             LedgerStore& store) const;
+  /// Refuses a booking by hand for a lost payment whose order has come again: one with its reference, or one
+  /// on its accounts that was proposed before that. `proposed_at` is 0 if there is no proposal.
+  std::optional<Refusal> booked_by_its_order(const std::string& reference, const std::vector<Posting>& made,
+                                             Micros proposed_at, LedgerStore& store) const;
+  /// That, and `cannot_reverse`.
+  std::optional<Refusal> cannot_approve(const JournalEntry& entry, Micros proposed_at,
+                                        LedgerStore& store) const;
+  /// To book the break of an entry is to reverse that entry.
+  std::optional<Refusal> cannot_undo(BreakId id, LedgerStore& store) const;
+  /// `answer` says what is booked of a lost payment. Any later booking by hand may have made it untrue.
+  std::optional<Refusal> cannot_approve(const Record& answer, const OpenOrders& open) const;
   /// No rail can tell a lost transfer between customers from a new one, so no entry may book one. Refuses an
   /// entry on a customer's account until its people say that it does not.
   std::optional<Refusal> may_book_a_transfer(const JournalEntry& entry) const;
-  /// Refuses the reversal of an entry that a lost order has taken back, or may count as its booking.
-  std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
 
   AfterRestore known;
   /// Nothing: there was no restore, or people have booked more since it was read.
   std::optional<HandBookings> booked;
 
  private:
+  /// Refuses the reversal of an entry that a lost order has taken back, or may count as its booking.
+  std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
   bool is_lost(const std::string& reference) const;
   bool is_of_a_customer(const Settlement& s) const;
   bool was_paid_before(const Settlement& s) const;

@@ -3,7 +3,6 @@
 #include "domain/access/access_key.hpp"
 #include "domain/archived.hpp"
 #include "domain/books/own_words.hpp"
-#include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/funding.hpp"
@@ -12,7 +11,6 @@
 #include "ledger/commit/run_decider.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
-#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -24,23 +22,12 @@ namespace settled {
 namespace {
 /// A funding credits a customer's account, and debits one of ours at a bank.
 std::optional<Refusal> funds_a_found_payment(LedgerBook& book, LedgerStore& store, AccountId id,
-                                             const Money& amount, const std::string& reference) {
+                                             const Money& amount, const std::string& reference,
+                                             Micros proposed_at = 0) {
   const auto account = book.restore.booked ? book.accounts.account(id) : std::nullopt;
   if (!account) return std::nullopt;
   return book.restore.booked_by_its_order(
-      reference, {id, debit_normal(account->kind) ? amount.minor : -amount.minor}, store);
-}
-
-/// `answer` says what is booked of a lost payment. Any later booking by hand may have made it untrue.
-std::optional<Refusal> answer_does_not_fit(const LedgerBook& book, const Record& answer) {
-  const auto* s = book.open_orders().find(SettlementId::from(answer.name).value_or(SettlementId{}));
-  if (!s || !awaits_booked_parts(*s))
-    return Refusal{Errc::illegal_transition, "", say_merchant("awaits_no_booked_parts", answer.name)};
-  for (const RecordType* type : {&journal_entry_type, &break_closing_type, &funding_type})
-    for (const Record* booking : book.records().records().in_force(type->name, at_any_time))
-      if (booking->at > answer.at)
-        return Refusal{Errc::digest_mismatch, "", say_merchant("booked_since_answer", booking->name)};
-  return std::nullopt;
+      reference, {{id, debit_normal(account->kind) ? amount.minor : -amount.minor}}, proposed_at, store);
 }
 
 /// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.
@@ -236,6 +223,7 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
                         store_.returned_since_comparison(line.account, line.posting);
   if (!known.closed && open->subject.kind == BreakSubject::Kind::statement && book_.settings().by_effect()) {
     known.undecided = store_.undecided_about(line.account, id);
+    if (!known.undecided) known.undecided = book_.restore.cannot_undo(id, store_);
     known.leaves_entry = [this, id](AccountId to) { return store_.entry_left_standing(id, to); };
   }
   if (!known.closed && !known.undecided && line.account) known.undecided = store_.booked_by_hand(id);
@@ -366,12 +354,14 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
     if (auto refusal = book_.restore.cannot_end_merchant_hold(request.name, store_))
       return RecordsFound{{}, {std::move(*refusal)}};
   if (open && request.kind == lost_payment_type.name)
-    if (auto refusal = answer_does_not_fit(book_, *open)) return RecordsFound{{}, {std::move(*refusal)}};
+    if (auto refusal = book_.restore.cannot_approve(*open, book_.open_orders()))
+      return RecordsFound{{}, {std::move(*refusal)}};
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request)) {
     auto refusal = funded_before(funding->account, funding->reference);
     if (!refusal)
-      refusal = funds_a_found_payment(book_, store_, funding->account, funding->amount, funding->reference);
+      refusal = funds_a_found_payment(book_, store_, funding->account, funding->amount, funding->reference,
+                                      open ? open->at : 0);
     if (refusal) return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
   }
   auto known = request.kind == break_closing_type.name

@@ -105,12 +105,8 @@ std::optional<RecordsFound> Decider::approve_in_own_books(const DecideRecord& re
   if (!own_books_are_stored()) return std::nullopt;
   if (request.kind == journal_entry_type.name) {
     const JournalEntry entry = journal_entry_from(proposal);
-    if (auto refusal = book_.restore.cannot_reverse(entry.reverses, store_))
+    if (auto refusal = book_.restore.cannot_approve(entry, proposal.at, store_))
       return RecordsFound{{}, {std::move(*refusal)}};
-    for (const auto& line : entry.lines)
-      if (auto refusal =
-              book_.restore.booked_by_its_order(entry.reference, {line.account, line.amount}, store_))
-        return RecordsFound{{}, {std::move(*refusal)}};
     auto known = facts_of(entry, proposal.reason);
     if (!known) return std::nullopt;
     return book_.journal.approve(request, entry, std::move(*known), batch_.rows);

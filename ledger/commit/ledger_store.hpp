@@ -204,6 +204,10 @@ class LedgerStore {
   virtual std::optional<Refusal> entry_left_standing(BreakId, AccountId) { return std::nullopt; }
   /// The lost payment with this reference that has come again, and has made about this posting.
   virtual SettlementId found_payment(const std::string& /*reference*/, const Posting&) { return {}; }
+  /// A lost payment that has come again, and has been booked on this account since then.
+  virtual SettlementId found_since(AccountId, Micros) { return {}; }
+  /// The journal entry that this break would undo.
+  virtual EntryId entry_of_break(BreakId) { return {}; }
   /// Why banks and operators may have paid more for wallets than the books know, since a restore.
   virtual Text unaccounted_for(Micros /*held_since*/) { return {}; }
 

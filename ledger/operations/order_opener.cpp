@@ -17,6 +17,9 @@
 #include "text/json/json_text.hpp"
 #include "text/time.hpp"
 
+#include <algorithm>
+#include <array>
+
 namespace settled {
 namespace {
 /// The receipt's members of an order that waits, as JSON without braces.
@@ -30,6 +33,15 @@ std::string opened_note(const Settlement& s) {
   json.raw("waiting", why.done());
   const auto object = json.done();
   return object.substr(1, object.size() - 2);
+}
+
+/// An order that was accepted once can be refused so, if credits or settings were lost, or time has passed.
+bool may_come_of_a_restore(Errc code) {
+  using enum Errc;
+  constexpr std::array codes{insufficient_funds, operator_funds, amount_above_max, amount_below_min,
+                             risk_refused,       window_closed,  date_past,        unknown_account,
+                             unknown_bank,       bank_suspended, no_operator,      no_rail};
+  return std::ranges::count(codes, code) > 0;
 }
 
 /// As the order comes in: PENDING, and not decided yet.
@@ -198,10 +210,23 @@ std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us,
   return on_us && !lacking && !(found.risk && found.risk->refusal) ? funds_.cannot_receive(s) : std::nullopt;
 }
 
+// A file pauses by itself.
+std::optional<Refusal> OrderOpener::may_fail_blindly(const Settlement& s, const Checked& found,
+                                                     const std::optional<Refusal>& refusal) const {
+  Errc code = found.lacking && !found.waits ? Errc::insufficient_funds : Errc::ok;
+  if (found.risk && found.risk->refusal) code = Errc::risk_refused;
+  if (refusal) code = refusal->code;
+  if (!may_come_of_a_restore(code) || s.order.job) return std::nullopt;
+  if (auto paid = restore_.paid_before(s)) return refusal ? paid : std::nullopt;  // else `begin` records it
+  if (!restore_.may_be_lost(s)) return std::nullopt;
+  return Refusal{Errc::account_unavailable, "", say_merchant("may_be_lost", to_string(code)),
+                 say_compliance("same_key_later")};
+}
+
 void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch) {
   const Admission& admission = found.admission;
   if (found.risk && found.risk->refusal) {
-    steps_.record_failed(s, *found.risk->refusal);
+    steps_.record_failed(s, restore_.paid_before(s).value_or(*found.risk->refusal));
   } else if (admission.waiting != Waiting::no) {
     s.status = admission.waiting == Waiting::compliance ? Status::VALIDATING : Status::PENDING;
     s.waiting = admission.waiting;
@@ -254,6 +279,7 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
   if (!refusal) refusal = check_controls(caller, draft, found);
   if (!refusal && original->order.flow == Flow::not_credited) refusal = check_return(draft, found);
   if (!refusal) refusal = check_funds(s, item.on_us, found);
+  if (auto doubt = may_fail_blindly(s, found, refusal)) return {.refusal = std::move(*doubt)};
   if (refusal) return {.refusal = std::move(*refusal)};
 
   // From here on it cannot fail.

@@ -63,6 +63,9 @@ class OrderOpener {
   std::optional<Refusal> screen(const Caller& caller, const Settlement& s, Checked& found) const;
   std::optional<Refusal> check_own_rule(const Caller& caller, Settlement& s, Checked& found) const;
   std::optional<Refusal> check_funds(const Settlement& s, bool on_us, Checked& found);
+  /// The answer in place of a failure, if the order may have been paid before a restore. It uses up no key.
+  std::optional<Refusal> may_fail_blindly(const Settlement& s, const Checked& found,
+                                          const std::optional<Refusal>& refusal) const;
   /// Holds what may have been paid before a restore, and a payout to an account that a bank has refused.
   void check_past(const Draft& draft, Admission& admission) const;
   /// `check_controls` sees the bank of a payout's first slice. A blocked one among the others holds all

@@ -84,7 +84,7 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
     }
     if (quarantined && on_us(core_, waits)) continue;
     if (!quarantined && waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 &&
-        now >= waits->next_cut_off && !held(waits->connector)) {
+        now >= waits->next_cut_off && !held(waits->connector) && !restore_.may_be_lost(waits)) {
       out.ended.push_back(steps_.fail_waiting(
           waits,
           {Errc::insufficient_funds, "", say_order("not_funded_in_time", clock_time(waits->next_cut_off))},
@@ -124,7 +124,8 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       case Turn::Next::fail:
         // In quarantine the ledger may be older than what the banks have seen. Then only a bank's answer ends
         // an order.
-        if (!quarantined) out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
+        if (!quarantined && !restore_.may_be_lost(s))
+          out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
         break;
     }
   }
@@ -295,7 +296,9 @@ void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   std::vector<SettlementPtr> late;
   for (const SettlementId id : open_.waiting().under_review())
-    if (const SettlementPtr& s = open_.at(id); held_by_rule(s) && s->next_cut_off <= now) late.push_back(s);
+    if (const SettlementPtr& s = open_.at(id);
+        held_by_rule(s) && s->next_cut_off <= now && !restore_.may_be_lost(s))
+      late.push_back(s);
   std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
   for (const SettlementPtr& s : late)
     released.ended.push_back(steps_.fail_waiting(
@@ -308,7 +311,7 @@ ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& 
     return {.refusal = {Errc::already_resolved, input::subject,
                         say_decision("settlement_ended", request.id.text())}};
   const SettlementPtr s = *found;
-  if (auto refusal = steps_.ends_blindly()) return {.settlement = s, .refusal = std::move(*refusal)};
+  if (auto refusal = steps_.client_ends_blindly(s)) return {.settlement = s, .refusal = std::move(*refusal)};
   if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};
 
   // From here on it cannot fail.

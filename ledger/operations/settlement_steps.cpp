@@ -310,6 +310,12 @@ std::optional<Refusal> SettlementSteps::ends_blindly() const {
                  say_decision("after_quarantine")};
 }
 
+std::optional<Refusal> SettlementSteps::client_ends_blindly(const Settlement& s) const {
+  if (auto refusal = ends_blindly()) return refusal;
+  if (!restore_.may_be_lost(s)) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "", say_merchant("may_be_lost", to_string(Errc::cancelled))};
+}
+
 SettlementPtr SettlementSteps::fail_waiting(const Settlement& waiting, const Refusal& refusal,
                                             LedgerBatch& batch) {
   auto row = end_waiting(waiting, restore_.paid_before(waiting).value_or(refusal), batch);

@@ -42,6 +42,8 @@ class SettlementSteps {
   std::optional<SettlementFound> advance(const AdvanceSettlement& step, LedgerBatch& batch);
   /// In quarantine no person may end an order that waits.
   std::optional<Refusal> ends_blindly() const;
+  /// Afterwards, its client may not end one that may be lost.
+  std::optional<Refusal> client_ends_blindly(const Settlement& s) const;
 
   // Writes. None of these refuses.
 

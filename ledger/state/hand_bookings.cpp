@@ -111,4 +111,13 @@ bool HandBookings::has_funded(const Settlement& s) const {
                                std::ranges::any_of(traces(s.credit_account, Trace::funding), fits));
 }
 
+bool HandBookings::has_funded_the_net(const Settlement& s) const {
+  const auto has = [&](Trace trace, std::int64_t size) {
+    return std::ranges::any_of(traces(s.credit_account, trace),
+                               [size](const auto& one) { return one.second == size; });
+  };
+  return has_funded(s) && (traces(s.credit_account, Trace::fee).empty() ||
+                           (has(Trace::funding, s.order.amount.minor - s.fee) && !has(Trace::fee, s.fee)));
+}
+
 }  // namespace settled

@@ -49,6 +49,8 @@ class HandBookings {
   bool may_be_a_sum(const HandBooking& named, const Settlement& s) const;
   /// For a payment that people say is booked: true if a funding has done that.
   bool has_funded(const Settlement& s) const;
+  /// If they say so of its fee, too: true if no entry has booked that, so the funding was net of it.
+  bool has_funded_the_net(const Settlement& s) const;
   /// The sizes of the bookings with this trace.
   const std::map<JournalId, std::int64_t>& traces(AccountId account, Trace trace) const;
 

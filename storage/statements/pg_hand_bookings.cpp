@@ -211,6 +211,29 @@ SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& r
   return found.empty() ? SettlementId{} : SettlementId{uuid_in(found[0][0])};
 }
 
+SettlementId read_found_since(pqxx::transaction_base& tx, AccountId account, Micros since) {
+  const auto query = fmt::format(R"(
+      select s.id from (select max(since) as at from restored_accounts) restore,
+           (select version_before(id, version, $2::timestamptz) as version from accounts where id = $1 offset 0) earlier,
+           lateral (select journal_id from ledger_entries where account_id = $1 and version > earlier.version offset 0) e,
+           lateral (select * from settlement_transactions where id = e.journal_id offset 0) s
+      where s.last_outcome = 'completed' and {} or left(s.reference, 16) in (select reference from unknown_references)
+      limit 1)",
+                                 was_lost);
+  const auto found = tx.exec_params(query, to_string(account.uuid), rfc3339(since));
+  return found.empty() ? SettlementId{} : SettlementId{uuid_in(found[0][0])};
+}
+
+EntryId read_entry_of_break(pqxx::transaction_base& tx, BreakId id) {
+  const auto entries = tx.exec_params(R"(
+      select made.entry from breaks b
+      join ledger_entries e on e.account_id = b.account_id and e.version = substring(b.item from '^entry (\d+)')::bigint
+      join manual_lines made on made.journal_id = e.journal_id
+      where b.id = $1 and b.kind = 'not_at_bank' limit 1)",
+                                      to_string(id.uuid));
+  return entries.empty() ? EntryId{} : EntryId::from(entries[0][0].c_str()).value_or(EntryId{});
+}
+
 std::string entry_for_late_line(pqxx::transaction_base& tx, BreakId id) {
   const auto query = fmt::format(R"(
       select made.entry from breaks b

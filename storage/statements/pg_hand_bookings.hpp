@@ -11,6 +11,8 @@ namespace settled {
 HandBookings read_hand_bookings(pqxx::transaction_base& tx);
 SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& reference,
                                 const Posting& made);
+SettlementId read_found_since(pqxx::transaction_base& tx, AccountId account, Micros since);
+EntryId read_entry_of_break(pqxx::transaction_base& tx, BreakId id);
 
 /// Names a lost payment that its order has booked again, and that this break, or any, may contain. May be
 /// empty.

@@ -53,8 +53,9 @@ void look_up_payments(StatementWork& work, const std::string& account, const std
   if (wanted[2].as<bool>(false))
     work.run(fmt::format(R"(
       insert into unknown_references select left(unnest(string_to_array(v.keys, ' ')), 16) {}
-      where v.ours and v.minor < 0 and not exists (select from settlement_transactions s
-                                                   where s.id = i.settlement_id and s.accepted_at is not null)
+      where v.ours and (v.minor < 0 or exists (table restored_accounts))
+        and not exists (select from settlement_transactions s where s.id = i.settlement_id
+                          and (s.accepted_at is not null or v.minor >= 0 and (s.kind <> 'collection' or s.sent_at is not null)))
       on conflict do nothing)",
                          lines),
              account, ids);

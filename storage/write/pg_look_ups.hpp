@@ -77,6 +77,14 @@ class PgLookUps : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_found_payment(tx, reference, made); });
   }
 
+  SettlementId found_since(AccountId account, Micros since) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_found_since(tx, account, since); });
+  }
+
+  EntryId entry_of_break(BreakId id) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_entry_of_break(tx, id); });
+  }
+
   Text unaccounted_for(Micros held_since) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_unaccounted(tx, held_since); });
   }

@@ -59,7 +59,7 @@ test_the_merchants_hold_waits_for_the_balances_of_operators() {
 }
 
 test_a_lost_order_that_comes_again_replaces_its_booking_by_hand() {
-  cases restored_merchants SentAgain
+  cases resent_payments SentAgain
 }
 
 test_the_merchants_hold_sees_debits_that_have_no_break() {
@@ -71,69 +71,85 @@ test_a_lost_debit_in_an_opening_difference_is_borne_once() {
 }
 
 test_a_booking_by_hand_is_taken_back_once() {
-  cases restored_merchants LaterNews
+  cases resent_payments LaterNews
 }
 
 test_a_lost_payment_that_was_booked_without_its_reference_counts_once() {
-  cases restored_merchants WithoutReference
+  cases resent_payments WithoutReference
 }
 
 test_a_lost_payment_counts_once_whatever_is_booked_around_it() {
-  cases restored_merchants AroundBookings
+  cases resent_payments AroundBookings
 }
 
 test_the_late_lines_of_lost_payments_change_no_wallet() {
-  cases restored_merchants LateLines
+  cases resent_payments LateLines
 }
 
 test_new_orders_after_a_restore_ask_first_and_are_paid() {
-  cases restored_merchants NewOrders
+  cases resent_payments NewOrders
 }
 
 test_a_lost_payment_counts_once_after_a_hold_of_weeks() {
-  cases restored_merchants LongHold
+  cases resent_payments LongHold
 }
 
 test_a_lost_payment_that_has_come_again_is_not_booked_by_hand() {
-  cases restored_merchants BookedAfterwards
+  cases resent_payments BookedAfterwards
 }
 
 test_a_lost_payment_counts_once_in_a_sum_or_on_other_accounts() {
-  cases restored_merchants OddBookings
+  cases resent_payments OddBookings
 }
 
 test_the_line_of_a_lost_payment_is_not_booked_beside_its_entry() {
-  cases restored_merchants EntryBeforeLine
+  cases resent_payments EntryBeforeLine
 }
 
 test_the_line_of_a_lost_payment_is_not_booked_beside_its_entry_if_its_order_never_comes() {
-  cases restored_merchants EntryWithoutOrder
+  cases resent_payments EntryWithoutOrder
 }
 
 test_the_line_of_a_lost_payment_is_booked_once_a_wrong_entry_is_taken_back() {
-  cases restored_merchants EntryThatItsBreakUndoes
+  cases resent_payments EntryThatItsBreakUndoes
 }
 
 test_a_wrong_entry_of_several_wallets_is_reversed_and_not_booked() {
-  cases restored_merchants EntryOfTwoWallets
+  cases resent_payments EntryOfTwoWallets
 }
 
 test_the_break_of_a_reversed_entry_is_not_booked() {
-  cases restored_merchants ReversedEntry
+  cases resent_payments ReversedEntry
 }
 
 test_an_entry_that_a_lost_order_counts_on_is_not_reversed() {
-  cases restored_merchants AnsweredEntry
+  cases resent_payments AnsweredEntry
 }
 
 test_an_answer_that_a_later_booking_has_outdated_is_not_approved() {
-  cases restored_merchants StaleAnswer
+  cases resent_payments StaleAnswer
 }
 
 test_lost_transfers_are_sent_again_and_not_booked_by_hand() {
-  cases restored_merchants LostTransfers
+  cases resent_payments LostTransfers
 }
 
 test_an_entry_that_its_break_has_undone_is_not_taken_back_again() {
-  cases restored_merchants UndoneEntry
+  cases resent_payments UndoneEntry
+}
+
+test_no_order_ends_unpaid_before_a_statement_has_followed_the_restore() {
+  cases resent_payments BeforeTheStatement
+}
+
+test_a_break_does_not_undo_an_entry_that_a_lost_order_counts_on() {
+  cases resent_payments AnsweredBreak
+}
+
+test_a_booking_that_was_proposed_before_its_lost_order_came_is_refused() {
+  cases resent_payments ProposedBookings
+}
+
+test_no_limit_or_revocation_says_that_a_lost_order_is_unpaid() {
+  cases resent_payments EndsBeforeTheStatement
 }
