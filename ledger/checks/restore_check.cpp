@@ -254,13 +254,25 @@ std::optional<Refusal> RestoreCheck::cannot_cancel(const Settlement& s, LedgerSt
   return Refusal{Errc::illegal_transition, "", and_also(verbatim(s.id.text()), say_try("a_bank_shows_it"))};
 }
 
-std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name,
-                                                              LedgerStore& store) const {
+// Its line has no break while it waits, and its wallet still has the money.
+Text RestoreCheck::paid_while_waiting(const OpenOrders& open) const {
+  for (const auto& [id, s] : open.all())
+    if (holds_nothing(s->status) && !collects(s->order) && is_of_a_customer(s) && is_lost(s->reference))
+      return say_merchant("hold_awaits_order", s->credit_account.text(), id.text());
+  return {};
+}
+
+std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name, const OpenOrders& open,
+                                                              LedgerStore& store) {
   const Record& hold = records_.history(merchant_hold_type.name, name).front();
-  if (!is_known_to_use_plans(records_) || (!known.was_restored && hold.changed_by != runtime_client))
-    return std::nullopt;
-  Text why =
-      settings_.quarantined() ? say_merchant("hold_outlasts_quarantine") : store.unaccounted_for(hold.at);
+  if (!known.was_restored && hold.changed_by != runtime_client) return std::nullopt;
+  Text why;
+  if (!is_known_to_use_plans(records_)) {
+    store.bring_up_to_date(known);
+    why = paid_while_waiting(open);
+  } else {
+    why = settings_.quarantined() ? say_merchant("hold_outlasts_quarantine") : store.unaccounted_for(hold.at);
+  }
   if (why.empty()) return std::nullopt;
   return Refusal{Errc::illegal_transition, "", std::move(why)};
 }

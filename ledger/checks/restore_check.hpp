@@ -30,7 +30,8 @@ class RestoreCheck {
   /// Why a waiting order ends if a bank has shown it. With any other reason its client would order it again.
   std::optional<Refusal> paid_before(const Settlement& s) const;
   std::optional<Refusal> cannot_cancel(const Settlement& s, LedgerStore& store);
-  std::optional<Refusal> cannot_end_merchant_hold(const std::string& name, LedgerStore& store) const;
+  std::optional<Refusal> cannot_end_merchant_hold(const std::string& name, const OpenOrders& open,
+                                                  LedgerStore& store);
 
   /// True if its rail must be asked before the first send: only so is a lost payment told from a new one.
   bool asks_first(const Settlement& s) const;
@@ -64,6 +65,7 @@ class RestoreCheck {
  private:
   /// Refuses the reversal of an entry that a lost order has taken back, or may count as its booking.
   std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
+  Text paid_while_waiting(const OpenOrders& open) const;
   bool is_lost(const std::string& reference) const;
   bool is_of_a_customer(const Settlement& s) const;
   bool was_paid_before(const Settlement& s) const;

@@ -116,8 +116,10 @@ bool HandBookings::has_funded_the_net(const Settlement& s) const {
     return std::ranges::any_of(traces(s.credit_account, trace),
                                [size](const auto& one) { return one.second == size; });
   };
-  return has_funded(s) && (traces(s.credit_account, Trace::fee).empty() ||
-                           (has(Trace::funding, s.order.amount.minor - s.fee) && !has(Trace::fee, s.fee)));
+  std::int64_t fees = 0;
+  for (const auto& [journal, size] : traces(s.credit_account, Trace::fee)) fees = must_add(fees, size);
+  return has_funded(s) &&
+         (fees < s.fee || (has(Trace::funding, s.order.amount.minor - s.fee) && !has(Trace::fee, s.fee)));
 }
 
 }  // namespace settled

@@ -152,7 +152,8 @@ class BeforeTheStatement(ResendCase):
         self.refused(self.shop.post(f"payments/{short}/cancel", reason="slow"), 409, "next statement")
         self.a_day_passes()
         self.bank_shows(self.operator, *((-int(one["amount"]), one["reference"]) for one in lost))
-        self.assertEqual(self.ended("settlements/" + short)["failure"]["code"], "insufficient_funds")
+        self.ended("payments/" + short)
+        self.assertEqual(self.awa.get("settlements/" + short)["failure"]["code"], "insufficient_funds")
 
 
 class EndsBeforeTheStatement(ResendCase):
@@ -173,9 +174,11 @@ class EndsBeforeTheStatement(ResendCase):
         admin.post(f"keys/{self.shop.key_id}/revoke", stolen_since=str(TODAY)).ok()
         self.assertEqual(self.awa.get("settlements/" + wage)["status"], "VALIDATING")
         self.bank_shows(self.operator, *lost.values())
+        self.hold_stands(f"shows {wage} as paid")
         for payment in (wage, sale):
             self.two_people(f"settlements/{payment}/decide", verdict="reject")
             self.assertEqual(self.awa.get("settlements/" + payment)["failure"]["code"], "already_resolved")
+        self.house.end_hold("merchant_hold").ok()
 
 
 class LongHold(ResendCase):
@@ -509,6 +512,8 @@ class ProposedBookings(ResendCase):
         self.send("wage", -3_000)
         self.refused(self.approve(late), 409, "since this was proposed")
 
+        self.approve(self.entry(wallet, "income", 77)).ok()
+        self.house.fund(wallet, 77, "VIR-CHARGE")
         self.house.fund(wallet, 9_764, "VIR-NET")
         for key in ("sale", "second"):
             self.answer(self.order(key, 5_000), amount_booked=True, fee_booked=True)
