@@ -74,7 +74,7 @@ class LedgerBook {
   StatementOperations statements{settings_, core_, records_,  breaks_,
                                  funds_,    steps, fact_book, break_operations};
   JournalOperations journal{settings_, core_, records_, open_, funds_, fact_book, break_operations};
-  NettingOperations netting{settings_, core_, rules_, open_, reopened_, screener_, on_behalf, steps};
+  NettingOperations netting{settings_, core_, rules_, open_, reopened_, screener_, restore, on_behalf, steps};
   CustomerOperations customers{settings_, core_, records_, customer_book_, screener_, funds_};
   ComplianceOperations compliance{settings_, core_,     records_, lists_,   customer_book_,
                                   open_,     screener_, steps,    customers};

@@ -26,6 +26,11 @@ bool is_held_for(const Settlement& s, std::string_view phrase) {
          s.phrase.find(R"({"phrase":")" + std::string(phrase) + '"') != std::string::npos;
 }
 
+bool is_held_only_for(const Settlement& s, std::string_view phrase) {
+  return s.waiting == Waiting::compliance &&
+         s.phrase.starts_with(R"({"phrase":")" + std::string(phrase) + '"');
+}
+
 // It follows the line of the status (TwoPeople::shown_text).
 std::string_view reasons_in(std::string_view shown) {
   const auto status = shown.find("\nstatus VALIDATING, sent ");

@@ -8,6 +8,8 @@ namespace settled {
 Text and_also(Text first, Text second);
 /// True if this phrase of the catalogue is among its reasons.
 bool is_held_for(const Settlement& s, std::string_view phrase);
+/// True if it is its only one.
+bool is_held_only_for(const Settlement& s, std::string_view phrase);
 /// The line of an approved text that says why the order is held. Its other lines have words of clients.
 std::string_view reasons_in(std::string_view shown);
 /// True if the hit stands in a text that two people have approved. Its line in the list may have changed.

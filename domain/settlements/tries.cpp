@@ -2,8 +2,10 @@
 
 #include "domain/payouts/payout.hpp"
 #include "domain/reconciliation/open_items.hpp"
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/payer_charge.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 
 #include <algorithm>
@@ -23,11 +25,14 @@ bool paid_late(const Try& one) {
 
 }  // namespace
 
+bool ended_as_paid_before(const Settlement& s) { return s.failure_code == to_string(Errc::already_resolved); }
+
 Text doubt_about(const Try& one) {
   const Settlement& s = one.settlement;
   const auto id = s.id.text();
   if (s.stopped == Stop::recalled) return say_try("after_recall", id);
   if (s.status == Status::COMPLETED) return {};
+  if (ended_as_paid_before(s)) return and_also(verbatim(id), say_merchant("paid_before_restore"));
   if (failed_for_compliance(s) ||
       std::ranges::count(one.history.facts, FactKind::barred, &PaymentFact::kind) > 0)
     return say_try("replay_after_compliance", id);

@@ -29,6 +29,8 @@ std::vector<Try> rivals_of(const Try& one, std::vector<Try> all);
 bool may_have_paid(const Try& one);
 /// Why two people look at any try after this one. Empty: they need not.
 Text doubt_about(const Try& one);
+/// It has failed here, because a statement has shown it as paid before a restore.
+bool ended_as_paid_before(const Settlement& s);
 
 /// What the earlier tries say about a new one.
 struct Clearance {

@@ -12,14 +12,56 @@
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
+#include "ledger/checks/account_checks.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
+#include <set>
+#include <unordered_map>
 
 namespace settled {
 namespace {
+using Trace = HandBookings::Trace;
+
 constexpr int later_tries_max = 6;  // next banks and replays
+constexpr int contested_shown_max = 20;
+
+// Any other stop says itself that the money may have been paid, or must not be.
+bool looks_unpaid(const Settlement& s) {
+  return holds_nothing(s.status) && (s.stopped == Stop::no || s.stopped == Stop::recalled);
+}
+
+Text may_be_in_debit_of(std::int64_t size, const Settlement& s) {
+  return say_merchant("may_repeat_lost_debit", format_for_people(size, s.order.amount.currency));
+}
+
+/// No statement shows a lost payment between customers. So if its account cannot pay all that waits, only
+/// people can tell which order was paid first.
+Text contested_transfers(const OpenOrders& open, const LedgerCore& core) {
+  struct Claims {
+    int orders = 0;
+    __extension__ __int128 sum = 0;
+  };
+  std::unordered_map<AccountId, Claims> claims;
+  for (const auto& [id, s] : open.all())
+    if (holds_nothing(s->status)) {
+      Claims& of_account = claims[s->debit_account];
+      ++of_account.orders;
+      of_account.sum += must_add(s->order.amount.minor, s->payee_pays_fee ? 0 : s->fee);
+    }
+  std::set<std::string> contested;
+  for (const SettlementId id : open.waiting().under_review())
+    if (const Settlement& s = open.at(id); on_us(core, s) && !is_own_transfer(s.order) && !s.queue_if_short)
+      if (const Claims& all = claims[s.debit_account];
+          all.orders > 1 && all.sum > available(core.accounts().at(s.debit_account)))
+        contested.insert(id.text());
+  if (contested.empty()) return {};
+  const auto shown = std::ranges::next(contested.begin(), contested_shown_max, contested.end());
+  return say_merchant("hold_awaits_transfers", fmt::format("{}", fmt::join(contested.begin(), shown, ", ")));
+}
 
 /// 0: none has ended.
 Micros end_of_last_merchant_hold(const Records& records) {
@@ -204,21 +246,48 @@ std::optional<Refusal> RestoreCheck::cannot_reverse(EntryId id, LedgerStore& sto
 }
 
 Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
-  using Trace = HandBookings::Trace;
   if (!booked || !settings_.by_effect()) return {};
-  const auto why = [&s](std::int64_t size) {
-    return say_merchant("may_repeat_lost_debit", format_for_people(size, s.order.amount.currency));
-  };
   // A refund that was booked by hand does not count on its sale.
   if (s.order.flow == Flow::repayment && was_paid_before(original) && !booked->with_reference_of(s))
     if (const auto& debits = booked->traces(s.credit_account, Trace::paid_out); !debits.empty())
-      return why(debits.begin()->second);
-  if (from_treasury(s.order) && !settles_a_merchant(s) && !is_lost(s.reference))
-    for (const auto& [journal, size] : booked->traces(s.debit_account, Trace::debit))
-      if (size == whole_amount(s.order) ||
-          (is_recovering() && !booked->traces(s.credit_account, Trace::credit).empty()))
-        return why(size);
+      return may_be_in_debit_of(debits.begin()->second, s);
+  if (from_treasury(s.order)) return may_be_in_a_debit(s);
+  if (!pays_out(s) || settings_.finds_by_reference(s.connector)) return {};
+  // A file sender keeps a reference that a statement shows out of its files.
+  if (is_lost(s.reference) && !settings_.terms_of(s.connector)->takes_files)
+    return say_try("a_bank_shows_it");
+  return may_be_in_a_debit(s);
+}
+
+bool RestoreCheck::pays_out(const Settlement& s) const {
+  const AccountRow *from = core_.accounts().find(s.debit_account),
+                   *to = core_.accounts().find(s.credit_account);
+  return from && of_a_customer(from->kind) && (to ? has_statements(to->kind) : !stays_inside(s.order));
+}
+
+Text RestoreCheck::may_be_in_a_debit(const Settlement& s, std::string_view approved) const {
+  if (!booked || !settings_.by_effect()) return {};
+  const auto& debits = booked->traces(s.debit_account, Trace::debit);
+  if (debits.empty() || !pays_out(s) || !looks_unpaid(s) || settles_a_merchant(s) || is_lost(s.reference))
+    return {};
+  const bool may_be_a_part = is_recovering() && !booked->traces(s.credit_account, Trace::credit).empty();
+  for (const auto& [journal, size] : debits)
+    if (size == whole_amount(s.order) || may_be_a_part) {
+      const Text why = may_be_in_debit_of(size, s);
+      return was_shown(why, approved) ? Text() : why;
+    }
   return {};
+}
+
+bool RestoreCheck::is_booked_and_never_filed(const Settlement& s) const {
+  const HandBooking* named = booked && pays_out(s) ? booked->with_reference_of(s) : nullptr;
+  return named && named->closed && named->touches(s.debit_account) &&
+         settings_.terms_of(s.connector)->takes_files;
+}
+
+bool RestoreCheck::may_have_been_paid(const Settlement& s, std::string_view approved) const {
+  return known.was_restored && pays_out(s) &&
+         (paid_before(s) || may_be_lost(s) || !may_be_in_a_debit(s, approved).empty());
 }
 
 bool RestoreCheck::lacks_statements() const {
@@ -226,10 +295,7 @@ bool RestoreCheck::lacks_statements() const {
 }
 
 bool RestoreCheck::may_be_lost(const Settlement& s) const {
-  // Any other stop says itself that the money may have been paid, or must not be.
-  if (!lacks_statements() || !holds_nothing(s.status) ||
-      (s.stopped != Stop::no && s.stopped != Stop::recalled))
-    return false;
+  if (!lacks_statements() || !looks_unpaid(s)) return false;
   if (s.caller == runtime_client || needs_no_rail(s.order) || is_own_transfer(s.order) ||
       out_of_transit(s.order))
     return false;
@@ -254,28 +320,33 @@ std::optional<Refusal> RestoreCheck::cannot_cancel(const Settlement& s, LedgerSt
   return Refusal{Errc::illegal_transition, "", and_also(verbatim(s.id.text()), say_try("a_bank_shows_it"))};
 }
 
-// Its line has no break while it waits, and its wallet still has the money.
-Text RestoreCheck::paid_while_waiting(const OpenOrders& open) const {
-  for (const auto& [id, s] : open.all())
-    if (holds_nothing(s->status) && !collects(s->order) && is_of_a_customer(s) && is_lost(s->reference))
-      return say_merchant("hold_awaits_order", s->credit_account.text(), id.text());
-  return {};
+// An older order may have ended in the lost time, and a refund may have been booked by hand meanwhile.
+bool RestoreCheck::needs_no_people_after_hold(const Settlement& s) const {
+  return known.was_restored && s.created_at > known.restored_at && !gives_back(s.order);
+}
+
+Text RestoreCheck::until_hold_ends(const Settlement& s, Text why) const {
+  return needs_no_people_after_hold(s) ? say_merchant("until_hold_ends", std::move(why)) : std::move(why);
+}
+
+bool RestoreCheck::has_waited_enough(const Settlement& s) const {
+  if (is_held_only_for(s, "awaits_statements")) return !awaits_statements(s);
+  return awaits_only_the_hold(s) && needs_no_people_after_hold(s) && booked &&
+         merchant_hold(records_).empty();
 }
 
 std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name, const OpenOrders& open,
-                                                              LedgerStore& store) {
+                                                              LedgerStore& store) const {
   const Record& hold = records_.history(merchant_hold_type.name, name).front();
   if (!known.was_restored && hold.changed_by != runtime_client) return std::nullopt;
-  Text why;
-  if (!is_known_to_use_plans(records_)) {
-    store.bring_up_to_date(known);
-    why = paid_while_waiting(open);
-  } else {
-    why = settings_.quarantined() ? say_merchant("hold_outlasts_quarantine") : store.unaccounted_for(hold.at);
-  }
+  Text why =
+      settings_.quarantined() ? say_merchant("hold_outlasts_quarantine") : store.unaccounted_for(hold.at);
+  if (why.empty()) why = contested_transfers(open, core_);
   if (why.empty()) return std::nullopt;
   return Refusal{Errc::illegal_transition, "", std::move(why)};
 }
+
+bool awaits_only_the_hold(const Settlement& s) { return is_held_only_for(s, "until_hold_ends"); }
 
 std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings) {
   if (!settings.two_people || settings.by_effect()) return std::nullopt;

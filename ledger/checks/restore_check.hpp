@@ -31,7 +31,11 @@ class RestoreCheck {
   std::optional<Refusal> paid_before(const Settlement& s) const;
   std::optional<Refusal> cannot_cancel(const Settlement& s, LedgerStore& store);
   std::optional<Refusal> cannot_end_merchant_hold(const std::string& name, const OpenOrders& open,
-                                                  LedgerStore& store);
+                                                  LedgerStore& store) const;
+  /// `why` is the hold, and the order's only reason for a review. Adds that it goes by itself, if it can.
+  Text until_hold_ends(const Settlement& s, Text why) const;
+  /// True if it is in review only for statements that have come, or for a hold that has ended.
+  bool has_waited_enough(const Settlement& s) const;
 
   /// True if its rail must be asked before the first send: only so is a lost payment told from a new one.
   bool asks_first(const Settlement& s) const;
@@ -41,6 +45,13 @@ class RestoreCheck {
   bool may_complete(const Settlement& s) const;
   /// Why two people must review an order that its rail would pay again. `original` is what it refunds.
   Text may_repeat_a_debit(const Settlement& s, const Settlement& original) const;
+  /// Why this unsent order may be in a debit that people have booked without its reference. Only its rail's
+  /// answer or two people, who have read this in `approved`, can end it.
+  Text may_be_in_a_debit(const Settlement& s, std::string_view approved = {}) const;
+  /// True if people have booked its line. It would go into no file, and no line is left to end it.
+  bool is_booked_and_never_filed(const Settlement& s) const;
+  /// True if its rail may have paid this waiting order. A netting would not ask.
+  bool may_have_been_paid(const Settlement& s, std::string_view approved) const;
   bool is_recovering() const;
 
   /// Refuses a booking by hand for a lost payment whose order has come again: one with its reference, or one
@@ -65,7 +76,9 @@ class RestoreCheck {
  private:
   /// Refuses the reversal of an entry that a lost order has taken back, or may count as its booking.
   std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
-  Text paid_while_waiting(const OpenOrders& open) const;
+  bool needs_no_people_after_hold(const Settlement& s) const;
+  /// True if it takes a customer's money out of the house.
+  bool pays_out(const Settlement& s) const;
   bool is_lost(const std::string& reference) const;
   bool is_of_a_customer(const Settlement& s) const;
   bool was_paid_before(const Settlement& s) const;
@@ -75,6 +88,9 @@ class RestoreCheck {
   const LedgerCore& core_;
   const Records& records_;
 };
+
+/// True if it is in review, and may still leave without two people.
+bool awaits_only_the_hold(const Settlement& s);
 
 /// Refuses merchants' plans and settlement banks in production at level 1. A backup from before their first
 /// use has no trace of them, and only level 2 may hold the money after every restore.

@@ -214,10 +214,15 @@ std::optional<Refusal> Screener::claimed(const Obligation& owed) const {
                  say_netting("claimed_by_run", run.text(), owed.id, owed.from, owed.to)};
 }
 
-Text Screener::wallet_may_be_paid_out(const Settlement& s, std::string_view approved) const {
-  const auto hold = merchant_hold(records_);
-  if (hold.empty() || core_.accounts().owner(core_.accounts().find(s.debit_account)).empty()) return {};
-  const Text why = say_merchant("wallet_may_be_paid_out", id_in_review(s), hold);
+bool Screener::doubts_balance_of(AccountId id) const {
+  if (merchant_hold(records_).empty()) return false;
+  const AccountRow* account = core_.accounts().find(id);
+  return account && of_a_customer(account->kind);
+}
+
+Text Screener::funds_may_be_spent(const Settlement& s, std::string_view approved) const {
+  if (!doubts_balance_of(s.debit_account)) return {};
+  const Text why = say_merchant("wallet_may_be_paid_out", id_in_review(s), merchant_hold(records_));
   return was_shown(why, approved) ? Text() : why;
 }
 
@@ -226,6 +231,11 @@ std::optional<Refusal> Screener::unless_lost(const std::string& what, const std:
   if (records_.in_force(lost_request_type.name, code, at_any_time)) return std::nullopt;
   return Refusal{Errc::account_unavailable, "", say_compliance("only_if_lost", code),
                  say_compliance("same_key_later")};
+}
+
+std::optional<Refusal> Screener::unless_lost(const Settlement& refund) const {
+  return unless_lost(refund.order.parent.text() + '-' + std::to_string(refund.order.amount.minor),
+                     refund.reference);
 }
 
 std::optional<Refusal> Screener::barred_party(const Settlement& s) const {

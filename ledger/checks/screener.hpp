@@ -48,12 +48,15 @@ class Screener {
   std::optional<Refusal> before_the_lost_nettings() const;
   /// Nor one that a reopened run claims.
   std::optional<Refusal> claimed(const Obligation& owed) const;
-  /// Why it must not leave under the hold for merchants' lost settlements. Empty: it takes no merchant's
-  /// money, or two people have read this in `approved`.
-  Text wallet_may_be_paid_out(const Settlement& s, std::string_view approved = {}) const;
-  /// For a request that cannot wait for a review, while `is_being_restored`: two people must have recorded it
-  /// as lost. They read `what`; `identity` tells it from each other request.
+  /// True for a customer's account under the merchant_hold.
+  bool doubts_balance_of(AccountId id) const;
+  /// Why it must not leave under that hold. Empty: it takes no customer's money, or two people have read this
+  /// in `approved`.
+  Text funds_may_be_spent(const Settlement& s, std::string_view approved = {}) const;
+  /// For a request that cannot wait for a review after a restore: two people must have recorded it as lost.
+  /// They read `what`; `identity` tells it from each other request.
   std::optional<Refusal> unless_lost(const std::string& what, const std::string& identity) const;
+  std::optional<Refusal> unless_lost(const Settlement& refund) const;
   /// An order that is only tried, with the accounts that it names.
   Settlement with_known_accounts(const SettlementOrder& order) const;
 

@@ -13,7 +13,7 @@ namespace settled {
 bool BatchView::matters_later(const Settlement& s) {
   if (s.archived || (collects(s.order) && s.status == Status::COMPLETED)) return false;
   return s.sent_at != 0 || s.order.first_try || is_slice(s.order) || failed_for_compliance(s) ||
-         s.stopped == Stop::recalled;
+         ended_as_paid_before(s) || s.stopped == Stop::recalled;
 }
 
 std::vector<Try> BatchView::tries_of(SettlementId first) {

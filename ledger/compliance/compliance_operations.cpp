@@ -87,12 +87,11 @@ RecordsFound ComplianceOperations::following(const std::function<RecordsFound()>
 
 Count ComplianceOperations::screen_again(const ScreenAgain&, LedgerBatch& batch) {
   // In the quarantine, as for the legs that open in it (ledger/operations/successors.cpp). Afterwards: a
-  // merchant's unsent order may have ended in the lost time, and a lost settlement may have paid out its
-  // money.
+  // customer's unsent order may have ended in the lost time, and a lost payment may have spent its money.
   const auto may_be_replaced = [this, quarantined = settings_.quarantined()](const Settlement& s) {
     if (s.stopped != Stop::no) return false;
     if (quarantined) return is_second_leg(s);
-    return !holds_nothing(s.status) && !screener_.wallet_may_be_paid_out(s, open_.approved_of(s.id)).empty();
+    return !holds_nothing(s.status) && !screener_.funds_may_be_spent(s, open_.approved_of(s.id)).empty();
   };
   for (const SettlementId id : steps_.stop_quietly(may_be_replaced, Stop::restored, batch))
     steps_.note_stop(open_.at(id), batch);

@@ -70,8 +70,7 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
       return refuse(Errc::invalid_value, input::status,
                     say_account("account_in_use", show(a.balance), show(a.held)),
                     say_account("empty_account"));
-    if (const Records& records = records_.records();
-        pays_for_wallets(a) && !merchant_hold(records).empty() && is_known_to_use_plans(records))
+    if (has_statements(a.kind) && !merchant_hold(records_.records()).empty())
       return refuse(Errc::invalid_value, input::status, say_merchant("hold_keeps_account"));
     // Money that comes in holds nothing before it is there.
     const auto open = std::find_if(open_.all().begin(), open_.all().end(), [&](const auto& one) {

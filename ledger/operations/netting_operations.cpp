@@ -115,7 +115,8 @@ std::vector<SettlementPtr> NettingOperations::waiting_in(const NettingWindow& wi
         takes_part(s.order.payee.bank) && !one_bank(s.order.payer.bank, s.order.payee.bank) &&
         !without_answer.contains(s.id) && s.stopped == Stop::no && !screener_.barred_party(s) &&
         !screener_.frozen({vostro_of(s.order.payee.bank, window.currency).id, -s.order.amount.minor}) &&
-        screener_.held_because(s, open_.approved_of(s.id)).empty())
+        screener_.held_because(s, open_.approved_of(s.id)).empty() &&
+        !restore_.may_have_been_paid(s, open_.approved_of(s.id)))
       orders.push_back(*found);
   }
   std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
@@ -135,7 +136,10 @@ NettingWindowFound NettingOperations::netting_window(const ReadNettingWindow& qu
 }
 
 std::optional<Refusal> NettingOperations::unless_lost(const BookNetting& request, Refusal refusal) const {
-  if (!screener_.is_being_restored()) return refusal;
+  return screener_.is_being_restored() ? unless_lost(request) : std::move(refusal);
+}
+
+std::optional<Refusal> NettingOperations::unless_lost(const BookNetting& request) const {
   std::int64_t gross = 0;
   for (const Obligation& one : request.obligations)
     if (const auto sum = checked_add(gross, one.amount.minor)) gross = *sum;
@@ -218,6 +222,8 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan,
   }
   for (const auto& position : plan.netting.multilateral) {
     const AccountRow& a = vostro_of(position.participant, position.currency);
+    if (auto refusal = screener_.doubts_balance_of(a.id) ? unless_lost(request) : std::nullopt)
+      return refusal;
     // What it owes counts in full: a debt that is set off is paid.
     for (const auto amount : {position.out.sum, -position.in.sum})
       if (screener_.frozen({a.id, amount}))

@@ -91,6 +91,8 @@ void OrderOpener::check_past(const Draft& draft, Admission& admission) const {
   // The queue holds it for two people. Until then it counts like any order, because it may go without them.
   if (admission.waiting == Waiting::no && restore_.awaits_statements(s))
     wait(Waiting::window, say_try("awaits_statements"));
+  if (admission.waiting == Waiting::no && restore_.is_booked_and_never_filed(s))  // the queue ends it
+    wait(Waiting::window, say_merchant("paid_before_restore"));
   if (!from_treasury(s.order) || admission.waiting == Waiting::compliance) return;
 
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty())
@@ -119,9 +121,7 @@ std::optional<Refusal> OrderOpener::screen(const Caller& caller, const Settlemen
     found.hold(std::move(why));
     return std::nullopt;
   }
-  if (restores)
-    return screener_.unless_lost(s.order.parent.text() + '-' + std::to_string(s.order.amount.minor),
-                                 s.reference);
+  if (restores) return screener_.unless_lost(s);
   if (caller.participant.empty())
     return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};
   return settings_.controls >= 2
@@ -141,14 +141,13 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
     found.hold(own_.held_because(caller, s));
   }
   // A lost order that is sent again must take its money, and its bank must be asked. Nothing leaves yet.
-  if (auto why = screener_.wallet_may_be_paid_out(s);
-      !why.empty() && (stays_inside(s.order) || !settings_.quarantined())) {
-    if (s.order.flow == Flow::refund)
-      return Refusal{Errc::account_unavailable, input::subject, std::move(why),
-                     say_compliance("same_key_later")};
-    found.hold(std::move(why));
-    if (restore_.awaits_statements(s)) found.hold(say_try("awaits_statements"));
+  Text of_hold = stays_inside(s.order) || !settings_.quarantined() ? screener_.funds_may_be_spent(s) : Text();
+  if (!of_hold.empty() && s.order.flow == Flow::refund) {
+    if (auto refusal = screener_.unless_lost(s)) return refusal;
+    of_hold = {};
   }
+  if (!of_hold.empty() && restore_.awaits_statements(s))
+    of_hold = and_also(std::move(of_hold), say_try("awaits_statements"));
   found.hold(restore_.may_repeat_a_debit(s, draft.original));
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
   found.whose = on_behalf_.in_whose_name(caller, s);
@@ -163,7 +162,8 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   }
   // The house's own refund needs no review for this, but one that it has anyway shall cover it.
   if (auto why = funds_.takes_a_reserve(s);
-      !why.empty() && (!caller.participant.empty() || admission.waiting == Waiting::compliance)) {
+      !why.empty() &&
+      (!caller.participant.empty() || admission.waiting == Waiting::compliance || !of_hold.empty())) {
     if (s.order.flow == Flow::refund && !caller.participant.empty())
       return Refusal{Errc::insufficient_funds, input::subject, std::move(why), say_merchant("house_refunds")};
     found.hold(std::move(why));
@@ -171,7 +171,14 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   if (review_outlasts_window(s.order) && admission.waiting == Waiting::compliance) s.next_cut_off = 0;
   found.risk = risk_check_.assess_risk(s, admission);
   if (found.risk && found.risk->admission) admission = *found.risk->admission;
-  return check_own_rule(caller, s, found);
+  if (admission.waiting == Waiting::compliance) found.hold(std::exchange(of_hold, {}));
+  if (auto refusal = check_own_rule(caller, s, found)) return refusal;
+  // After a participant's own second person, the queue holds it.
+  if (!of_hold.empty() && admission.waiting != Waiting::compliance) {
+    found.hold(restore_.until_hold_ends(s, std::move(of_hold)));
+    if (review_outlasts_window(s.order)) s.next_cut_off = 0;
+  }
+  return std::nullopt;
 }
 
 std::optional<Refusal> OrderOpener::check_own_rule(const Caller& caller, Settlement& s,
@@ -218,6 +225,9 @@ std::optional<Refusal> OrderOpener::may_fail_blindly(const Settlement& s, const 
   if (refusal) code = refusal->code;
   if (!may_come_of_a_restore(code) || s.order.job) return std::nullopt;
   if (auto paid = restore_.paid_before(s)) return refusal ? paid : std::nullopt;  // else `begin` records it
+  if (!restore_.may_be_in_a_debit(s).empty())
+    return Refusal{Errc::account_unavailable, "", say_merchant("may_be_in_booked_debit", to_string(code)),
+                   say_compliance("same_key_later")};
   if (!restore_.may_be_lost(s)) return std::nullopt;
   return Refusal{Errc::account_unavailable, "", say_merchant("may_be_lost", to_string(code)),
                  say_compliance("same_key_later")};
@@ -226,7 +236,7 @@ std::optional<Refusal> OrderOpener::may_fail_blindly(const Settlement& s, const 
 void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch) {
   const Admission& admission = found.admission;
   if (found.risk && found.risk->refusal) {
-    steps_.record_failed(s, restore_.paid_before(s).value_or(*found.risk->refusal));
+    steps_.record_failed(s, *found.risk->refusal);
   } else if (admission.waiting != Waiting::no) {
     s.status = admission.waiting == Waiting::compliance ? Status::VALIDATING : Status::PENDING;
     s.waiting = admission.waiting;
@@ -241,7 +251,7 @@ void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch)
     set_waiting_detail(s, funds_.why_to_wait_for(*found.lacking, s));
     if (s.queue_if_short) open_.awaited().add(s.id, s.order.priority, found.lacking->id);
   } else {
-    steps_.record_failed(s, restore_.paid_before(s).value_or(funds_.insufficient(*found.lacking, s)));
+    steps_.record_failed(s, funds_.insufficient(*found.lacking, s));
   }
 }
 
@@ -263,7 +273,7 @@ void OrderOpener::count(const Caller& caller, const Settlement& s, const Money& 
   if (risk && has_risk(s.order)) risk_.note(as_counted(risk->payment, s));
   if (found.own_limit) on_behalf_.count(*found.own_limit, amount, batch);
   // What two people have to release is not the work of one.
-  if (!found.whose.empty() && s.waiting != Waiting::compliance)
+  if (!found.whose.empty() && (s.waiting != Waiting::compliance || awaits_only_the_hold(s)))
     on_behalf_.count_on_behalf(caller, found.taken, batch);
 }
 

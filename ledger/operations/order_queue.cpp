@@ -75,6 +75,14 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       hold_for_review(waits, say_payout("may_have_left_before_restore"), batch);
       continue;
     }
+    // Only its rail can say that it is unpaid, and that is asked only when it leaves.
+    const Text doubt = quarantined || !restore_.known.was_restored
+                           ? Text()
+                           : restore_.may_be_in_a_debit(waits, open_.approved_of(id));
+    if (!doubt.empty() && (waits->release_at > now || waits->waiting == Waiting::liquidity)) {
+      hold_for_review(waits, doubt, batch);
+      continue;
+    }
     // Most orders end here. So the row is copied only afterwards.
     if (waits->release_at > now) continue;
     const auto* gate = gate_of(request, waits->order);
@@ -83,8 +91,8 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       continue;
     }
     if (quarantined && on_us(core_, waits)) continue;
-    if (!quarantined && waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 &&
-        now >= waits->next_cut_off && !held(waits->connector) && !restore_.may_be_lost(waits)) {
+    if (waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 && now >= waits->next_cut_off &&
+        !held(waits->connector) && !steps_.client_ends_blindly(waits)) {
       out.ended.push_back(steps_.fail_waiting(
           waits,
           {Errc::insufficient_funds, "", say_order("not_funded_in_time", clock_time(waits->next_cut_off))},
@@ -122,9 +130,9 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
         hold_for_review(std::move(s), turn.why, batch);
         break;
       case Turn::Next::fail:
-        // In quarantine the ledger may be older than what the banks have seen. Then only a bank's answer ends
-        // an order.
-        if (!quarantined && !restore_.may_be_lost(s))
+        if (!doubt.empty())
+          hold_for_review(std::move(s), doubt, batch);
+        else if (!steps_.client_ends_blindly(s))
           out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
         break;
     }
@@ -143,19 +151,24 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
     return {.next = Next::review, .why = say_compliance("leg_after_restore")};
   if (s.stopped != Stop::no && !is_second_leg(s))
     return {.next = Next::fail, .refusal = refusal_of(s.stopped)};
+  if (auto paid = restore_.is_booked_and_never_filed(s) ? restore_.paid_before(s) : std::nullopt)
+    return {.next = Next::fail, .refusal = std::move(*paid)};
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
     return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
   // A quarantine only asks its bank. If that has not paid, `screen_again` stops it afterwards.
-  if (auto why = screener_.wallet_may_be_paid_out(s, open_.approved_of(s.id));
-      !why.empty() && !settings_.quarantined())
-    return {.next = Next::review, .why = std::move(why)};
+  if (auto why = screener_.funds_may_be_spent(s, open_.approved_of(s.id));
+      !why.empty() && !settings_.quarantined()) {
+    // Its release would cover this, too.
+    if (restore_.awaits_statements(s)) why = and_also(std::move(why), say_try("awaits_statements"));
+    return {.next = Next::review, .why = restore_.until_hold_ends(s, std::move(why))};
+  }
   if (!open_.is_released(s.id) && restore_.awaits_statements(s))
     return {.next = Next::review, .why = say_try("awaits_statements")};
   if (!open_.is_released(s.id) && from_treasury(s.order) &&
       restore_.may_have_left(s, whole_amount(s.order) == s.order.amount.minor ? s.connector : ""))
     return {.next = Next::review, .why = say_try("a_bank_shows_it")};
-  if (auto why = from_treasury(s.order) ? restore_.may_repeat_a_debit(s, {}) : Text();
+  if (auto why = gives_back(s.order) ? Text() : restore_.may_repeat_a_debit(s, {});
       !why.empty() && !was_shown(why, open_.approved_of(s.id)))
     return {.next = Next::review, .why = std::move(why)};
   if (auto refusal = closed_while_waiting(core_, s))
@@ -266,9 +279,7 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
 void OrderQueue::end_reviews_after_restore(LedgerBatch& batch) {
   std::vector<Settlement> free;
   for (const SettlementId id : open_.waiting().under_review())
-    if (const Settlement& s = open_.at(id);
-        s.phrase.starts_with(R"({"phrase":"awaits_statements")") && !restore_.awaits_statements(s))
-      free.push_back(s);
+    if (const Settlement& s = open_.at(id); restore_.has_waited_enough(s)) free.push_back(s);
   std::ranges::sort(free, {}, &Settlement::id);
   for (Settlement& s : free) {
     s.status = *next(s.status, Event::postpone);
@@ -297,7 +308,7 @@ void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {
   std::vector<SettlementPtr> late;
   for (const SettlementId id : open_.waiting().under_review())
     if (const SettlementPtr& s = open_.at(id);
-        held_by_rule(s) && s->next_cut_off <= now && !restore_.may_be_lost(s))
+        held_by_rule(s) && s->next_cut_off <= now && !steps_.client_ends_blindly(s))
       late.push_back(s);
   std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
   for (const SettlementPtr& s : late)

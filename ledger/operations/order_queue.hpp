@@ -62,7 +62,7 @@ class OrderQueue {
   SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);
   void wait_on(Settlement s, const Turn& turn, Micros at, LedgerBatch& batch);
   void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch);
-  /// Those that waited for the statements after a restore need no people when these have come.
+  /// Those that waited only for the statements or the hold after a restore need no people.
   void end_reviews_after_restore(LedgerBatch& batch);
   /// Payments that a rule holds, and about which nobody has decided in time, fail.
   void end_undecided(Released& released, LedgerBatch& batch);

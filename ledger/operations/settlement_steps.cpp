@@ -285,7 +285,8 @@ void SettlementSteps::walk_on_us(Settlement& s, Micros at) {
   s.last_outcome = to_string(Outcome::completed);
 }
 
-void SettlementSteps::record_failed(Settlement& s, const Refusal& refusal) {
+void SettlementSteps::record_failed(Settlement& s, const Refusal& why) {
+  const Refusal refusal = restore_.paid_before(s).value_or(why);
   s.status = Status::FAILED;
   wait_no_more(s);
   s.failure_code = code_to_record(s, to_string(refusal.code), settings_);
@@ -312,13 +313,16 @@ std::optional<Refusal> SettlementSteps::ends_blindly() const {
 
 std::optional<Refusal> SettlementSteps::client_ends_blindly(const Settlement& s) const {
   if (auto refusal = ends_blindly()) return refusal;
+  if (!restore_.may_be_in_a_debit(s, open_.approved_of(s.id)).empty())
+    return Refusal{Errc::illegal_transition, "",
+                   say_merchant("may_be_in_booked_debit", to_string(Errc::cancelled))};
   if (!restore_.may_be_lost(s)) return std::nullopt;
   return Refusal{Errc::illegal_transition, "", say_merchant("may_be_lost", to_string(Errc::cancelled))};
 }
 
 SettlementPtr SettlementSteps::fail_waiting(const Settlement& waiting, const Refusal& refusal,
                                             LedgerBatch& batch) {
-  auto row = end_waiting(waiting, restore_.paid_before(waiting).value_or(refusal), batch);
+  auto row = end_waiting(waiting, refusal, batch);
   open_successor(row, batch);
   return row;
 }

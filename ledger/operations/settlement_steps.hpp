@@ -53,7 +53,7 @@ class SettlementSteps {
   void send_or_queue_slice(Settlement& s, LedgerBatch& batch);
   /// Takes an order on us through all states, without its entries.
   static void walk_on_us(Settlement& s, Micros at);
-  void record_failed(Settlement& s, const Refusal& refusal);
+  void record_failed(Settlement& s, const Refusal& why);
   /// Opens the accounts of the house that the settlement needs for the first time.
   void open_house_accounts(Settlement& s, LedgerBatch& batch);
   /// `s` was paid. If it gives back a payment over operators, that payment counts it.

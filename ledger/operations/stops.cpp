@@ -19,7 +19,7 @@ SettlementPtr SettlementSteps::stop(const SettlementPtr& known, Stop why, Ledger
   // Money in transit needs a successor, which a cancel or its turn in the queue opens.
   const bool ends_now =
       holds_nothing(row->status) && !out_of_transit(row->order) && !client_ends_blindly(row);
-  return ends_now ? end_waiting(row, restore_.paid_before(row).value_or(refusal_of(why)), batch) : row;
+  return ends_now ? end_waiting(row, refusal_of(why), batch) : row;
 }
 
 void SettlementSteps::note_stop(const Settlement& s, LedgerBatch& batch) {

@@ -66,20 +66,18 @@ std::vector<ChangeRecord> BooksGuard::holds_after_restore(const Records& records
   // The start that has begun the quarantine may have failed before it came here.
   if (!quarantined() && !seen_.has_lifted()) return missing;
   const auto name = "restore-" + std::to_string(era_);
-  const auto hold = [&](const RecordType& type, bool has_trace, const char* value) {
+  const auto hold = [&](const RecordType& type, bool has_trace) {
     if ((always || has_trace || records_seen_->has_lost(type.name)) &&
         records.history(type.name, name).empty())
       missing.push_back({.caller = std::string(runtime_client),
                          .kind = std::string(type.name),
                          .name = name,
-                         .value = value,
+                         .value = "{}",
                          .reason = "a backup was restored"});
   };
-  const bool lost_a_plan = records_seen_->has_lost(merchant_plan_type.name);
-  hold(netting_hold_type, records_seen_->may_have_lost_an_instruction() || has_run_at_a_bank(database_url),
-       "{}");
-  hold(merchant_hold_type, lost_a_plan || is_known_to_use_plans(records),
-       lost_a_plan ? hold_for_lost_plan : "{}");
+  hold(netting_hold_type, records_seen_->may_have_lost_an_instruction() || has_run_at_a_bank(database_url));
+  hold(merchant_hold_type,
+       records_seen_->has_lost(merchant_plan_type.name) || !records.names(merchant_plan_type.name).empty());
   return missing;
 }
 

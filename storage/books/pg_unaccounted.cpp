@@ -1,6 +1,5 @@
 #include "storage/books/pg_unaccounted.hpp"
 
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/reconciliation/differences.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/rows/pg_period.hpp"
@@ -197,8 +196,7 @@ Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
   for (const auto& row :
        tx.exec("select " + account_columns +
                " from accounts where kind in ('nostro','treasury') and status = 'open' order by id"))
-    if (const Account ours = account_from_row(row); pays_for_wallets(ours))
-      note(AccountAfterRestore(tx, ours, first_restore, last_restore).next_step());
+    note(AccountAfterRestore(tx, account_from_row(row), first_restore, last_restore).next_step());
   note(loss_in_suspense(tx, first_restore));
   return all;
 }

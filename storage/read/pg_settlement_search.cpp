@@ -133,6 +133,7 @@ Conditions::Conditions(const ListSettlements& q, std::vector<std::string> wallet
   if (q.still_owed) {
     if (q.is_retry) add("idem_key like 'retry-set\\_%'");
     source_ = unpaid_orders;
+    add("failure_code is distinct from 'already_resolved'");  // it was paid before a restore
     add("not exists (" + same_order_later + ") and id not in (" + paid_after_the_end + ")");
     add("not exists (" + netted_later + ")");
   }

@@ -82,9 +82,9 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
     {"wait_for_its_return", "the bank's report or statement of the return, which books it once",
      "l'avis ou le relevé de la banque sur le retour, qui le comptabilise une seule fois"},
     {"a_bank_shows_it",
-     "a restored backup has lost it, and a bank shows this payout or another try of it as paid. To release "
+     "a restored backup has lost it, and a bank shows this order or another try of it as paid. To release "
      "it may pay it twice",
-     "une sauvegarde restaurée l'a perdu, et une banque montre ce virement ou un autre de ses essais comme "
+     "une sauvegarde restaurée l'a perdu, et une banque montre cet ordre ou un autre de ses essais comme "
      "payé. Le libérer peut le payer deux fois"},
     {"given_to_another", "two people have booked what came back of {id} to another account",
      "deux personnes ont comptabilisé sur un autre compte ce qui est revenu de {id}"},

@@ -338,6 +338,7 @@ class Lost(NettingCase):
         self.house.start()
         self.refused(self.awa.post("nettings", obligations=lost), 409, "already")
         self.assertEqual((self.balances(), len(self.files_at_bank())), ([60, 60, 10], 1))
+        self.house.end_merchant_holds(self.house.treasury)
         self.awa.post("nettings", obligations=[other]).ok(201)
 
 

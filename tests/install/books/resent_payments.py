@@ -8,15 +8,26 @@ from restore_case import RestoreCase
 
 
 class ResendCase(RestoreCase):
+    releases = False
+
     def order(self, key, amount):
         """A collection or, below zero, a disbursement."""
         terms = {"type": "collect", "payer_msisdn": "+221773000001"} if amount > 0 else {"type": "disburse", "payee_msisdn": "+221773000001"}
         terms |= {"account": self.shop.wallet["id"], "amount": str(abs(amount)), "currency": "XOF"}
-        return self.shop.call("POST", "payments/initiate", terms, Idempotency_Key=key).ok()["id"]
+        return self.released(self.shop.call("POST", "payments/initiate", terms, Idempotency_Key=key).ok()["id"])
+
+    def released(self, payment):
+        if self.releases and any(one["settlement"] == payment and "goes on by itself" in one["why"] for one in self.house.held()):
+            self.house.release(payment)
+        return payment
 
     def paid(self, payment):
         self.assertEqual(self.ended("payments/" + payment)["outcome"], "succeeded")
         return self.awa.get("settlements/" + payment)
+
+    def moved(self, transfer):
+        path = "settlements/" + self.released(transfer.ok()["id"])
+        return eventually(lambda: (now := self.awa.get(path))["status"] in ("COMPLETED", "FAILED") and now)
 
     def send(self, key, amount):
         return self.paid(self.order(key, amount))
@@ -37,10 +48,11 @@ class ResendCase(RestoreCase):
         return found
 
     @classmethod
-    def restore_without_holds(cls):
+    def restore_under_hold(cls):
+        """Two people then release each order that only the hold keeps."""
         cls.house.restore_and_lift_quarantine()
-        for hold in ("netting_hold", "merchant_hold"):
-            cls.house.end_hold(hold).ok()
+        cls.house.end_hold("netting_hold").ok()
+        cls.releases = True
 
 
 class WithoutReference(ResendCase):
@@ -53,7 +65,7 @@ class WithoutReference(ResendCase):
         lost = {"line": 7_000, "entry": -3_000, "fee": 5_000, "gap": 11_000, "unbooked": 13_000, "net": 20_000}
         references = {key: self.send(key, amount)["reference"] for key, amount in lost.items()}
         before = [self.house.balance(one) for one in (wallet, self.operator)]
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.bank_shows(self.operator, (7_000, "a sale"), (-3_000, "a wage"), (5_000, references["fee"]), (13_000, references["unbooked"]),
                         (20_000, references["net"]))
         self.operator.stated += 11_000
@@ -96,7 +108,7 @@ class AroundBookings(ResendCase):
         self.house.back_up()
         early, funded = self.send("early", 7_000), self.send("funded", 500)
         refunded = self.ended("settlements/" + refund())
-        self.restore_without_holds()
+        self.restore_under_hold()
 
         self.send("early", 7_000)
         self.house.accept(self.house.upload(self.operator, 1_007_600, [], day=TODAY + datetime.timedelta(1)))
@@ -107,7 +119,7 @@ class AroundBookings(ResendCase):
         self.assertIn("may contain this very payment", self.house.held()[0]["why"])
 
         self.house.fund(wallet, 500, "by phone")
-        self.shop.transfer(wallet, self.house.wallet(), self.house.balance(wallet)).ok()
+        self.moved(self.shop.transfer(wallet, self.house.wallet(), self.house.balance(wallet)))
         waits = self.waiting(self.order("funded", 500))
         self.house.agree("lost_payment/" + waits, amount_booked=True, fee_booked=False)
         (question,) = (one for one in self.house.open_breaks() if one["settlement"] == waits)
@@ -139,8 +151,8 @@ class BeforeTheStatement(ResendCase):
 
         again = refund("refund")
         self.refused(self.shop.post(f"payments/{again}/cancel", reason="slow"), 409, "next statement")
-        self.refused(cash_out(), 409, "next statement")
-        self.refused(self.awa.payout(customer, 900), 409, "next statement")
+        self.house.release(cash_out().ok()["id"])
+        self.refused(self.awa.post(f"payments/{cash_out()['id']}/cancel", reason="short"), 409, "next statement")
         self.house.fund(customer, 900, "by the till")
         self.house.release(again)
         for payment, first in zip((again, cash_out().ok()["id"]), lost):
@@ -174,11 +186,15 @@ class EndsBeforeTheStatement(ResendCase):
         admin.post(f"keys/{self.shop.key_id}/revoke", stolen_since=str(TODAY)).ok()
         self.assertEqual(self.awa.get("settlements/" + wage)["status"], "VALIDATING")
         self.bank_shows(self.operator, *lost.values())
+        self.import_later_statement()
+        self.bank_shows(self.operator)
+        self.close(self.break_of(30_000), book_to=self.shop.wallet["id"])
+        self.awa.post("reconciliations").ok()
         self.hold_stands(f"shows {wage} as paid")
         for payment in (wage, sale):
             self.two_people(f"settlements/{payment}/decide", verdict="reject")
             self.assertEqual(self.awa.get("settlements/" + payment)["failure"]["code"], "already_resolved")
-        self.house.end_hold("merchant_hold").ok()
+        self.hold_stands("is not booked")
 
 
 class LongHold(ResendCase):
@@ -187,8 +203,9 @@ class LongHold(ResendCase):
         self.house.back_up()
         self.send("lost", 700)
         before = self.house.balance(wallet)
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.days_pass(40)
+        self.house.end_merchant_holds(self.operator, self.house.treasury)
         self.house.start()
         self.house.fund(wallet, 700, "by phone")
         again = self.order("lost", 700)
@@ -204,7 +221,7 @@ class BookedAfterwards(ResendCase):
         self.house.back_up()
         for amount in (700, -900):
             self.send(f"lost{amount}", amount)
-        self.restore_without_holds()
+        self.restore_under_hold()
         sale, wage = (self.send(f"lost{amount}", amount) for amount in (700, -900))
         new = self.send("new", 700)
 
@@ -244,13 +261,13 @@ class OddBookings(ResendCase):
 
         def transfer(n):
             terms = {"sender_msisdn": shops[4].wallet["msisdn"], "receiver_msisdn": friends[n]["msisdn"], "amount": "500", "currency": "XOF"}
-            return shops[4].call("POST", "transfers", terms, Idempotency_Key=f"to-{n}").ok()["id"]
+            return self.moved(shops[4].call("POST", "transfers", terms, Idempotency_Key=f"to-{n}"))["id"]
 
         lost = {amount: send(shop, amount) for shop, amount in ((0, 7_000), (0, 5_000), (1, -7_000), (1, -5_000), (2, 7_100), (2, 300), (3, 7_200))}
         named, _ = (self.awa.get("settlements/" + transfer(n))["reference"] for n in (0, 1))
         accounts = [*(shop.wallet for shop in shops), stranger, *friends, self.operator]
         before = [self.house.balance(one) for one in accounts]
-        self.restore_without_holds()
+        self.restore_under_hold()
 
         self.house.fund(shops[0].wallet, 12_000, lost[7_000])
         for amount in (5_000, 7_000):
@@ -288,7 +305,7 @@ class LostTransfers(ResendCase):
         self.house.back_up()
         references = [self.transfer(*one)["reference"] for one in transfers]
         self.before = self.balances()
-        self.restore_without_holds()
+        self.restore_under_hold()
         return references[0]
 
     def balances(self):
@@ -296,7 +313,7 @@ class LostTransfers(ResendCase):
 
     def transfer(self, sender, receiver, amount):
         terms = {"sender_msisdn": self.wallets[sender]["msisdn"], "receiver_msisdn": self.wallets[receiver]["msisdn"], "amount": str(amount), "currency": "XOF"}
-        return self.awa.get("settlements/" + self.shops[sender].call("POST", "transfers", terms, Idempotency_Key=f"of-{amount}").ok()["id"])
+        return self.moved(self.shops[sender].call("POST", "transfers", terms, Idempotency_Key=f"of-{amount}"))
 
     def propose(self, changes, **more):
         lines = [{"account": wallet["id"], "credit" if change > 0 else "debit": str(abs(change))} for wallet, change in zip(self.wallets, changes) if change]
@@ -371,7 +388,7 @@ class EntryBeforeLine(ResendCase):
         self.operator_shows()
         self.house.back_up()
         reference = self.send("wage", -3_600)["reference"]
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.bank_shows(self.operator, (-3_600, reference))
         entry = self.entry(wallet, self.operator, 3_600)
         self.approve(entry).ok()
@@ -400,7 +417,7 @@ class WrongEntry(ResendCase):
         self.operator_shows()
         self.house.back_up()
         reference = self.send("bonus", -2_700)["reference"]
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.bank_shows(self.operator, (-2_700, reference))
 
     def closing(self, amount, **how):
@@ -463,7 +480,7 @@ class EntryOfLostWage(ResendCase):
         self.operator_shows()
         self.house.back_up()
         self.send("wage", -3_000)
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.booked = self.entry(self.shop.wallet, self.operator, 3_000)
         self.approve(self.booked).ok()
         self.operator_shows()
@@ -479,7 +496,7 @@ class AnsweredEntry(EntryOfLostWage):
         self.refused(self.reverse(), 409, "undo it twice")
         self.house.back_up()
         self.house.wallet(1)
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.refused(self.kofi.approve("journal_entry/" + self.house.proposed("journal_entry")[0]), 409, "undo it twice")
 
 
@@ -506,7 +523,7 @@ class ProposedBookings(ResendCase):
         for key, amount in lost.items():
             self.send(key, amount)
         before = self.house.balance(wallet), self.tax_owed()
-        self.restore_without_holds()
+        self.restore_under_hold()
 
         late = self.entry(wallet, self.operator, 3_000)
         self.send("wage", -3_000)
@@ -549,7 +566,7 @@ class UndoneEntry(ResendCase):
         self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
         self.house.back_up()
         reference = self.send("wage", -3_000)["reference"]
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.approve(self.entry(wallet, self.operator, 3_000, reference=reference)).ok()
         self.operator_shows()
         self.close(self.break_of(3_000), book_to=wallet["id"])
@@ -567,7 +584,7 @@ class LateLines(ResendCase):
         self.house.back_up()
         lost = {amount: self.send(f"lost{amount}", amount)["reference"] for amount in (7_000, -2_000, -3_000, -1_000)}
         before = self.house.balance(wallet)
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.bank_shows(self.operator, (-4_000, f"{lost[-3_000]} {lost[-1_000]}"))
         self.house.accept(self.house.upload(self.operator, 1_001_000, [], day=TODAY + datetime.timedelta(1)))
         for found in self.breaks_of(self.operator):
@@ -586,7 +603,7 @@ class NewOrders(ResendCase):
         super().setUpClass()
         cls.house.back_up()
         cls.house.wallet(1)
-        cls.restore_without_holds()
+        cls.restore_under_hold()
 
     def test_no_order_ends_before_its_rail_has_answered(self):
         self.house.fund(self.shop.wallet, 700, "takings-of-" + self.name)
@@ -605,7 +622,8 @@ class NewOrders(ResendCase):
             "client_secret": "env:CONNECTOR_KEY", "alias": "house", "account": "1", "not_found_final_after_ms": 2000}).ok()
         self.kofi.approve("connector/pi").ok()
         eventually(lambda: self.awa.call("GET", "connectors/pi").status == 200)
-        self.paid(self.shop.post("payments/initiate", type="disburse", account=self.shop.wallet["id"], payee_alias="b0200", amount="700", currency="XOF").ok()["id"])
+        order = self.shop.post("payments/initiate", type="disburse", account=self.shop.wallet["id"], payee_alias="b0200", amount="700", currency="XOF")
+        self.paid(self.released(order.ok()["id"]))
 
     def test_a_payout_that_a_files_total_may_contain_is_reviewed(self):
         self.house.fund(self.shop.wallet, 10_000, "takings-of-" + self.name)
@@ -614,6 +632,8 @@ class NewOrders(ResendCase):
         early = slice_of(self.shop.payout(self.shop.wallet, 2_000).ok()["id"])
         eventually(lambda: early in str(self.house.held()))
         self.close(*self.breaks_of(self.house.treasury), book_to=self.shop.wallet["id"])
+        self.awa.post("reconciliations").ok()
+        self.house.end_merchant_holds(self.operator)
         late = slice_of(self.shop.payout(self.shop.wallet, 3_000).ok()["id"])
         eventually(lambda: {one["settlement"] for one in self.house.held() if "may contain this very" in one["why"]} == {early, late})
         self.house.release(late)
@@ -630,7 +650,7 @@ class SentAgain(ResendCase):
         cases = [(f"lost-{n}", sign * (1_000 + 50 * n), name, way) for n, (sign, name, way) in enumerate(ways)]
         references = {key: self.send(key, amount)[name] for key, amount, name, _ in cases}
         before = [self.house.balance(one) for one in (wallet, other, self.operator)]
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.operator_shows(*((amount, references[key]) for key, amount, *_ in cases))
         is_corrected = False
         for key, amount, _, way in cases:
@@ -664,7 +684,7 @@ class LaterNews(ResendCase):
         terms = {"account": wallet["id"], "amount": "3000", "currency": "XOF", "beneficiary": {"name": "Librairie", "iban": IBAN, "bank": "DAKRSNDA"}}
 
         def pay():
-            return slice_of(self.shop.call("POST", "payouts", terms, Idempotency_Key="payout").ok()["id"])
+            return self.released(slice_of(self.shop.call("POST", "payouts", terms, Idempotency_Key="payout").ok()["id"]))
 
         self.house.fund(wallet, 10_000, "takings")
         self.house.agree("reconciliation_rule/" + self.operator["id"], due_days=0)
@@ -672,7 +692,7 @@ class LaterNews(ResendCase):
         sales = [(amount, self.send(f"sale-{amount}", amount)["reference"]) for amount in (5_000, 7_000)]
         balance = self.house.balance(wallet)
         reference = self.ended("settlements/" + pay())["reference"]
-        self.restore_without_holds()
+        self.restore_under_hold()
         self.a_day_passes()
         file = self.house.upload(self.operator, 1_000_000, sales)
         self.house.accept(file)
@@ -681,10 +701,12 @@ class LaterNews(ResendCase):
             self.close(lost, book_to=wallet["id"])
 
         again = "settlements/" + pay()
-        eventually(lambda: self.awa.get(again)["status"] == "CONFIRMING")
+        self.assertEqual(eventually(lambda: self.awa.get(again)["failure"])["code"], "already_resolved")
         back = statement(treasury["external_id"], 9_997_000, [(3_000, reference)], prefix="RET")
         back = back.replace("</TxDtls>", "<RtrInf><Rsn><Cd>AC04</Cd></Rsn></RtrInf></TxDtls>")
         self.house.accept(self.awa.call("POST", "bank-statements?account=" + treasury["id"], back).ok())
+        (returned,) = self.breaks_of(treasury)
+        self.close(returned, book_to=wallet["id"])
         self.assertEqual(self.house.balance(wallet), 22_000)
 
         self.send("sale-5000", 5_000)

@@ -28,7 +28,7 @@ class Restored(RestoreCase):
         self.hold_stands("needs a later statement")
         self.import_later_statement()
         (lost,) = eventually(lambda: [one for one in self.house.open_breaks() if one["kind"] == "unknown_to_us"])
-        self.refused(self.kofi.approve(record), 409, "may be a lost settlement")
+        self.refused(self.kofi.approve(record), 409, "may be a lost payment")
         self.close(lost, book_to=self.shop.wallet["id"])
         self.operator_shows()
         self.refused(self.settle(), 200, "may lack settlements")
@@ -57,8 +57,8 @@ class LostPlan(RestoreCase):
         for with_new_folder in (False, True):
             self.house.restore_and_lift_quarantine(with_new_folder)
             self.shop.transfer(self.shop.wallet, customer, 10_000).ok()
-            self.awa.transfer(customer, self.shop.wallet, 100).ok()
-            self.assertEqual(self.house.balance(self.shop.wallet), 10_100)
+            self.house.release(self.awa.transfer(customer, self.shop.wallet, 100).ok()["id"])
+            eventually(lambda: self.house.balance(self.shop.wallet) == 10_100)
             self.assertIn("may have paid out", self.house.held()[0]["why"])
             if with_new_folder:
                 self.plan()
@@ -202,8 +202,9 @@ class HiddenDebits(RestoreCase):
         self.house.end_hold("netting_hold").ok()
         self.a_day_passes()
 
-        self.ended("payments/" + self.awa.post("payments/initiate", type="disburse", account=customer["id"],
-                                               payee_msisdn="+221773000001", amount="900", currency="XOF").ok()["id"])
+        new = self.awa.post("payments/initiate", type="disburse", account=customer["id"], payee_msisdn="+221773000001", amount="900", currency="XOF").ok()["id"]
+        self.house.release(new)
+        self.ended("payments/" + new)
         self.house.accept(self.sheet(self.operator, "900;;999100"))
         self.hold_stands("has no reference")
 

@@ -150,6 +150,38 @@ test_a_booking_that_was_proposed_before_its_lost_order_came_is_refused() {
   cases resent_payments ProposedBookings
 }
 
+test_no_wallet_spends_again_what_a_lost_payment_has_spent() {
+  cases spent_again Wallets
+}
+
+test_no_bank_spends_again_what_a_lost_payment_has_spent() {
+  cases spent_again Vostros
+}
+
+test_only_new_orders_that_the_hold_alone_has_kept_leave_at_its_end() {
+  cases spent_again AtTheEnd
+}
+
+test_the_hold_stands_while_a_new_order_could_displace_a_lost_transfer() {
+  cases spent_again Contested
+}
+
+test_a_merchants_second_person_approves_under_the_hold() {
+  cases spent_again SecondPerson
+}
+
+test_a_lost_order_that_people_have_booked_is_not_netted() {
+  cases spent_again WithItsReference
+}
+
+test_a_lost_order_in_a_nameless_debit_does_not_look_unpaid() {
+  cases spent_again WithoutItsReference
+}
+
+test_a_booked_order_to_a_bank_of_files_ends_as_paid_before() {
+  cases spent_again ByFile
+}
+
 test_no_limit_or_revocation_says_that_a_lost_order_is_unpaid() {
   cases resent_payments EndsBeforeTheStatement
 }

@@ -137,8 +137,7 @@ class Compliance(Case):
         (self.house.data / "postgres").rename("lost")
         Path("backup").rename(self.house.data / "postgres")
         self.restart()
-        for kind in ("netting_hold", "merchant_hold"):
-            self.house.end_hold(kind).ok()
+        self.house.end_hold("netting_hold").ok()
         freeze, inside = sorted(one["id"] for one in self.officer.get("freezes")["data"] if "restore" in one["id"])
         self.refused(self.shop.transfer(wallet, self.shop.wallet, 100), 409, "backup was restored")
         self.officer.post("freezes", account=wallet["id"], reason="order 16").ok(201)
@@ -161,6 +160,7 @@ class Compliance(Case):
         self.restart()
         self.assertNotIn("Nothing leaves", self.kofi.ctl("status", code=None))
         self.refused(self.shop.transfer(wallet, self.shop.wallet, 100), 409, "account_unavailable")
+        self.house.end_merchant_holds()
 
     def test_a_list_may_be_larger_than_other_requests(self):
         rows = "".join(f"Qorvath {n + 10},{'x' * 400}\n" for n in range(3000))

@@ -162,6 +162,13 @@ class House:
         self.awa.call("DELETE", "records/" + hold).ok(202)
         return self.kofi.approve(hold)
 
+    def end_merchant_holds(self, *idle_accounts):
+        for account in idle_accounts:
+            self.accept(self.upload(account, self.balance(account), [], day=TODAY + datetime.timedelta(1)))
+        for hold in self.awa.get("records/merchant_hold")["records"]:
+            self.awa.call("DELETE", "records/merchant_hold/" + hold["name"]).ok(202)
+            self.kofi.approve("merchant_hold/" + hold["name"]).ok()
+
     def restore_and_lift_quarantine(self, with_new_folder=False):
         self.restore(with_new_folder)
         self.lift_quarantine()

@@ -33,6 +33,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "it was paid before that.",
      "Cet ordre ne peut pas encore finir en {code}. Une sauvegarde a été restaurée, et seul le prochain "
      "relevé dira s'il a été payé avant."},
+    {"may_be_in_booked_debit",
+     "This order cannot end as {code}. After a restore, the house has booked a debit by hand that may "
+     "contain it. Ask the house before you order it again.",
+     "Cet ordre ne peut pas finir en {code}. Après une restauration, l'établissement a comptabilisé à la "
+     "main un débit qui peut le contenir. Interrogez-le avant de l'ordonner de nouveau."},
     {"other_plan_came_first",
      "Since this was proposed, the merchant has got a plan with another bank account, so this account must "
      "wait. Propose it again.",
@@ -109,10 +114,10 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"hold_awaits_file", "The statement {file} may show a lost payment. Accept or withdraw it.",
      "Le relevé {file} peut montrer un paiement perdu. Acceptez-le ou retirez-le."},
     {"hold_awaits_break",
-     "The break {break} of {amount} on {account} may be a lost settlement, or hide one. Import any missing "
+     "The break {break} of {amount} on {account} may be a lost payment, or hide one. Import any missing "
      "statement, have lost orders sent again, and reconcile. Close what is left to its owner, credits first, "
      "and book its fee and tax by a journal entry.",
-     "L'écart {break} de {amount} sur {account} peut être un reversement perdu, ou en cacher un. Importez "
+     "L'écart {break} de {amount} sur {account} peut être un paiement perdu, ou en cacher un. Importez "
      "tout relevé manquant, faites renvoyer les ordres perdus, et rapprochez. Imputez le reste à son "
      "titulaire, les crédits d'abord, et passez ses frais et sa taxe par une écriture."},
     {"hold_awaits_comparison", "Compare again: settlectl statement reconcile --account {account}",
@@ -120,36 +125,43 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"hold_awaits_order",
      "{account} shows {id} as paid. If it is in doubt, resolve it. If it waits for the connector that has "
      "paid it, and that is not Mojaloop, release it. Otherwise reject it, reconcile, and close its break to "
-     "the wallet.",
+     "its owner.",
      "{account} montre {id} comme payé. S'il est en doute, résolvez-le. S'il attend le connecteur qui l'a "
-     "payé, et que ce n'est pas Mojaloop, libérez-le. Sinon rejetez-le, rapprochez, et imputez son écart au "
-     "portefeuille."},
+     "payé, et que ce n'est pas Mojaloop, libérez-le. Sinon rejetez-le, rapprochez, et imputez son écart à "
+     "son titulaire."},
     {"hold_awaits_debit",
-     "The debit of {amount} in line {line} of {account} is not booked, and may be a lost settlement. "
-     "Reconcile, then decide its suggestion or close its break to the wallet.",
+     "The debit of {amount} in line {line} of {account} is not booked, and may be a lost payment. "
+     "Reconcile, then decide its suggestion or close its break to its owner.",
      "Le débit de {amount} à la ligne {line} de {account} n'est pas comptabilisé, et peut être un "
-     "reversement perdu. Rapprochez, puis tranchez sa suggestion ou imputez son écart au portefeuille."},
+     "paiement perdu. Rapprochez, puis tranchez sa suggestion ou imputez son écart à son titulaire."},
     {"hold_awaits_ignored",
      "The break {break} of {amount} was closed without a booking, and the balance of {account} still "
      "differs. Import any missing statement, or book the debit by a journal entry and match it.",
      "L'écart {break} de {amount} a été clôturé sans écriture, et le solde de {account} diffère encore. "
      "Importez tout relevé manquant, ou passez le débit par une écriture et rapprochez-la."},
     {"hold_awaits_owner",
-     "The break {break} has {amount} in suspense, and may be a lost settlement, or hide one. Close it again: "
+     "The break {break} has {amount} in suspense, and may be a lost payment, or hide one. Close it again: "
      "to its owner or, with an opposite item that cancels it, both to cost.",
-     "L'écart {break} a {amount} en compte d'attente, et peut être un reversement perdu, ou en cacher un. "
+     "L'écart {break} a {amount} en compte d'attente, et peut être un paiement perdu, ou en cacher un. "
      "Clôturez-le de nouveau : vers son titulaire ou, avec un poste contraire qui l'annule, tous deux vers "
      "cost."},
     {"hold_awaits_pending",
-     "The pending debit in line {line} of {file} may be a lost settlement. Import the statement that shows "
+     "The pending debit in line {line} of {file} may be a lost payment. Import the statement that shows "
      "its end.",
-     "Le débit en attente à la ligne {line} de {file} peut être un reversement perdu. Importez le relevé qui "
+     "Le débit en attente à la ligne {line} de {file} peut être un paiement perdu. Importez le relevé qui "
      "en montre l'issue."},
     {"hold_awaits_match",
      "The match {match} of {amount} on {account} has no reference, and may take a lost payment for a new "
      "one. Undo it, or import the next day's statement.",
      "Le rapprochement {match} de {amount} sur {account} n'a pas de référence, et peut prendre un paiement "
      "perdu pour un nouveau. Annulez-le, ou importez le relevé du lendemain."},
+    {"hold_awaits_transfers",
+     "The accounts of these payments between customers cannot pay all that waits, so a new order could take "
+     "the money of a lost one. Release those that were paid before the restore first, and decide about the "
+     "others: {ids}",
+     "Les comptes de ces paiements entre clients ne peuvent pas payer tout ce qui attend : un nouvel ordre "
+     "pourrait prendre l'argent d'un ordre perdu. Libérez d'abord ceux qui ont été payés avant la "
+     "restauration, puis décidez des autres : {ids}"},
     {"hold_awaits_both", "{first} Also: {second}", "{first} De plus : {second}"},
     {"paid_before_restore",
      "a statement shows that it was paid before a backup was restored: do not order it again",
@@ -244,30 +256,30 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Ses relevés peuvent montrer des paiements qu'une restauration a perdus. Clôturez-le après le "
      "merchant_hold."},
     {"wallet_may_be_paid_out",
-     "a lost settlement may have paid out the money that {id} takes from this wallet, because a backup was "
-     "restored ({name})",
-     "un reversement perdu a pu payer la somme que {id} prend à ce portefeuille, car une sauvegarde a été "
-     "restaurée ({name})"},
+     "a lost payment may have paid out the money that {id} takes, because a backup was restored ({name})",
+     "un paiement perdu a pu dépenser la somme que prend {id}, car une sauvegarde a été restaurée ({name})"},
+    {"until_hold_ends", "{why}. It goes on by itself when that hold ends",
+     "{why}. Il repart de lui-même à la fin de ce blocage"},
     {"settlement_not_sent_after_restore", "a backup was restored, so its money waits for the next settlement",
      "une sauvegarde a été restaurée : son montant attend le prochain reversement"},
     {"settlements_may_be_lost",
-     "A restored backup may lack settlements that were paid to merchants, so their orders need a review and "
-     "no plan pays. If any merchant had a plan, enter the lost plans again, import the statements, and close "
-     "each such debit to its wallet. Then two people end this: settlectl record remove merchant_hold {name}",
-     "Une sauvegarde restaurée peut ignorer des reversements payés aux marchands : leurs ordres sont donc à "
-     "examiner, et aucun plan ne paie. Si un marchand avait un plan, ressaisissez les plans perdus, importez "
-     "les relevés, et imputez chacun de ces débits à son portefeuille. Puis deux personnes y mettent fin : "
-     "settlectl record remove merchant_hold {name}"},
+     "A restored backup may lack settlements and other payments, so orders from wallets and vostros wait, "
+     "and no plan pays. Enter lost plans again, import the statements of all our accounts, have lost orders "
+     "sent again, and close each other debit to its owner. Then two people end this: settlectl record remove "
+     "merchant_hold {name}",
+     "Une sauvegarde restaurée peut ignorer des reversements et d'autres paiements : les ordres des "
+     "portefeuilles et des vostros attendent donc, et aucun plan ne paie. Ressaisissez les plans perdus, "
+     "importez les relevés de tous nos comptes, faites renvoyer les ordres perdus, et imputez chaque autre "
+     "débit à son titulaire. Puis deux personnes y mettent fin : settlectl record remove merchant_hold "
+     "{name}"},
     {"end_merchant_hold",
-     "Merchants can spend what their wallets show, and their plans pay it out. Approve only if no merchant "
-     "has had a plan, even after the backup; or if each lost settlement was closed to its wallet, and no "
-     "bank has one still to execute. Any other is paid twice.",
-     "Les marchands peuvent dépenser ce que montrent leurs portefeuilles, et leurs plans le reversent. "
-     "N'approuvez que si aucun marchand n'a eu de plan, même après la sauvegarde ; ou si chaque reversement "
-     "perdu a été imputé à son portefeuille, et qu'aucune banque n'en a encore à exécuter. Tout autre est "
-     "payé deux fois."},
-    {"hold_outlasts_quarantine", "Merchants have had plans, so lift the quarantine first.",
-     "Des marchands ont eu des plans : levez d'abord la quarantaine."},
+     "Customers can spend what their accounts show: waiting orders leave, and plans pay. Approve only if "
+     "each lost payment is booked to its owner, and no bank has one still to execute. Any other is paid "
+     "twice.",
+     "Les clients peuvent dépenser ce que montrent leurs comptes : les ordres en attente partent, et les "
+     "plans paient. N'approuvez que si chaque paiement perdu est imputé à son titulaire, et qu'aucune banque "
+     "n'en a encore à exécuter. Tout autre est payé deux fois."},
+    {"hold_outlasts_quarantine", "Lift the quarantine first.", "Levez d'abord la quarantaine."},
     {"needs_hold_after_restore",
      "Merchants' plans and settlement banks need security.controls = 2, because only that level keeps a "
      "restored backup from paying them again. Set it, restart, and back up the configuration.",
