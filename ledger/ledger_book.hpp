@@ -13,6 +13,7 @@
 #pragma once
 #include "ledger/books/journal_operations.hpp"
 #include "ledger/books/lost_payments.hpp"
+#include "ledger/checks/contested_transfers.hpp"
 #include "ledger/checks/restore_check.hpp"
 #include "ledger/compliance/compliance_operations.hpp"
 #include "ledger/operations/account_operations.hpp"
@@ -50,6 +51,8 @@ class LedgerBook {
   LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings);
   LedgerBook(const LedgerBook&) = delete;
   LedgerBook& operator=(const LedgerBook&) = delete;
+
+  Text contested() const { return contested_transfers(open_, core_, funds_, screener_); }
 
   RestoreCheck restore{settings_, core_, records_.records()};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};

@@ -5,6 +5,7 @@
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/lost_payment.hpp"
+#include "domain/settlements/tries.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
@@ -154,7 +155,8 @@ std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settle
   std::vector<std::string_view> allowed;
   if (viewer.scopes.has(Scope::settlements_write) && pays(viewer, s.order)) {
     if (!cannot_cancel(s)) allowed.emplace_back("cancel");
-    if (!cannot_retry(s) && !after.replaced_by && !after.paid_late) allowed.emplace_back("retry");
+    if (!cannot_retry(s) && !after.replaced_by && !after.paid_late && !ended_as_paid_before(s))
+      allowed.emplace_back("retry");
   }
   if (viewer.scopes.has(Scope::operations_write) && !cannot_decide(ActionKind::resolve, "executed", s, after))
     allowed.emplace_back(final_status(s.status) ? "book" : "resolve");

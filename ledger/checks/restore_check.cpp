@@ -12,22 +12,16 @@
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
-#include "ledger/checks/account_checks.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 
-#include <fmt/ranges.h>
-
 #include <algorithm>
-#include <set>
-#include <unordered_map>
 
 namespace settled {
 namespace {
 using Trace = HandBookings::Trace;
 
 constexpr int later_tries_max = 6;  // next banks and replays
-constexpr int contested_shown_max = 20;
 
 // Any other stop says itself that the money may have been paid, or must not be.
 bool looks_unpaid(const Settlement& s) {
@@ -36,31 +30,6 @@ bool looks_unpaid(const Settlement& s) {
 
 Text may_be_in_debit_of(std::int64_t size, const Settlement& s) {
   return say_merchant("may_repeat_lost_debit", format_for_people(size, s.order.amount.currency));
-}
-
-/// No statement shows a lost payment between customers. So if its account cannot pay all that waits, only
-/// people can tell which order was paid first.
-Text contested_transfers(const OpenOrders& open, const LedgerCore& core) {
-  struct Claims {
-    int orders = 0;
-    __extension__ __int128 sum = 0;
-  };
-  std::unordered_map<AccountId, Claims> claims;
-  for (const auto& [id, s] : open.all())
-    if (holds_nothing(s->status)) {
-      Claims& of_account = claims[s->debit_account];
-      ++of_account.orders;
-      of_account.sum += must_add(s->order.amount.minor, s->payee_pays_fee ? 0 : s->fee);
-    }
-  std::set<std::string> contested;
-  for (const SettlementId id : open.waiting().under_review())
-    if (const Settlement& s = open.at(id); on_us(core, s) && !is_own_transfer(s.order) && !s.queue_if_short)
-      if (const Claims& all = claims[s.debit_account];
-          all.orders > 1 && all.sum > available(core.accounts().at(s.debit_account)))
-        contested.insert(id.text());
-  if (contested.empty()) return {};
-  const auto shown = std::ranges::next(contested.begin(), contested_shown_max, contested.end());
-  return say_merchant("hold_awaits_transfers", fmt::format("{}", fmt::join(contested.begin(), shown, ", ")));
 }
 
 /// 0: none has ended.
@@ -335,13 +304,21 @@ bool RestoreCheck::has_waited_enough(const Settlement& s) const {
          merchant_hold(records_).empty();
 }
 
-std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name, const OpenOrders& open,
+bool RestoreCheck::must_follow_the_held(const Settlement& s, const OpenOrders& open) const {
+  const auto is_free = [&](SettlementId id) { return has_waited_enough(open.at(id)); };
+  return known.was_restored && !gives_back(s.order) &&
+         (stays_inside(s.order) || pays_obligation(s.order) || pays_out(s)) &&
+         merchant_hold(records_).empty() && is_recovering() &&
+         std::ranges::any_of(open.waiting().under_review(), is_free);
+}
+
+std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name, Text contested,
                                                               LedgerStore& store) const {
   const Record& hold = records_.history(merchant_hold_type.name, name).front();
   if (!known.was_restored && hold.changed_by != runtime_client) return std::nullopt;
   Text why =
       settings_.quarantined() ? say_merchant("hold_outlasts_quarantine") : store.unaccounted_for(hold.at);
-  if (why.empty()) why = contested_transfers(open, core_);
+  if (why.empty()) why = std::move(contested);
   if (why.empty()) return std::nullopt;
   return Refusal{Errc::illegal_transition, "", std::move(why)};
 }

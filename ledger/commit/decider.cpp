@@ -351,7 +351,7 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
   if (open && request.kind == merchant_hold_type.name && open->removed())
-    if (auto refusal = book_.restore.cannot_end_merchant_hold(request.name, book_.open_orders(), store_))
+    if (auto refusal = book_.restore.cannot_end_merchant_hold(request.name, book_.contested(), store_))
       return RecordsFound{{}, {std::move(*refusal)}};
   if (open && request.kind == lost_payment_type.name)
     if (auto refusal = book_.restore.cannot_approve(*open, book_.open_orders()))

@@ -166,6 +166,22 @@ test_the_hold_stands_while_a_new_order_could_displace_a_lost_transfer() {
   cases spent_again Contested
 }
 
+test_no_reserve_lets_a_new_order_displace_a_lost_transfer() {
+  cases spent_again AboveAReserve
+}
+
+test_no_new_order_uses_up_the_daily_ceiling_of_a_lost_transfer() {
+  cases spent_again WithinADay
+}
+
+test_no_new_transfer_fills_the_wallet_of_a_lost_one() {
+  cases spent_again InAFullWallet
+}
+
+test_no_order_overtakes_those_that_the_hold_has_kept() {
+  cases spent_again Overtaken
+}
+
 test_a_merchants_second_person_approves_under_the_hold() {
   cases spent_again SecondPerson
 }

@@ -107,20 +107,68 @@ class AtTheEnd(SpentCase):
 
 
 class Contested(SpentCase):
-    def test_no_new_order_takes_the_money_of_a_lost_transfer(self):
+    """A lost transfer of 4,000 comes again behind a new order, and only one of them can be paid."""
+    funds, failure = 5_000, "insufficient_funds"
+
+    def set_limit(self):
+        pass
+
+    def new_order(self, _):
+        return self.disburse(self.shop.wallet, 4_500, self.shop)
+
+    def test_no_new_order_displaces_a_lost_transfer(self):
         wallet, customer = self.shop.wallet, self.house.wallet()
-        self.house.fund(wallet, 5_000, "takings")
+        self.house.fund(wallet, self.funds, "takings")
+        self.set_limit()
         self.house.back_up()
         self.shop.transfer(wallet, customer, 4_000).ok(201)
         self.house.restore_and_lift_quarantine()
-        new, again = self.disburse(wallet, 4_500, self.shop), self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
+        new, again = self.new_order(customer), self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
         self.import_later_statement()
         self.operator_shows()
         self.hold_stands(again)
         self.house.release(again)
         self.assertEqual(self.end_of(again), "COMPLETED")
         self.house.end_hold("merchant_hold").ok()
-        self.assertEqual((self.end_of(new), self.house.balance(customer)), ("insufficient_funds", 4_000))
+        self.assertEqual((self.end_of(new), self.house.balance(customer)), (self.failure, 4_000))
+
+
+class AboveAReserve(Contested):
+    funds = 10_000
+
+    def set_limit(self):
+        self.plan(reserve="5000")
+
+
+class WithinADay(Contested):
+    funds, failure = 10_000, "amount_above_max"
+
+    def set_limit(self):
+        self.house.agree("wallet_limits/XOF-0", day_max="5000")
+
+
+class InAFullWallet(Contested):
+    failure = "amount_above_max"
+
+    def set_limit(self):
+        self.other = self.house.merchant("other", 3_000)
+        self.house.agree("wallet_limits/XOF-0", balance_max="5000")
+
+    def new_order(self, customer):
+        return self.other.transfer(self.other.wallet, customer, 3_000).ok()["id"]
+
+
+class Overtaken(SpentCase):
+    def test_an_order_right_after_the_hold_follows_those_that_waited(self):
+        wallet, customer = self.shop.wallet, self.house.wallet()
+        self.house.fund(wallet, 5_000, "takings")
+        self.house.back_up()
+        self.shop.transfer(wallet, customer, 4_000).ok(201)
+        self.house.restore_and_lift_quarantine()
+        again = self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
+        self.house.end_merchant_holds(self.operator, self.house.treasury)
+        self.shop.transfer(wallet, customer, 4_500)
+        self.assertEqual(self.end_of(again), "COMPLETED")
 
 
 class SecondPerson(SpentCase):

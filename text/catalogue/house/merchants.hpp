@@ -156,12 +156,12 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Le rapprochement {match} de {amount} sur {account} n'a pas de référence, et peut prendre un paiement "
      "perdu pour un nouveau. Annulez-le, ou importez le relevé du lendemain."},
     {"hold_awaits_transfers",
-     "The accounts of these payments between customers cannot pay all that waits, so a new order could take "
-     "the money of a lost one. Release those that were paid before the restore first, and decide about the "
+     "Funds or ceilings do not allow all orders that wait, so one of these payments between customers could "
+     "fail although it was paid before the restore. Release those in their old order, then decide about the "
      "others: {ids}",
-     "Les comptes de ces paiements entre clients ne peuvent pas payer tout ce qui attend : un nouvel ordre "
-     "pourrait prendre l'argent d'un ordre perdu. Libérez d'abord ceux qui ont été payés avant la "
-     "restauration, puis décidez des autres : {ids}"},
+     "Les fonds ou les plafonds ne permettent pas tous les ordres en attente : l'un de ces paiements entre "
+     "clients pourrait échouer bien qu'il ait été payé avant la restauration. Libérez ceux-là dans leur "
+     "ordre d'origine, puis décidez des autres : {ids}"},
     {"hold_awaits_both", "{first} Also: {second}", "{first} De plus : {second}"},
     {"paid_before_restore",
      "a statement shows that it was paid before a backup was restored: do not order it again",
