@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <set>
 #include <unordered_map>
+#include <vector>
 
 namespace settled {
 namespace {
@@ -51,26 +52,35 @@ Text contested_transfers(const OpenOrders& open, const LedgerCore& core, const F
       outgoing.add(s->debit_account, taken_by(s));
       incoming.add(s->credit_account, s->order.amount.minor);
     }
-  const auto payer_is_contested = [&](const Settlement& s) {
-    const AccountRow& payer = core.accounts().at(s.debit_account);
-    const auto own = taken_by(s), all = outgoing.of(payer.id);
-    if (all > funds.spendable(payer, s)) return all > own || incoming.of(payer.id) > 0;
-    if (screener.frozen({payer.id, all}) && !screener.frozen({payer.id, own})) return true;
-    const auto others = outgoing.of_customer(payer, core, funds.customers()) - own;
-    return others > 0 && funds.beyond_senders_tier(s, others);
+  // At worst it comes after all orders that take from its payer or bring to its payee, and before all others.
+  const auto may_fail = [&](const Settlement& s) {
+    const AccountRow &payer = core.accounts().at(s.debit_account),
+                     &payee = core.accounts().at(s.credit_account);
+    Settlement sent = s, received = s;
+    sent.order.amount.minor =
+        outgoing.of_customer(payer, core, funds.customers()) - (taken_by(s) - s.order.amount.minor);
+    received.order.amount.minor = incoming.of_customer(payee, core, funds.customers());
+    const bool may_be_frozen =
+        screener.frozen({payer.id, outgoing.of_customer(payer, core, funds.customers())}) &&
+        !screener.frozen({payer.id, taken_by(s)});
+    return outgoing.of(payer.id) > funds.spendable(payer, s) || may_be_frozen ||
+           funds.beyond_ceilings_now(sent) || funds.beyond_receivers_tier(received, "");
   };
-  const auto payee_is_contested = [&](const Settlement& s) {
-    const AccountRow& payee = core.accounts().at(s.credit_account);
-    Settlement all = s;
-    all.order.amount.minor = incoming.of_customer(payee, core, funds.customers());
-    const bool has_rivals = all.order.amount.minor > s.order.amount.minor || outgoing.of(payee.id) > 0;
-    return has_rivals && funds.beyond_receivers_tier(all, "");
-  };
-  std::set<std::string> contested;
+  std::vector<SettlementPtr> transfers;
   for (const SettlementId id : open.waiting().under_review())
-    if (const Settlement& s = open.at(id); on_us(core, s) && !is_own_transfer(s.order) && !s.queue_if_short &&
-                                           (payer_is_contested(s) || payee_is_contested(s)))
-      contested.insert(id.text());
+    if (const SettlementPtr& s = open.at(id);
+        on_us(core, s) && !is_own_transfer(s->order) && !s->queue_if_short)
+      transfers.push_back(s);
+  std::set<std::string> contested;
+  std::set<AccountId> payers;
+  for (const Settlement& s : transfers)
+    if (may_fail(s)) {
+      contested.insert(s.id.text());
+      payers.insert(s.debit_account);
+    }
+  // They may have to go first.
+  for (const Settlement& s : transfers)
+    if (payers.contains(s.credit_account)) contested.insert(s.id.text());
   if (contested.empty()) return {};
   const auto shown = std::ranges::next(contested.begin(), contested_shown_max, contested.end());
   return say_merchant("hold_awaits_transfers", fmt::format("{}", fmt::join(contested.begin(), shown, ", ")));

@@ -7,7 +7,7 @@
 
 namespace settled {
 
-/// Names those whose end depends on other waiting orders. Empty: there is none.
+/// Names those that may fail, and those that fund them. Empty: there is none.
 Text contested_transfers(const OpenOrders& open, const LedgerCore& core, const FundsCheck& funds,
                          const Screener& screener);
 

@@ -68,6 +68,7 @@ std::optional<Refusal> FundsCheck::beyond_senders_tier(const Settlement& s, std:
   const AccountRow& sender = core_.accounts().at(s.debit_account);
   if (sender.kind != AccountKind::wallet) return std::nullopt;
   if (auto refusal = sends_too_much(limits_of(sender), sender.tier(), s.order.amount)) return refusal;
+  if (s.order.flow == Flow::transfer && is_under_hold()) return std::nullopt;
   return beyond_day_or_month(s, must_add(s.order.amount.minor, besides));
 }
 

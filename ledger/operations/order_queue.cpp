@@ -132,6 +132,9 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       case Turn::Next::fail:
         if (!doubt.empty())
           hold_for_review(std::move(s), doubt, batch);
+        else if (auto why = may_be_a_lost_transfer(s); !why.empty())
+          hold_for_review(s, restore_.until_hold_ends(s, and_also(turn.refusal.detail, std::move(why))),
+                          batch);
         else if (!steps_.client_ends_blindly(s))
           out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
         break;
@@ -141,6 +144,12 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   if (!quarantined) end_undecided(out, batch);
   out.still_waiting = static_cast<std::int64_t>(open_.waiting().size());
   return out;
+}
+
+Text OrderQueue::may_be_a_lost_transfer(const Settlement& s) const {
+  return restore_.known.was_restored && s.stopped == Stop::no && on_us(core_, s)
+             ? screener_.funds_may_be_spent(s)
+             : Text();
 }
 
 OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,

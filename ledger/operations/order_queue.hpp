@@ -57,6 +57,8 @@ class OrderQueue {
   };
   Turn turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
                const AwaitedAccounts& awaited);
+  /// Why only two people can end it under the merchant_hold. Empty: it may fail.
+  Text may_be_a_lost_transfer(const Settlement& s) const;
   /// A connector that people hold lets none of its orders expire.
   bool held(const std::string& connector) const;
   SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);

@@ -182,6 +182,14 @@ test_no_order_overtakes_those_that_the_hold_has_kept() {
   cases spent_again Overtaken
 }
 
+test_a_chain_of_lost_transfers_survives_a_release_in_the_wrong_order() {
+  cases spent_again Chain
+}
+
+test_the_hold_stands_while_a_waiting_transfer_cannot_be_paid() {
+  cases spent_again Alone
+}
+
 test_a_merchants_second_person_approves_under_the_hold() {
   cases spent_again SecondPerson
 }

@@ -113,6 +113,9 @@ class Contested(SpentCase):
     def set_limit(self):
         pass
 
+    def decide_about(self, new):
+        pass
+
     def new_order(self, _):
         return self.disburse(self.shop.wallet, 4_500, self.shop)
 
@@ -129,6 +132,7 @@ class Contested(SpentCase):
         self.hold_stands(again)
         self.house.release(again)
         self.assertEqual(self.end_of(again), "COMPLETED")
+        self.decide_about(new)
         self.house.end_hold("merchant_hold").ok()
         self.assertEqual((self.end_of(new), self.house.balance(customer)), (self.failure, 4_000))
 
@@ -148,7 +152,11 @@ class WithinADay(Contested):
 
 
 class InAFullWallet(Contested):
-    failure = "amount_above_max"
+    failure = "risk_refused"
+
+    def decide_about(self, new):
+        self.hold_stands(new)
+        self.two_people(f"settlements/{new}/decide", verdict="reject")
 
     def set_limit(self):
         self.other = self.house.merchant("other", 3_000)
@@ -156,6 +164,45 @@ class InAFullWallet(Contested):
 
     def new_order(self, customer):
         return self.other.transfer(self.other.wallet, customer, 3_000).ok()["id"]
+
+
+class Chain(SpentCase):
+    def test_a_lost_transfer_that_is_released_before_its_money_has_come_does_not_fail(self):
+        middle, last = self.house.merchant("middle", 0), self.house.wallet()
+        self.house.fund(self.shop.wallet, 5_000, "takings")
+
+        def chain():
+            return [shop.transfer(shop.wallet, to, 5_000).ok()["id"] for shop, to in ((self.shop, middle.wallet), (middle, last))]
+
+        self.house.back_up()
+        chain()
+        self.house.restore_and_lift_quarantine()
+        first, second = chain()
+        self.import_later_statement()
+        self.operator_shows()
+        self.hold_stands(f"{first}, {second}")
+        self.house.release(second)
+        eventually(lambda: "5 000 XOF asked" in str(self.house.held()))
+        self.hold_stands(second)
+        self.house.release(first)
+        self.assertEqual(self.end_of(first), "COMPLETED")
+        self.house.end_hold("merchant_hold").ok()
+        self.assertEqual((self.end_of(second), self.house.balance(last)), ("COMPLETED", 5_000))
+
+
+class Alone(SpentCase):
+    def test_a_transfer_that_a_collection_has_left_no_room_keeps_the_hold(self):
+        payer = self.house.merchant("payer", 4_000)
+        self.house.agree("wallet_limits/XOF-0", balance_max="5000")
+        self.house.back_up()
+        payer.transfer(payer.wallet, self.shop.wallet, 4_000).ok(201)
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        again = payer.transfer(payer.wallet, self.shop.wallet, 4_000).ok(202)["id"]
+        self.operator_shows((3_000, self.awa.get("settlements/" + self.sell(3_000)["id"])["reference"]))
+        self.import_later_statement()
+        self.bank_shows(self.operator)
+        self.hold_stands(again)
 
 
 class Overtaken(SpentCase):
