@@ -52,7 +52,9 @@ class LedgerBook {
   LedgerBook(const LedgerBook&) = delete;
   LedgerBook& operator=(const LedgerBook&) = delete;
 
-  Text contested() const { return contested_transfers(open_, core_, funds_, screener_); }
+  Text contested() const {
+    return contested_transfers(open_, core_, funds_, screener_, restore, settings_.clock());
+  }
 
   RestoreCheck restore{settings_, core_, records_.records()};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};

@@ -3,6 +3,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "text/catalogue/house/merchants.hpp"
+#include "text/time.hpp"
 
 #include <fmt/ranges.h>
 
@@ -45,42 +46,43 @@ std::int64_t taken_by(const Settlement& s) {
 }  // namespace
 
 Text contested_transfers(const OpenOrders& open, const LedgerCore& core, const FundsCheck& funds,
-                         const Screener& screener) {
+                         const Screener& screener, const RestoreCheck& restore, Micros now) {
   WaitingSums outgoing, incoming;
-  for (const auto& [id, s] : open.all())
-    if (holds_nothing(s->status)) {
-      outgoing.add(s->debit_account, taken_by(s));
-      incoming.add(s->credit_account, s->order.amount.minor);
-    }
+  std::vector<SettlementPtr> transfers;
+  const auto today = rfc3339(now).substr(0, 10);
+  for (const auto& [id, s] : open.all()) {
+    if (!holds_nothing(s->status)) continue;
+    outgoing.add(s->debit_account, taken_by(s));
+    incoming.add(s->credit_account, s->order.amount.minor);
+    // One that queues for funds stays owed, and one for a later day has not been paid.
+    if (on_us(core, s) && !is_own_transfer(s->order) && !s->queue_if_short &&
+        s->order.settlement_date <= today)
+      transfers.push_back(s);
+  }
   // At worst it comes after all orders that take from its payer or bring to its payee, and before all others.
   const auto may_fail = [&](const Settlement& s) {
-    const AccountRow &payer = core.accounts().at(s.debit_account),
-                     &payee = core.accounts().at(s.credit_account);
+    if (!restore.leaves_with_the_hold(s)) return true;  // later orders would come first
+    const AccountRow& payer = core.accounts().at(s.debit_account);
+    const auto of_customer = outgoing.of_customer(payer, core, funds.customers());
     Settlement sent = s, received = s;
-    sent.order.amount.minor =
-        outgoing.of_customer(payer, core, funds.customers()) - (taken_by(s) - s.order.amount.minor);
-    received.order.amount.minor = incoming.of_customer(payee, core, funds.customers());
-    const bool may_be_frozen =
-        screener.frozen({payer.id, outgoing.of_customer(payer, core, funds.customers())}) &&
-        !screener.frozen({payer.id, taken_by(s)});
-    return outgoing.of(payer.id) > funds.spendable(payer, s) || may_be_frozen ||
-           funds.beyond_ceilings_now(sent) || funds.beyond_receivers_tier(received, "");
+    sent.order.amount.minor = of_customer - (taken_by(s) - s.order.amount.minor);
+    received.order.amount.minor =
+        incoming.of_customer(core.accounts().at(s.credit_account), core, funds.customers());
+    return outgoing.of(payer.id) > funds.spendable(payer, s) || screener.frozen({payer.id, of_customer}) ||
+           screener.frozen_or_suspended(s) || funds.beyond_ceilings_now(sent) ||
+           funds.beyond_receivers_tier(received, "");
   };
-  std::vector<SettlementPtr> transfers;
-  for (const SettlementId id : open.waiting().under_review())
-    if (const SettlementPtr& s = open.at(id);
-        on_us(core, s) && !is_own_transfer(s->order) && !s->queue_if_short)
-      transfers.push_back(s);
   std::set<std::string> contested;
-  std::set<AccountId> payers;
+  std::set<AccountId> payers, payees;
   for (const Settlement& s : transfers)
     if (may_fail(s)) {
       contested.insert(s.id.text());
       payers.insert(s.debit_account);
+      payees.insert(s.credit_account);
     }
-  // They may have to go first.
+  // These bring the funds or make the room, so they may have to go first.
   for (const Settlement& s : transfers)
-    if (payers.contains(s.credit_account)) contested.insert(s.id.text());
+    if (payers.contains(s.credit_account) || payees.contains(s.debit_account)) contested.insert(s.id.text());
   if (contested.empty()) return {};
   const auto shown = std::ranges::next(contested.begin(), contested_shown_max, contested.end());
   return say_merchant("hold_awaits_transfers", fmt::format("{}", fmt::join(contested.begin(), shown, ", ")));

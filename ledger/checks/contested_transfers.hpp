@@ -3,12 +3,13 @@
 #pragma once
 
 #include "ledger/checks/funds_check.hpp"
+#include "ledger/checks/restore_check.hpp"
 #include "ledger/checks/screener.hpp"
 
 namespace settled {
 
-/// Names those that may fail, and those that fund them. Empty: there is none.
+/// Names those that may fail, and those that they depend on. Empty: there is none.
 Text contested_transfers(const OpenOrders& open, const LedgerCore& core, const FundsCheck& funds,
-                         const Screener& screener);
+                         const Screener& screener, const RestoreCheck& restore, Micros now);
 
 }  // namespace settled

@@ -298,6 +298,10 @@ Text RestoreCheck::until_hold_ends(const Settlement& s, Text why) const {
   return needs_no_people_after_hold(s) ? say_merchant("until_hold_ends", std::move(why)) : std::move(why);
 }
 
+bool RestoreCheck::leaves_with_the_hold(const Settlement& s) const {
+  return awaits_only_the_hold(s) && needs_no_people_after_hold(s) && s.release_at <= settings_.clock();
+}
+
 bool RestoreCheck::has_waited_enough(const Settlement& s) const {
   if (is_held_only_for(s, "awaits_statements")) return !awaits_statements(s);
   return awaits_only_the_hold(s) && needs_no_people_after_hold(s) && booked &&

@@ -37,6 +37,8 @@ class RestoreCheck {
   Text until_hold_ends(const Settlement& s, Text why) const;
   /// True if it is in review only for statements that have come, or for a hold that has ended.
   bool has_waited_enough(const Settlement& s) const;
+  /// True if neither people nor a window will keep it once the hold has ended.
+  bool leaves_with_the_hold(const Settlement& s) const;
   /// True for a new order that could take their money before the queue's next turn.
   bool must_follow_the_held(const Settlement& s, const OpenOrders& open) const;
 

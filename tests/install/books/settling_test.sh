@@ -182,6 +182,14 @@ test_no_order_overtakes_those_that_the_hold_has_kept() {
   cases spent_again Overtaken
 }
 
+test_the_hold_stands_while_another_review_keeps_a_transfer_waiting() {
+  cases spent_again InAnotherReview
+}
+
+test_the_hold_stands_while_a_freeze_keeps_a_transfer_waiting() {
+  cases spent_again BehindAFreeze
+}
+
 test_a_chain_of_lost_transfers_survives_a_release_in_the_wrong_order() {
   cases spent_again Chain
 }

@@ -94,13 +94,13 @@ class AtTheEnd(SpentCase):
         self.house.back_up()
         self.house.wallet(1)
         self.house.restore_and_lift_quarantine()
-        old = self.shop.transfer(wallet, customer, 10).ok()["id"]
+        old = self.disburse(wallet, 10, self.shop)
         self.house.back_up()
         self.house.wallet(1)
         self.house.restore_and_lift_quarantine()
 
         self.passes_as_lost(self.awa, "refunds", {"payment": paid})
-        within, beyond = (self.awa.transfer(wallet, customer, 600).ok()["id"] for _ in range(2))
+        within, beyond = self.awa.transfer(wallet, customer, 600).ok()["id"], self.disburse(wallet, 600)
         self.assertEqual(self.in_review(), {old, within, beyond})
         self.house.end_merchant_holds(self.operator, self.house.treasury)
         self.assertEqual((self.end_of(within), self.in_review()), ("COMPLETED", {old, beyond}))
@@ -203,6 +203,33 @@ class Alone(SpentCase):
         self.import_later_statement()
         self.bank_shows(self.operator)
         self.hold_stands(again)
+
+
+class BehindAFreeze(SpentCase):
+    def test_a_released_transfer_that_still_waits_keeps_the_hold(self):
+        wallet, customer = self.shop.wallet, self.house.wallet()
+        self.house.fund(wallet, 5_000, "takings")
+        self.house.back_up()
+        self.shop.transfer(wallet, customer, 4_000).ok(201)
+        self.house.restore_and_lift_quarantine()
+        again = self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
+        self.awa.post("freezes", account=customer["id"], direction="both", reason="order 16").ok()
+        self.house.release(again)
+        self.import_later_statement()
+        self.operator_shows()
+        self.hold_stands(again)
+
+
+class InAnotherReview(SpentCase):
+    def test_a_transfer_that_would_wait_on_keeps_the_hold(self):
+        wallet, customer = self.house.wallet(5_000), self.house.wallet()
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        above_the_daily_sum = self.awa.transfer(wallet, customer, 4_000).ok(202)["id"]
+        self.import_later_statement()
+        self.operator_shows()
+        self.hold_stands(above_the_daily_sum)
 
 
 class Overtaken(SpentCase):

@@ -156,12 +156,13 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Le rapprochement {match} de {amount} sur {account} n'a pas de référence, et peut prendre un paiement "
      "perdu pour un nouveau. Annulez-le, ou importez le relevé du lendemain."},
     {"hold_awaits_transfers",
-     "Funds or ceilings do not allow all orders that wait, so one of these payments between customers could "
-     "fail although it was paid before the restore. Release those in their old order, then decide about the "
-     "others: {ids}",
-     "Les fonds ou les plafonds ne permettent pas tous les ordres en attente : l'un de ces paiements entre "
-     "clients pourrait échouer bien qu'il ait été payé avant la restauration. Libérez ceux-là dans leur "
-     "ordre d'origine, puis décidez des autres : {ids}"},
+     "Any payment between customers may be a lost one, and must not fail. Funds, a ceiling, a freeze, a "
+     "window or a review could stop one of these. Release those that were paid before the restore, in their "
+     "old order, and reject or cancel what cannot be paid: {ids}",
+     "Tout paiement entre clients peut être un paiement perdu, et ne doit pas échouer. Les fonds, un "
+     "plafond, un gel, une fenêtre ou un examen pourraient arrêter l'un de ceux-ci. Libérez ceux qui ont été "
+     "payés avant la restauration, dans leur ordre d'origine, et rejetez ou annulez ce qui ne peut pas être "
+     "payé : {ids}"},
     {"hold_awaits_both", "{first} Also: {second}", "{first} De plus : {second}"},
     {"paid_before_restore",
      "a statement shows that it was paid before a backup was restored: do not order it again",
