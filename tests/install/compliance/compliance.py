@@ -160,6 +160,9 @@ class Compliance(Case):
         self.restart()
         self.assertNotIn("Nothing leaves", self.kofi.ctl("status", code=None))
         self.refused(self.shop.transfer(wallet, self.shop.wallet, 100), 409, "account_unavailable")
+        for held in self.house.held():
+            action = self.awa.post(f"settlements/{held['settlement']}/decide", verdict="reject", reason="it is listed").ok()
+            self.kofi.post(f"actions/{action['id']}/approve", digest=action["digest"]).ok()
         self.house.end_merchant_holds()
 
     def test_a_list_may_be_larger_than_other_requests(self):
