@@ -13,11 +13,11 @@
 #pragma once
 #include "ledger/books/journal_operations.hpp"
 #include "ledger/books/lost_payments.hpp"
-#include "ledger/checks/contested_transfers.hpp"
 #include "ledger/checks/restore_check.hpp"
 #include "ledger/compliance/compliance_operations.hpp"
 #include "ledger/operations/account_operations.hpp"
 #include "ledger/operations/fact_operations.hpp"
+#include "ledger/operations/merchant_hold.hpp"
 #include "ledger/operations/netting_operations.hpp"
 #include "ledger/operations/order_opener.hpp"
 #include "ledger/operations/order_queue.hpp"
@@ -52,10 +52,6 @@ class LedgerBook {
   LedgerBook(const LedgerBook&) = delete;
   LedgerBook& operator=(const LedgerBook&) = delete;
 
-  Text contested() const {
-    return contested_transfers(open_, core_, funds_, screener_, restore, settings_.clock());
-  }
-
   RestoreCheck restore{settings_, core_, records_.records()};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_, screener_, funds_};
@@ -70,6 +66,7 @@ class LedgerBook {
   OrderOpener orders{settings_, core_,      open_,   risk_, screener_, funds_,
                      on_behalf, risk_check, restore, facts, steps,     own};
   OrderQueue queue{settings_, core_, records_, open_, risk_, screener_, funds_, restore, steps, own};
+  MerchantHold merchant_hold{settings_, core_, records_, open_, screener_, funds_, restore, queue};
 
   BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,
                                    incidents_, screener_, funds_,   steps, fact_book};

@@ -6,6 +6,7 @@
 #include "messages/books/own_books.hpp"
 #include "messages/compliance.hpp"
 #include "messages/differences.hpp"
+#include "messages/merchant_hold.hpp"
 #include "messages/nettings.hpp"
 #include "messages/notes.hpp"
 #include "messages/operating.hpp"
@@ -69,6 +70,7 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<ReadCustomers>::with<CustomersFound>,
     caf::replies_to<DescribeForCompliance>::with<InWords>, caf::replies_to<OpenNettingRun>::with<RunFound>,
     caf::replies_to<FollowNettingRun>::with<RunFound>,
+    caf::replies_to<EndMerchantHold>::with<MerchantHoldEnded>,
     caf::replies_to<ProposeNettingChoice>::with<RecordsFound>>;
 
 /// actors/rails/connector: exchanges messages with one bank.

@@ -120,6 +120,7 @@ struct ReleaseWaiting {
   /// The windows have changed. No order is started; each one only gets the new time at which it may go.
   bool plan = false;
 };
+using WindowGates = std::vector<ReleaseWaiting::Gate>;
 struct Released {
   std::vector<SettlementPtr> started;  // their intent to send is durable; each one needs an actor
   std::vector<SettlementPtr> ended;    // now FAILED, or settled in our own ledger

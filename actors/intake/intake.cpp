@@ -205,7 +205,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
       [=](const ProveByStatement& request) { return prove(self, request); },
       [=](const TellFacts& request) { return tell_facts(self, request); },
       [=](const ChangeRules& request) { return change_rules(self, request); },
-      [=](const DecideRecord& request) { return decide_rule(self, request); },
+      [=](const DecideRecord& request) { return decide_record(self, request); },
       [=](const ReadSessions& question) { return read_sessions(self->state, question); },
       [=](const ReadWindow& question) { return read_window(self->state, question); },
       [=](const RetryParked&) { return retry_parked(self); },

@@ -1,4 +1,5 @@
 #include "actors/intake/intake_parts.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/windows.hpp"
 
@@ -26,6 +27,31 @@ ReleaseWaiting::Gate gate_of(Currency currency, Method method, const WindowAnswe
           .next_cut_off = window.next_cut_off * one_second,
           .value_date = to_string(window.value_date),
           .reason = window.reason};
+}
+
+/// One for each currency and method of a waiting order.
+WindowGates gates_now(IntakeState& state) {
+  WindowGates gates;
+  if (!state.rules_known) return gates;
+  for (const auto& [currency, method, date] : state.waiting_for)
+    if (gates.empty() || gates.back().currency != currency || gates.back().method != method)
+      gates.push_back(gate_of(currency, method, window_at(state, currency, method)));
+  return gates;
+}
+
+caf::result<RecordsFound> end_merchant_hold(IntakeSelf self, const DecideRecord& approval) {
+  auto promise = self->make_response_promise<RecordsFound>();
+  self->request(self->state.settings.ledger, caf::infinite, EndMerchantHold{approval, gates_now(self->state)})
+      .then(
+          [=](MerchantHoldEnded& ended) mutable {
+            ended_in_ledger(self->state, ended.paid);  // the next look at the queue counts what still waits
+            promise.deliver(std::move(ended.hold));
+          },
+          [=](caf::error& why) mutable {
+            promise.deliver(std::move(why));
+            take_up(self);  // it may have been recorded, and its answer lost
+          });
+  return promise;
 }
 
 /// `bank_is_full`: a place at the bank may be free very soon.
@@ -81,7 +107,7 @@ void look_at_queue(IntakeSelf self) {
     if (state.waiting == 0 && state.being_recorded == 0) state.waiting_for.clear();
     return;
   }
-  ReleaseWaiting request;
+  ReleaseWaiting request{.gates = gates_now(state)};
   // Twice as many as the bank takes at once, so that the next ones are ready when it has finished some.
   follow_rails(state);
   for (std::size_t i = 0; i < state.settings.rails.size(); ++i) {
@@ -99,10 +125,6 @@ void look_at_queue(IntakeSelf self) {
           {state.settings.rules[i].connector, most - static_cast<std::int64_t>(state.in_flight.load()[i])});
     }
   }
-  for (const auto& [currency, method, date] : state.waiting_for)
-    if (request.gates.empty() || request.gates.back().currency != currency ||
-        request.gates.back().method != method)
-      request.gates.push_back(gate_of(currency, method, window_at(state, currency, method)));
   self->request(state.settings.ledger, caf::infinite, std::move(request))
       .then(
           [=](const Released& released) {
@@ -189,7 +211,8 @@ caf::result<RulesFound> change_rules(IntakeSelf self, const ChangeRules& request
   return promise;
 }
 
-caf::result<RecordsFound> decide_rule(IntakeSelf self, const DecideRecord& request) {
+caf::result<RecordsFound> decide_record(IntakeSelf self, const DecideRecord& request) {
+  if (request.approve && request.kind == merchant_hold_type.name) return end_merchant_hold(self, request);
   const auto answered = self->delegate(self->state.settings.ledger, request);
   load_rules(self);  // the ledger writer answers this after the decision
   return answered;

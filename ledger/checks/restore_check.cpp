@@ -299,32 +299,12 @@ Text RestoreCheck::until_hold_ends(const Settlement& s, Text why) const {
 }
 
 bool RestoreCheck::leaves_with_the_hold(const Settlement& s) const {
-  return awaits_only_the_hold(s) && needs_no_people_after_hold(s) && s.release_at <= settings_.clock();
+  return awaits_only_the_hold(s) && needs_no_people_after_hold(s);
 }
 
 bool RestoreCheck::has_waited_enough(const Settlement& s) const {
   if (is_held_only_for(s, "awaits_statements")) return !awaits_statements(s);
-  return awaits_only_the_hold(s) && needs_no_people_after_hold(s) && booked &&
-         merchant_hold(records_).empty();
-}
-
-bool RestoreCheck::must_follow_the_held(const Settlement& s, const OpenOrders& open) const {
-  const auto is_free = [&](SettlementId id) { return has_waited_enough(open.at(id)); };
-  return known.was_restored && !gives_back(s.order) &&
-         (stays_inside(s.order) || pays_obligation(s.order) || pays_out(s)) &&
-         merchant_hold(records_).empty() && is_recovering() &&
-         std::ranges::any_of(open.waiting().under_review(), is_free);
-}
-
-std::optional<Refusal> RestoreCheck::cannot_end_merchant_hold(const std::string& name, Text contested,
-                                                              LedgerStore& store) const {
-  const Record& hold = records_.history(merchant_hold_type.name, name).front();
-  if (!known.was_restored && hold.changed_by != runtime_client) return std::nullopt;
-  Text why =
-      settings_.quarantined() ? say_merchant("hold_outlasts_quarantine") : store.unaccounted_for(hold.at);
-  if (why.empty()) why = std::move(contested);
-  if (why.empty()) return std::nullopt;
-  return Refusal{Errc::illegal_transition, "", std::move(why)};
+  return leaves_with_the_hold(s) && booked && merchant_hold(records_).empty();
 }
 
 bool awaits_only_the_hold(const Settlement& s) { return is_held_only_for(s, "until_hold_ends"); }

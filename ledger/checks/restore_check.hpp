@@ -30,17 +30,12 @@ class RestoreCheck {
   /// Why a waiting order ends if a bank has shown it. With any other reason its client would order it again.
   std::optional<Refusal> paid_before(const Settlement& s) const;
   std::optional<Refusal> cannot_cancel(const Settlement& s, LedgerStore& store);
-  /// `contested`: see contested_transfers.hpp.
-  std::optional<Refusal> cannot_end_merchant_hold(const std::string& name, Text contested,
-                                                  LedgerStore& store) const;
   /// `why` is the hold, and the order's only reason for a review. Adds that it goes by itself, if it can.
   Text until_hold_ends(const Settlement& s, Text why) const;
   /// True if it is in review only for statements that have come, or for a hold that has ended.
   bool has_waited_enough(const Settlement& s) const;
-  /// True if neither people nor a window will keep it once the hold has ended.
+  /// True if it is in review, and needs no people once the hold has ended.
   bool leaves_with_the_hold(const Settlement& s) const;
-  /// True for a new order that could take their money before the queue's next turn.
-  bool must_follow_the_held(const Settlement& s, const OpenOrders& open) const;
 
   /// True if its rail must be asked before the first send: only so is a lost payment told from a new one.
   bool asks_first(const Settlement& s) const;

@@ -24,8 +24,10 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
   if (refunds && settings_.controls < 2) verdict = of_listed_numbers(std::move(verdict));
   if (verdict.fired.empty()) return found;
   found.event = explained(verdict);
-  // In quarantine the operator may have paid it already. So people decide, and the order does not end here.
-  if (verdict.action == RiskRule::Action::refuse && !settings_.quarantined()) {
+  // It may have been paid before a restore. So people decide, and the order does not end here.
+  const bool may_be_lost = settings_.quarantined() ||
+                           (s.order.flow == Flow::transfer && screener_.doubts_balance_of(s.debit_account));
+  if (verdict.action == RiskRule::Action::refuse && !may_be_lost) {
     found.refusal = Refusal{Errc::risk_refused, "", why(verdict)};
     return found;
   }

@@ -350,9 +350,7 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
     return std::nullopt;  // a lost payment may be among them
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
-  if (open && request.kind == merchant_hold_type.name && open->removed())
-    if (auto refusal = book_.restore.cannot_end_merchant_hold(request.name, book_.contested(), store_))
-      return RecordsFound{{}, {std::move(*refusal)}};
+  ensure(!open || request.kind != merchant_hold_type.name, "a merchant_hold ends by EndMerchantHold");
   if (open && request.kind == lost_payment_type.name)
     if (auto refusal = book_.restore.cannot_approve(*open, book_.open_orders()))
       return RecordsFound{{}, {std::move(*refusal)}};
@@ -369,6 +367,14 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
                    : BreakFacts{};
   if (!known) return std::nullopt;
   return book_.decide_record(request, batch_.rows, std::move(*known));
+}
+
+std::optional<MerchantHoldEnded> Decider::end_merchant_hold(const EndMerchantHold& request) {
+  if (!batch_.rows.empty()) return std::nullopt;
+  batch_.rows.cause = &request.approval.caller;
+  auto ended = book_.merchant_hold.end(request, store_, batch_.rows);
+  for (const Settlement& s : ended.paid) batch_.stepped.insert(s.id);
+  return ended;
 }
 
 std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {

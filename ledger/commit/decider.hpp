@@ -43,6 +43,7 @@ class Decider : BatchView {
   std::optional<AccountChanged> open_account(const OpenAccount& request);
   std::optional<AccountChanged> fund(const FundAccount& request);
   std::optional<RecordsFound> decide_record(const DecideRecord& request);
+  std::optional<MerchantHoldEnded> end_merchant_hold(const EndMerchantHold& request);
   std::optional<NettingBooked> book_netting(const BookNetting& request);
   std::optional<RunFound> open_run(const OpenNettingRun& request);
   std::optional<RunFound> follow_run(const FollowNettingRun& request);

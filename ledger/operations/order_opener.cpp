@@ -94,8 +94,6 @@ void OrderOpener::check_past(const Draft& draft, Admission& admission) const {
     wait(Waiting::window, say_try("awaits_statements"));
   if (admission.waiting == Waiting::no && restore_.is_booked_and_never_filed(s))  // the queue ends it
     wait(Waiting::window, say_merchant("paid_before_restore"));
-  if (admission.waiting == Waiting::no && restore_.must_follow_the_held(s, open_))
-    wait(Waiting::window, say_order("waits_behind_others"));
   if (!from_treasury(s.order) || admission.waiting == Waiting::compliance) return;
 
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty())

@@ -8,6 +8,7 @@
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/risk.hpp"
@@ -22,12 +23,19 @@
 
 namespace settled {
 namespace {
-const ReleaseWaiting::Gate* gate_of(const ReleaseWaiting& request, const SettlementOrder& order) {
+const ReleaseWaiting::Gate* gate_of(const WindowGates& gates, const SettlementOrder& order) {
   if (!has_window(order)) return nullptr;
-  const auto at = std::find_if(request.gates.begin(), request.gates.end(), [&](const auto& gate) {
+  const auto at = std::ranges::find_if(gates, [&](const auto& gate) {
     return gate.currency == order.amount.currency && gate.method == order.method;
   });
-  return at == request.gates.end() ? nullptr : &*at;
+  return at == gates.end() ? nullptr : &*at;
+}
+
+void take_times_of(const ReleaseWaiting::Gate* gate, Settlement& s) {
+  if (!gate) return;
+  s.next_cut_off = gate->next_cut_off;
+  s.value_date = gate->value_date;
+  if (!gate->open) s.release_at = gate->opens_at;
 }
 
 /// How many payments each bank can take now.
@@ -85,14 +93,14 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
     }
     // Most orders end here. So the row is copied only afterwards.
     if (waits->release_at > now) continue;
-    const auto* gate = gate_of(request, waits->order);
+    const auto* gate = gate_of(request.gates, waits->order);
     if (waits->waiting == Waiting::bank && (!gate || gate->open) && is_full(waits)) {
       out.bank_is_full = true;
       continue;
     }
     if (quarantined && on_us(core_, waits)) continue;
     if (waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 && now >= waits->next_cut_off &&
-        !held(waits->connector) && !steps_.client_ends_blindly(waits)) {
+        !held(waits->connector) && may_expire(waits)) {
       out.ended.push_back(steps_.fail_waiting(
           waits,
           {Errc::insufficient_funds, "", say_order("not_funded_in_time", clock_time(waits->next_cut_off))},
@@ -108,11 +116,7 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       continue;
     }
     Settlement s = waits;
-    if (gate) {
-      s.next_cut_off = gate->next_cut_off;
-      s.value_date = gate->value_date;
-      if (!gate->open) s.release_at = gate->opens_at;
-    }
+    take_times_of(gate, s);
     Turn turn = turn_of(s, gate, is_full(s), awaited);
     switch (turn.next) {
       case Turn::Next::go: {
@@ -132,9 +136,10 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       case Turn::Next::fail:
         if (!doubt.empty())
           hold_for_review(std::move(s), doubt, batch);
-        else if (auto why = may_be_a_lost_transfer(s); !why.empty())
-          hold_for_review(s, restore_.until_hold_ends(s, and_also(turn.refusal.detail, std::move(why))),
-                          batch);
+        else if (may_be_a_lost_transfer(s))
+          hold_for_review(
+              s, restore_.until_hold_ends(s, and_also(turn.refusal.detail, screener_.funds_may_be_spent(s))),
+              batch);
         else if (!steps_.client_ends_blindly(s))
           out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
         break;
@@ -146,10 +151,31 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   return out;
 }
 
-Text OrderQueue::may_be_a_lost_transfer(const Settlement& s) const {
-  return restore_.known.was_restored && s.stopped == Stop::no && on_us(core_, s)
-             ? screener_.funds_may_be_spent(s)
-             : Text();
+bool OrderQueue::may_be_a_lost_transfer(const Settlement& s) const {
+  return s.stopped == Stop::no && screener_.doubts_balance_of(s.debit_account) && on_us(core_, s);
+}
+
+bool OrderQueue::may_expire(const Settlement& s) const {
+  return !steps_.client_ends_blindly(s) && !may_be_a_lost_transfer(s);
+}
+
+std::optional<Text> OrderQueue::outlasts_the_hold(const Settlement& s, const WindowGates& gates) {
+  if (s.status == Status::VALIDATING && !restore_.leaves_with_the_hold(s))
+    return say_merchant("awaits_its_review");
+  const auto* gate = gate_of(gates, s.order);
+  if (s.release_at > settings_.clock() || (has_window(s.order) && !gate))
+    return say_merchant("awaits_its_window");
+  Turn turn = turn_of(s, gate, false, {});
+  if (turn.next == Turn::Next::go) return std::nullopt;
+  return std::move(turn.next == Turn::Next::fail ? turn.refusal.detail : turn.why);
+}
+
+SettlementPtr OrderQueue::pay_at_holds_end(Settlement s, const WindowGates& gates, LedgerBatch& batch) {
+  if (s.status == Status::VALIDATING) s = end_review(s, batch);
+  take_times_of(gate_of(gates, s.order), s);
+  auto paid = release(std::move(s), settings_.clock(), batch);
+  steps_.end_doubt(paid, batch);
+  return paid;
 }
 
 OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
@@ -166,8 +192,9 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
     return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
   // A quarantine only asks its bank. If that has not paid, `screen_again` stops it afterwards.
+  // An order that is in review for the hold has a turn only at the hold's end.
   if (auto why = screener_.funds_may_be_spent(s, open_.approved_of(s.id));
-      !why.empty() && !settings_.quarantined()) {
+      !why.empty() && !settings_.quarantined() && !awaits_only_the_hold(s)) {
     // Its release would cover this, too.
     if (restore_.awaits_statements(s)) why = and_also(std::move(why), say_try("awaits_statements"));
     return {.next = Next::review, .why = restore_.until_hold_ends(s, std::move(why))};
@@ -290,15 +317,18 @@ void OrderQueue::end_reviews_after_restore(LedgerBatch& batch) {
   for (const SettlementId id : open_.waiting().under_review())
     if (const Settlement& s = open_.at(id); restore_.has_waited_enough(s)) free.push_back(s);
   std::ranges::sort(free, {}, &Settlement::id);
-  for (Settlement& s : free) {
-    s.status = *next(s.status, Event::postpone);
-    s.waiting = Waiting::window;
-    set_waiting_detail(s, say_try("statements_have_come"));
-    core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, waiting_payload(s));
-    const SettlementPtr row(std::move(s));
-    batch.change_again(row, Status::VALIDATING);
-    open_.keep(row);
-  }
+  for (Settlement& s : free) end_review(std::move(s), batch);
+}
+
+SettlementPtr OrderQueue::end_review(Settlement s, LedgerBatch& batch) {
+  s.status = *next(s.status, Event::postpone);
+  s.waiting = Waiting::window;
+  set_waiting_detail(s, say_try("statements_have_come"));
+  core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, waiting_payload(s));
+  SettlementPtr row(std::move(s));
+  batch.change_again(row, Status::VALIDATING);
+  open_.keep(row);
+  return row;
 }
 
 ActionAnswered OrderQueue::dismiss(const CancelSettlement& request, const SettlementPtr& dead,
@@ -316,8 +346,7 @@ void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   std::vector<SettlementPtr> late;
   for (const SettlementId id : open_.waiting().under_review())
-    if (const SettlementPtr& s = open_.at(id);
-        held_by_rule(s) && s->next_cut_off <= now && !steps_.client_ends_blindly(s))
+    if (const SettlementPtr& s = open_.at(id); held_by_rule(s) && s->next_cut_off <= now && may_expire(s))
       late.push_back(s);
   std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
   for (const SettlementPtr& s : late)

@@ -41,6 +41,13 @@ class OrderQueue {
   /// The windows have changed: gives the orders that wait for one a new time. Releases none.
   Released plan_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
 
+  /// True for a payment between customers under the merchant_hold. It does not fail or expire.
+  bool may_be_a_lost_transfer(const Settlement& s) const;
+  /// What else than the hold keeps such a payment from being made now.
+  std::optional<Text> outlasts_the_hold(const Settlement& s, const WindowGates& gates);
+  /// REQUIRES: nothing does.
+  SettlementPtr pay_at_holds_end(Settlement s, const WindowGates& gates, LedgerBatch& batch);
+
   ActionAnswered cancel(const CancelSettlement& request, LedgerBatch& batch);
   /// `dead` is the recorded settlement, and nothing has followed it.
   ActionAnswered dismiss(const CancelSettlement& request, const SettlementPtr& dead, LedgerBatch& batch);
@@ -57,13 +64,13 @@ class OrderQueue {
   };
   Turn turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
                const AwaitedAccounts& awaited);
-  /// Why only two people can end it under the merchant_hold. Empty: it may fail.
-  Text may_be_a_lost_transfer(const Settlement& s) const;
+  bool may_expire(const Settlement& s) const;
   /// A connector that people hold lets none of its orders expire.
   bool held(const std::string& connector) const;
   SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);
   void wait_on(Settlement s, const Turn& turn, Micros at, LedgerBatch& batch);
   void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch);
+  SettlementPtr end_review(Settlement s, LedgerBatch& batch);
   /// Those that waited only for the statements or the hold after a restore need no people.
   void end_reviews_after_restore(LedgerBatch& batch);
   /// Payments that a rule holds, and about which nobody has decided in time, fail.

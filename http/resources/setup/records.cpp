@@ -4,6 +4,7 @@
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
 #include "domain/access/team.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
@@ -294,8 +295,10 @@ Task approve_connector(const Call& call, const DecideRecord& decision) {
 }
 
 Task ask_decision(Micros now, DecideRecord decision) {
-  // The intake judges each order by the rules, so it must learn of their changes.
-  if (is_rule(decision.kind)) return ask_change(now, &FrontActors::intake, std::move(decision));
+  // The intake judges each order by the rules, so it must learn of their changes. And only it knows the
+  // windows, which the payments at a hold's end must keep.
+  if (is_rule(decision.kind) || decision.kind == merchant_hold_type.name)
+    return ask_change(now, &FrontActors::intake, std::move(decision));
   return ask_change(now, &FrontActors::ledger, std::move(decision));
 }
 

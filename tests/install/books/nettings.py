@@ -63,10 +63,7 @@ class NettingCase(BooksCase):
         subprocess.run(["xmllint", "--noout", "--schema", schema, *eventually(self.files_at_bank)], check=True)
 
     def add_connector(self):
-        name = "here-" + self.banks[0].lower()
-        self.awa.post("connectors", name=name, type="on_us", settings={"banks": self.banks}).ok()
-        self.kofi.approve("connector/" + name).ok()
-        eventually(lambda: self.awa.call("GET", "connectors/" + name).status == 200)
+        self.house.connect("here-" + self.banks[0].lower(), "on_us", {"banks": self.banks})
 
     def queue_orders(self):
         self.add_connector()

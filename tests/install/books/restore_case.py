@@ -1,7 +1,7 @@
 """A merchant's house whose backup is restored."""
 import subprocess
 
-from house import TODAY
+from house import TODAY, eventually
 from merchant_case import MerchantCase
 
 
@@ -33,3 +33,14 @@ class RestoreCase(MerchantCase):
 
     def hold_stands(self, words):
         self.refused(self.house.end_hold("merchant_hold"), 409, words)
+
+    def disburse(self, wallet, amount, client=None):
+        return (client or self.awa).post("payments/initiate", type="disburse", account=wallet["id"], payee_msisdn="+221773000001",
+                                         amount=str(amount), currency="XOF").ok()["id"]
+
+    def end_of(self, order):
+        found = eventually(lambda: (now := self.awa.get("settlements/" + order))["status"] in ("COMPLETED", "FAILED") and now)
+        return found["failure"]["code"] if found["status"] == "FAILED" else found["status"]
+
+    def in_review(self):
+        return {one["settlement"] for one in self.house.held()}

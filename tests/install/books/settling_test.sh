@@ -163,43 +163,43 @@ test_only_new_orders_that_the_hold_alone_has_kept_leave_at_its_end() {
 }
 
 test_the_hold_stands_while_a_new_order_could_displace_a_lost_transfer() {
-  cases spent_again Contested
+  cases lost_transfers Contested
 }
 
 test_no_reserve_lets_a_new_order_displace_a_lost_transfer() {
-  cases spent_again AboveAReserve
+  cases lost_transfers AboveAReserve
 }
 
 test_no_new_order_uses_up_the_daily_ceiling_of_a_lost_transfer() {
-  cases spent_again WithinADay
+  cases lost_transfers WithinADay
 }
 
 test_no_new_transfer_fills_the_wallet_of_a_lost_one() {
-  cases spent_again InAFullWallet
+  cases lost_transfers InAFullWallet
 }
 
 test_no_order_overtakes_those_that_the_hold_has_kept() {
-  cases spent_again Overtaken
+  cases lost_transfers Overtaken
 }
 
 test_the_hold_stands_while_another_review_keeps_a_transfer_waiting() {
-  cases spent_again InAnotherReview
+  cases lost_transfers InAnotherReview
 }
 
 test_the_hold_stands_while_a_freeze_keeps_a_transfer_waiting() {
-  cases spent_again BehindAFreeze
+  cases lost_transfers BehindAFreeze
 }
 
 test_a_chain_of_lost_transfers_survives_a_release_in_the_wrong_order() {
-  cases spent_again Chain
+  cases lost_transfers Chain
 }
 
 test_the_hold_stands_while_a_waiting_transfer_cannot_be_paid() {
-  cases spent_again Alone
+  cases lost_transfers Alone
 }
 
 test_a_merchants_second_person_approves_under_the_hold() {
-  cases spent_again SecondPerson
+  cases lost_transfers SecondPerson
 }
 
 test_a_lost_order_that_people_have_booked_is_not_netted() {
@@ -216,4 +216,20 @@ test_a_booked_order_to_a_bank_of_files_ends_as_paid_before() {
 
 test_no_limit_or_revocation_says_that_a_lost_order_is_unpaid() {
   cases resent_payments EndsBeforeTheStatement
+}
+
+test_no_urgent_order_overtakes_a_lost_one_at_the_end_of_the_hold() {
+  cases lost_transfers BeforeAnUrgentOrder
+}
+
+test_no_new_order_displaces_a_lost_one_that_may_queue() {
+  cases lost_transfers Queued
+}
+
+test_the_hold_stands_while_a_window_or_the_netting_hold_keeps_an_order() {
+  cases lost_transfers StoppedMeanwhile
+}
+
+test_no_fraud_rule_ends_a_lost_transfer() {
+  cases lost_transfers UnderFraudRules
 }

@@ -8,17 +8,6 @@ from restore_case import RestoreCase
 
 
 class SpentCase(RestoreCase):
-    def disburse(self, wallet, amount, client=None):
-        return (client or self.awa).post("payments/initiate", type="disburse", account=wallet["id"], payee_msisdn="+221773000001",
-                                         amount=str(amount), currency="XOF").ok()["id"]
-
-    def end_of(self, order):
-        found = eventually(lambda: (now := self.awa.get("settlements/" + order))["status"] in ("COMPLETED", "FAILED") and now)
-        return found["failure"]["code"] if found["status"] == "FAILED" else found["status"]
-
-    def in_review(self):
-        return {one["settlement"] for one in self.house.held()}
-
     def passes_as_lost(self, client, path, terms):
         refusal = client.call("POST", path, terms, Idempotency_Key="lost").ok(409)
         self.house.agree("lost_request/" + re.search(r"code: ([\w-]+)", refusal["detail"])[1])
@@ -106,161 +95,6 @@ class AtTheEnd(SpentCase):
         self.assertEqual((self.end_of(within), self.in_review()), ("COMPLETED", {old, beyond}))
 
 
-class Contested(SpentCase):
-    """A lost transfer of 4,000 comes again behind a new order, and only one of them can be paid."""
-    funds, failure = 5_000, "insufficient_funds"
-
-    def set_limit(self):
-        pass
-
-    def decide_about(self, new):
-        pass
-
-    def new_order(self, _):
-        return self.disburse(self.shop.wallet, 4_500, self.shop)
-
-    def test_no_new_order_displaces_a_lost_transfer(self):
-        wallet, customer = self.shop.wallet, self.house.wallet()
-        self.house.fund(wallet, self.funds, "takings")
-        self.set_limit()
-        self.house.back_up()
-        self.shop.transfer(wallet, customer, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
-        new, again = self.new_order(customer), self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
-        self.import_later_statement()
-        self.operator_shows()
-        self.hold_stands(again)
-        self.house.release(again)
-        self.assertEqual(self.end_of(again), "COMPLETED")
-        self.decide_about(new)
-        self.house.end_hold("merchant_hold").ok()
-        self.assertEqual((self.end_of(new), self.house.balance(customer)), (self.failure, 4_000))
-
-
-class AboveAReserve(Contested):
-    funds = 10_000
-
-    def set_limit(self):
-        self.plan(reserve="5000")
-
-
-class WithinADay(Contested):
-    funds, failure = 10_000, "amount_above_max"
-
-    def set_limit(self):
-        self.house.agree("wallet_limits/XOF-0", day_max="5000")
-
-
-class InAFullWallet(Contested):
-    failure = "risk_refused"
-
-    def decide_about(self, new):
-        self.hold_stands(new)
-        self.two_people(f"settlements/{new}/decide", verdict="reject")
-
-    def set_limit(self):
-        self.other = self.house.merchant("other", 3_000)
-        self.house.agree("wallet_limits/XOF-0", balance_max="5000")
-
-    def new_order(self, customer):
-        return self.other.transfer(self.other.wallet, customer, 3_000).ok()["id"]
-
-
-class Chain(SpentCase):
-    def test_a_lost_transfer_that_is_released_before_its_money_has_come_does_not_fail(self):
-        middle, last = self.house.merchant("middle", 0), self.house.wallet()
-        self.house.fund(self.shop.wallet, 5_000, "takings")
-
-        def chain():
-            return [shop.transfer(shop.wallet, to, 5_000).ok()["id"] for shop, to in ((self.shop, middle.wallet), (middle, last))]
-
-        self.house.back_up()
-        chain()
-        self.house.restore_and_lift_quarantine()
-        first, second = chain()
-        self.import_later_statement()
-        self.operator_shows()
-        self.hold_stands(f"{first}, {second}")
-        self.house.release(second)
-        eventually(lambda: "5 000 XOF asked" in str(self.house.held()))
-        self.hold_stands(second)
-        self.house.release(first)
-        self.assertEqual(self.end_of(first), "COMPLETED")
-        self.house.end_hold("merchant_hold").ok()
-        self.assertEqual((self.end_of(second), self.house.balance(last)), ("COMPLETED", 5_000))
-
-
-class Alone(SpentCase):
-    def test_a_transfer_that_a_collection_has_left_no_room_keeps_the_hold(self):
-        payer = self.house.merchant("payer", 4_000)
-        self.house.agree("wallet_limits/XOF-0", balance_max="5000")
-        self.house.back_up()
-        payer.transfer(payer.wallet, self.shop.wallet, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
-        self.house.end_hold("netting_hold").ok()
-        again = payer.transfer(payer.wallet, self.shop.wallet, 4_000).ok(202)["id"]
-        self.operator_shows((3_000, self.awa.get("settlements/" + self.sell(3_000)["id"])["reference"]))
-        self.import_later_statement()
-        self.bank_shows(self.operator)
-        self.hold_stands(again)
-
-
-class BehindAFreeze(SpentCase):
-    def test_a_released_transfer_that_still_waits_keeps_the_hold(self):
-        wallet, customer = self.shop.wallet, self.house.wallet()
-        self.house.fund(wallet, 5_000, "takings")
-        self.house.back_up()
-        self.shop.transfer(wallet, customer, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
-        again = self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
-        self.awa.post("freezes", account=customer["id"], direction="both", reason="order 16").ok()
-        self.house.release(again)
-        self.import_later_statement()
-        self.operator_shows()
-        self.hold_stands(again)
-
-
-class InAnotherReview(SpentCase):
-    def test_a_transfer_that_would_wait_on_keeps_the_hold(self):
-        wallet, customer = self.house.wallet(5_000), self.house.wallet()
-        self.house.back_up()
-        self.house.wallet(1)
-        self.house.restore_and_lift_quarantine()
-        above_the_daily_sum = self.awa.transfer(wallet, customer, 4_000).ok(202)["id"]
-        self.import_later_statement()
-        self.operator_shows()
-        self.hold_stands(above_the_daily_sum)
-
-
-class Overtaken(SpentCase):
-    def test_an_order_right_after_the_hold_follows_those_that_waited(self):
-        wallet, customer = self.shop.wallet, self.house.wallet()
-        self.house.fund(wallet, 5_000, "takings")
-        self.house.back_up()
-        self.shop.transfer(wallet, customer, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
-        again = self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
-        self.house.end_merchant_holds(self.operator, self.house.treasury)
-        self.shop.transfer(wallet, customer, 4_500)
-        self.assertEqual(self.end_of(again), "COMPLETED")
-
-
-class SecondPerson(SpentCase):
-    def test_the_merchants_own_approval_neither_passes_the_hold_nor_needs_the_house(self):
-        admin, approver = (self.house.enrol(f"{self.name}-{role}", role, self.name, person=True) for role in ("admin", "approver"))
-        admin.put("second_person/" + self.name, daily_max={"XOF": "100"}).ok(200)
-        self.house.fund(self.shop.wallet, 5_000, "takings")
-        self.house.back_up()
-        self.house.wallet(1)
-        self.house.restore_and_lift_quarantine()
-        order = self.shop.transfer(self.shop.wallet, self.house.wallet(), 3_000).ok(202)["id"]
-        (asked,) = approver.get("approvals")["data"]
-        approver.post(f"approvals/{asked['id']}/approve", digest=asked["digest"]).ok()
-        eventually(lambda: "goes on by itself" in str(self.house.held()))
-        self.house.end_merchant_holds(self.operator, self.house.treasury)
-        self.assertEqual(self.end_of(order), "COMPLETED")
-
-
 class BookedOrder(SpentCase):
     """A bank's lost order of 400, whose debit people have booked to its vostro. The hold has ended."""
 
@@ -283,13 +117,8 @@ class BookedOrder(SpentCase):
     def order(self, **more):
         return self.system.call("POST", "settlements", self.terms | more, Idempotency_Key="lost")
 
-    def connect(self, name, kind, settings):
-        self.awa.post("connectors", name=name, type=kind, settings=settings).ok()
-        self.kofi.approve("connector/" + name).ok()
-        eventually(lambda: self.awa.call("GET", "connectors/" + name).status == 200)
-
     def is_not_netted(self):
-        self.connect("here", "on_us", {"banks": ["LOSTCIAB"]})
+        self.house.connect("here", "on_us", {"banks": ["LOSTCIAB"]})
         back = {"obligation_id": "back", "from_bank": self.terms["to_bank"], "to_bank": "LOSTCIAB", "amount": "450", "insufficient_funds": "queue"}
         self.system.post("settlements", **self.terms | back).ok()
         self.system.post("nettings", window={"currency": "XOF"}).ok(409, 422)
@@ -317,7 +146,7 @@ class WithoutItsReference(BookedOrder):
 
 class ByFile(BookedOrder):
     def test_it_ends_as_paid_before_and_is_not_owed(self):
-        self.connect("orders", "iso20022", self.house.bank_settings(message="pacs.008.001.08", banks=["FILBSNDA"]))
+        self.house.connect("orders", "iso20022", self.house.bank_settings(message="pacs.008.001.08", banks=["FILBSNDA"]))
         self.lose(1_000, "FILBSNDA")
         again = self.order().ok()["id"]
         self.assertEqual(self.end_of(again), "already_resolved")

@@ -263,18 +263,24 @@ class House:
         self.treasury = self.account(amount, kind="treasury", bank="FILASNDA", external_id="SBX-FILASNDA-XOF")
         self.awa.post("connectors", name="files", type="iso20022", settings=self.bank_settings()).ok()
         self.kofi.approve("connector/files").ok()
-        self.awa.call("PUT", "windows/always", {"zone": "UTC", "weekdays": list(range(1, 8)), "currency": "XOF",
+        self.open_on(range(1, 8))
+
+    def open_on(self, weekdays):
+        self.awa.call("PUT", "windows/always", {"zone": "UTC", "weekdays": list(weekdays), "currency": "XOF",
                                                 "sessions": [{"opens": "00:00", "cut_off": "23:59", "closes": "23:59"}]}).ok()
         for name in self.proposed("window"):
             self.kofi.approve("window/" + name).ok()
 
+    def connect(self, name, kind, settings):
+        self.awa.post("connectors", name=name, type=kind, settings=settings).ok()
+        self.kofi.approve("connector/" + name).ok()
+        eventually(lambda: self.awa.call("GET", "connectors/" + name).status == 200)
+
     def add_api_bank(self, **settings):
         """The sandbox of `add_file_bank` also answers as the connector api."""
-        self.awa.post("connectors", name="api", type="rest_bank", settings={
+        self.connect("api", "rest_bank", {
             "url": self.bank_url, "ca_file": self.bank_settings()["ca_file"], "key_id": "settled",
-            "secret": "env:CONNECTOR_KEY", "not_found_final_after_ms": 1000} | settings).ok()
-        self.kofi.approve("connector/api").ok()
-        eventually(lambda: self.awa.call("GET", "connectors/api").status == 200)
+            "secret": "env:CONNECTOR_KEY", "not_found_final_after_ms": 1000} | settings)
 
     def bank_settings(self, **changed):
         return {"url": self.bank_url + "/files", "ca_file": str(Path("bank/certificate.pem").resolve()),

@@ -156,13 +156,16 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Le rapprochement {match} de {amount} sur {account} n'a pas de référence, et peut prendre un paiement "
      "perdu pour un nouveau. Annulez-le, ou importez le relevé du lendemain."},
     {"hold_awaits_transfers",
-     "Any payment between customers may be a lost one, and must not fail. Funds, a ceiling, a freeze, a "
-     "window or a review could stop one of these. Release those that were paid before the restore, in their "
-     "old order, and reject or cancel what cannot be paid: {ids}",
-     "Tout paiement entre clients peut être un paiement perdu, et ne doit pas échouer. Les fonds, un "
-     "plafond, un gel, une fenêtre ou un examen pourraient arrêter l'un de ceux-ci. Libérez ceux qui ont été "
-     "payés avant la restauration, dans leur ordre d'origine, et rejetez ou annulez ce qui ne peut pas être "
-     "payé : {ids}"},
+     "Any waiting payment between customers may be a lost one, so the hold ends only if all can be paid. "
+     "Release those that were paid before the restore, in their old order, and reject or cancel new ones "
+     "that cannot be paid. The first of {count}: {ids}. {cause}",
+     "Tout paiement en attente entre clients peut être un paiement perdu : le blocage ne prend fin que si "
+     "tous peuvent être payés. Libérez ceux qui ont été payés avant la restauration, dans leur ordre "
+     "d'origine, et rejetez ou annulez les nouveaux qui ne peuvent pas l'être. Les premiers sur {count} : "
+     "{ids}. {cause}"},
+    {"what_stops_it", "What stops {id}: {why}", "Ce qui arrête {id} : {why}"},
+    {"awaits_its_review", "it needs its own review", "il exige son propre examen"},
+    {"awaits_its_window", "its window has not opened", "sa fenêtre n'est pas encore ouverte"},
     {"hold_awaits_both", "{first} Also: {second}", "{first} De plus : {second}"},
     {"paid_before_restore",
      "a statement shows that it was paid before a backup was restored: do not order it again",
@@ -276,10 +279,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"end_merchant_hold",
      "Customers can spend what their accounts show: waiting orders leave, and plans pay. Approve only if "
      "each lost payment is booked to its owner, and no bank has one still to execute. Any other is paid "
-     "twice.",
+     "twice. A lost transfer that has not been sent again may find its money spent.",
      "Les clients peuvent dépenser ce que montrent leurs comptes : les ordres en attente partent, et les "
      "plans paient. N'approuvez que si chaque paiement perdu est imputé à son titulaire, et qu'aucune banque "
-     "n'en a encore à exécuter. Tout autre est payé deux fois."},
+     "n'en a encore à exécuter. Tout autre est payé deux fois. Un transfert perdu qui n'a pas été renvoyé "
+     "risque de ne plus être couvert."},
     {"hold_outlasts_quarantine", "Lift the quarantine first.", "Levez d'abord la quarantaine."},
     {"needs_hold_after_restore",
      "Merchants' plans and settlement banks need security.controls = 2, because only that level keeps a "
