@@ -220,10 +220,13 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan,
                      format_for_people(line.available, line.currency)),
           say_window("see_dry_run")};
   }
+  const auto is_doubted = [this](const MultilateralNet& one) {
+    return screener_.doubts_balance_of(vostro_of(one.participant, one.currency).id);
+  };
+  if (std::ranges::any_of(plan.netting.multilateral, is_doubted))
+    if (auto refusal = unless_lost(request)) return refusal;
   for (const auto& position : plan.netting.multilateral) {
     const AccountRow& a = vostro_of(position.participant, position.currency);
-    if (auto refusal = screener_.doubts_balance_of(a.id) ? unless_lost(request) : std::nullopt)
-      return refusal;
     // What it owes counts in full: a debt that is set off is paid.
     for (const auto amount : {position.out.sum, -position.in.sum})
       if (screener_.frozen({a.id, amount}))
