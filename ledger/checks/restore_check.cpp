@@ -94,6 +94,11 @@ bool RestoreCheck::awaits_statements(const Settlement& s) const {
   });
 }
 
+Text RestoreCheck::and_its_statements(const Settlement& s, Text why) const {
+  if (why.empty() || !awaits_statements(s)) return why;
+  return and_also(std::move(why), say_try("awaits_statements"));
+}
+
 bool RestoreCheck::is_lost(const std::string& reference) const {
   return known.lost_references.contains(reference.substr(0, short_reference_size));
 }

@@ -17,6 +17,8 @@ class RestoreCheck {
 
   /// A payout may have left by any treasury account, and an order between banks by its own nostro.
   bool awaits_statements(const Settlement& s) const;
+  /// Adds that to the reason of its review, because a release covers both.
+  Text and_its_statements(const Settlement& s, Text why) const;
   /// True if a bank has shown the slice, another one of its payout, or a later try of these. `connector` is
   /// empty if the payout is cut. A file sender keeps a whole payout out of its files, so that needs no
   /// people.

@@ -147,8 +147,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
     if (auto refusal = screener_.unless_lost(s)) return refusal;
     of_hold = {};
   }
-  if (!of_hold.empty() && restore_.awaits_statements(s))
-    of_hold = and_also(std::move(of_hold), say_try("awaits_statements"));
+  of_hold = restore_.and_its_statements(s, std::move(of_hold));
   found.hold(restore_.may_repeat_a_debit(s, draft.original));
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
   found.whose = on_behalf_.in_whose_name(caller, s);

@@ -194,11 +194,9 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   // A quarantine only asks its bank. If that has not paid, `screen_again` stops it afterwards.
   // An order that is in review for the hold has a turn only at the hold's end.
   if (auto why = screener_.funds_may_be_spent(s, open_.approved_of(s.id));
-      !why.empty() && !settings_.quarantined() && !awaits_only_the_hold(s)) {
-    // Its release would cover this, too.
-    if (restore_.awaits_statements(s)) why = and_also(std::move(why), say_try("awaits_statements"));
-    return {.next = Next::review, .why = restore_.until_hold_ends(s, std::move(why))};
-  }
+      !why.empty() && !settings_.quarantined() && !awaits_only_the_hold(s))
+    return {.next = Next::review,
+            .why = restore_.until_hold_ends(s, restore_.and_its_statements(s, std::move(why)))};
   if (!open_.is_released(s.id) && restore_.awaits_statements(s))
     return {.next = Next::review, .why = say_try("awaits_statements")};
   if (!open_.is_released(s.id) && from_treasury(s.order) &&
