@@ -1,6 +1,7 @@
 #include "actors/bulk/bulk_job.hpp"
 
 #include "domain/bulk/bulk_check.hpp"
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/bulk.hpp"
 
@@ -60,6 +61,13 @@ void note_failure(BulkJobState& state, const BulkRow& row, std::string_view code
     state.trouble = say_bulk("bulk_row_failed", row.number, why);
 }
 
+/// A bank may take days, and has a limit of its own. The merchant_hold ends only when all transfers have
+/// come.
+bool delays_later_rows(const Settlement& payment) {
+  return !final_status(payment.status) && !from_treasury(payment.order) &&
+         !(stays_inside(payment.order) && awaits_only_the_hold(payment));
+}
+
 void take_answer(JobSelf self, std::int64_t begun, std::vector<BulkRow>& rows, const Submissions& answer) {
   auto& state = self->state;
   KeepBulkPortion portion{
@@ -69,7 +77,7 @@ void take_answer(JobSelf self, std::int64_t begun, std::vector<BulkRow>& rows, c
     const Submission& one = answer.results.at(i);
     const Settlement& payment = one.settlement;
     if (one.kind != Submission::Kind::refused) {
-      if (!final_status(payment.status) && !from_treasury(payment.order)) {
+      if (delays_later_rows(payment)) {
         ++state.open;
         ++state.opened;
       }
@@ -180,7 +188,7 @@ bool all_sent(const BulkJobState& s) {
 }
 
 void take_counts(BulkJobState& s, const BulkCounts& counts) {
-  s.open = counts.open - counts.at_banks;  // a bank may take days, and has a limit of its own
+  s.open = counts.open - counts.at_banks - counts.with_the_hold;  // as in delays_later_rows
   if (s.job.policy != BulkPolicy::go_on && s.trouble.empty() && counts.failed > s.job.failures_seen)
     s.trouble = say_bulk("bulk_more_failed", counts.failed - s.job.failures_seen);
 }

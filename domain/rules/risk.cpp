@@ -1,5 +1,6 @@
 #include "domain/rules/risk.hpp"
 
+#include "domain/settlements/holds.hpp"
 #include "text/catalogue/risk.hpp"
 #include "text/json/json_text.hpp"
 #include "text/json/json_value.hpp"
@@ -130,6 +131,7 @@ std::uint64_t asker_of(std::string_view owner) { return std::hash<std::string_vi
 RiskPayment as_counted(RiskPayment payment, const Settlement& s) {
   payment.id = s.id;
   if (fills_a_float(s.order) ? s.status == Status::COMPLETED : s.locked_at != 0) payment.asker = 0;
+  if (awaits_only_the_hold(s)) payment.asker = 0;  // it would have left, and no rule judges it again
   return payment;
 }
 

@@ -312,8 +312,6 @@ bool RestoreCheck::has_waited_enough(const Settlement& s) const {
   return leaves_with_the_hold(s) && booked && merchant_hold(records_).empty();
 }
 
-bool awaits_only_the_hold(const Settlement& s) { return is_held_only_for(s, "until_hold_ends"); }
-
 std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings) {
   if (!settings.two_people || settings.by_effect()) return std::nullopt;
   return Refusal{Errc::illegal_transition, "", say_merchant("needs_hold_after_restore")};

@@ -91,9 +91,6 @@ class RestoreCheck {
   const Records& records_;
 };
 
-/// True if it is in review, and may still leave without two people.
-bool awaits_only_the_hold(const Settlement& s);
-
 /// Refuses merchants' plans and settlement banks in production at level 1. A backup from before their first
 /// use has no trace of them, and only level 2 may hold the money after every restore.
 std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings);

@@ -14,6 +14,10 @@ RiskVerdict of_listed_numbers(RiskVerdict verdict) {
 }
 }  // namespace
 
+bool RiskCheck::may_be_a_lost_transfer(const Settlement& s) const {
+  return s.order.flow == Flow::transfer && screener_.doubts_balance_of(s.debit_account);
+}
+
 std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const Admission& admission) {
   const bool refunds = gives_back(s.order);
   if (!(has_risk(s.order) || refunds) || !risk_.has_rules(records_.records(), s.created_at))
@@ -24,10 +28,8 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
   if (refunds && settings_.controls < 2) verdict = of_listed_numbers(std::move(verdict));
   if (verdict.fired.empty()) return found;
   found.event = explained(verdict);
-  // It may have been paid before a restore. So people decide, and the order does not end here.
-  const bool may_be_lost = settings_.quarantined() ||
-                           (s.order.flow == Flow::transfer && screener_.doubts_balance_of(s.debit_account));
-  if (verdict.action == RiskRule::Action::refuse && !may_be_lost) {
+  // In quarantine the operator may have paid it already.
+  if (verdict.action == RiskRule::Action::refuse && !settings_.quarantined() && !may_be_a_lost_transfer(s)) {
     found.refusal = Refusal{Errc::risk_refused, "", why(verdict)};
     return found;
   }
@@ -48,7 +50,7 @@ std::optional<Refusal> RiskCheck::barred_row(const Settlement& s, std::int64_t b
       refusal && !screener_.is_being_restored())
     return refusal;
   if (auto refusal = funds_.beyond_senders_tier(s, before)) return refusal;
-  return s.credit_account ? funds_.beyond_receivers_tier(s, "") : std::nullopt;
+  return s.credit_account && !may_be_a_lost_transfer(s) ? funds_.beyond_receivers_tier(s, "") : std::nullopt;
 }
 
 OrdersTried RiskCheck::try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs) {
@@ -70,8 +72,10 @@ OrdersTried RiskCheck::try_orders(const TryOrders& request, std::vector<RiskPair
       auto payment = risk_payment(order, now, phone_of(named_account(order)));
       payment.asker = asker_of(core_.accounts().owner(core_.accounts().find(s.debit_account)));
       const auto verdict = risk_.try_after(tried, payment, tier_of_payer(payment));
-      if (verdict.action == RiskRule::Action::refuse) said.refusal = {Errc::risk_refused, "", why(verdict)};
-      if (verdict.action == RiskRule::Action::hold && said.held.empty()) said.held = why(verdict);
+      if (verdict.action == RiskRule::Action::refuse && !may_be_a_lost_transfer(s))
+        said.refusal = {Errc::risk_refused, "", why(verdict)};
+      else if (verdict.action != RiskRule::Action::pass && said.held.empty())
+        said.held = why(verdict);
     }
     if (said.refusal.code == Errc::ok)
       tried.tried_sum += std::min(order.amount.minor, largest_balance - tried.tried_sum);

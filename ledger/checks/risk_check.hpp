@@ -39,6 +39,8 @@ class RiskCheck {
   OrdersTried try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs);
 
  private:
+  /// It may have passed the rules and ceilings before a restore. So they do not end it: people decide.
+  bool may_be_a_lost_transfer(const Settlement& s) const;
   /// What freezes, suspensions and ceilings say of a row, after rows with this sum.
   std::optional<Refusal> barred_row(const Settlement& s, std::int64_t before) const;
   /// The phone number of a wallet. Empty: the account is none.

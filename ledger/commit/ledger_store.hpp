@@ -208,7 +208,7 @@ class LedgerStore {
   virtual SettlementId found_since(AccountId, Micros) { return {}; }
   /// The journal entry that this break would undo.
   virtual EntryId entry_of_break(BreakId) { return {}; }
-  /// Why banks and operators may have paid more for wallets than the books know, since a restore.
+  /// Why customers may have paid more before a restore than the books and their waiting orders show.
   virtual Text unaccounted_for(Micros /*held_since*/) { return {}; }
 
   // The house's own books.

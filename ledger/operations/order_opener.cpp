@@ -142,7 +142,8 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
     found.hold(own_.held_because(caller, s));
   }
   // A lost order that is sent again must take its money, and its bank must be asked. Nothing leaves yet.
-  Text of_hold = stays_inside(s.order) || !settings_.quarantined() ? screener_.funds_may_be_spent(s) : Text();
+  const bool asks_its_bank = settings_.quarantined() && !stays_inside(s.order) && !draft.on_us;
+  Text of_hold = asks_its_bank ? Text() : screener_.funds_may_be_spent(s);
   if (!of_hold.empty() && s.order.flow == Flow::refund) {
     if (auto refusal = screener_.unless_lost(s)) return refusal;
     of_hold = {};

@@ -360,6 +360,11 @@ ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& 
   const SettlementPtr s = *found;
   if (auto refusal = steps_.client_ends_blindly(s)) return {.settlement = s, .refusal = std::move(*refusal)};
   if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};
+  // Its sender could as well not have sent it again. A file is stopped as a whole.
+  if (request.caller.participant.empty() && request.caller.client != s->caller && !s->order.job &&
+      holds_nothing(s->status) && may_be_a_lost_transfer(s))
+    return {.settlement = s,
+            .refusal = {Errc::illegal_transition, "", say_merchant("only_its_sender_cancels")}};
 
   // From here on it cannot fail.
   const auto why = say_order("cancelled_by", request.caller.client, request.reason);

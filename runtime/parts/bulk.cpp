@@ -1,6 +1,7 @@
 // Files of payments: their store, and the supervisor that has them paid.
 #include "actors/bulk/bulk_supervisor.hpp"
 #include "domain/bulk/bulk_limits.hpp"
+#include "domain/merchants/restored_merchants.hpp"
 #include "domain/wallets/fees.hpp"
 #include "runtime/parts/parts.hpp"
 #include "security/digest.hpp"
@@ -44,6 +45,9 @@ BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string&
                   .payout_fees = fee_schedule(all, currency, now, Charged::payout, owner)};
   for (std::size_t tier = 0; tier < facts.tiers.size(); ++tier)
     facts.tiers[tier] = wallet_limits(all, currency, static_cast<std::int16_t>(tier), now);
+  // A wallet may be full only until its own lost payment is made again. The hold's end judges that.
+  if (!merchant_hold(all).empty())
+    for (WalletLimits& tier : facts.tiers) tier.balance_max = largest_balance;
   facts.plans = number_plans(all);
   const auto known = operators(all, now);
   for (const WalletRail& rail : context.connectors.health.now())

@@ -1,5 +1,6 @@
 #include "storage/books/pg_unaccounted.hpp"
 
+#include "domain/bulk/bulk.hpp"
 #include "domain/reconciliation/differences.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/rows/pg_period.hpp"
@@ -181,6 +182,17 @@ Text loss_in_suspense(pqxx::transaction_base& tx, Micros since) {
                           format_for_people(std::abs(item.amount.minor), item.amount.currency));
   return {};
 }
+
+/// The hold's end pays only the transfers that wait in the ledger.
+Text payroll_with_unsent_transfers(pqxx::transaction_base& tx) {
+  const auto found = tx.exec_params(R"(
+      select id from bulk_jobs j
+      where state in ('APPROVED','RUNNING','PAUSED') and coalesce((choices::json ->> 'pay_at')::timestamptz, now()) <= now()
+        and exists (select from bulk_rows where job = j.id and n > j.last_row and operator = $1 and errors = '')
+      order by id limit 1)",
+                                    std::string(in_house));
+  return found.empty() ? Text() : say_merchant("hold_awaits_payroll", BulkId{uuid_in(found[0][0])}.text());
+}
 }  // namespace
 
 Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
@@ -198,6 +210,7 @@ Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
                " from accounts where kind in ('nostro','treasury') and status = 'open' order by id"))
     note(AccountAfterRestore(tx, account_from_row(row), first_restore, last_restore).next_step());
   note(loss_in_suspense(tx, first_restore));
+  note(payroll_with_unsent_transfers(tx));
   return all;
 }
 

@@ -69,7 +69,8 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
              count(*) filter (where failure_code = 'cancelled'),
              count(*) filter (where parent is null and failure_code <> 'cancelled'
                                 and (attempts > 0 or status in ('EXECUTING','CONFIRMING','COMPLETED'))),
-             count(payout) filter (where finalized_at is null)
+             count(payout) filter (where finalized_at is null),
+             count(*) filter (where kind = 'transfer' and status = 'VALIDATING' and phrase like '{"phrase":"until_hold_ends"%')
       from settlement_transactions where job = $1::uuid)",
                                    to_string(view.job.id.uuid));
   view.counts = {.open = row[0].as<std::int64_t>(),
@@ -80,7 +81,8 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
                  .had_left = row[7].as<std::int64_t>(),
                  .paid_amount = row[4].as<std::int64_t>(),
                  .fee = row[5].as<std::int64_t>(),
-                 .at_banks = row[8].as<std::int64_t>()};
+                 .at_banks = row[8].as<std::int64_t>(),
+                 .with_the_hold = row[9].as<std::int64_t>()};
   return view;
 }
 

@@ -37,7 +37,8 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
     select s.created_at, s.flow, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
            case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end,
            greatest(s.amount, s.payout_amount), s.currency,
-           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party, s.payer_party
+           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party, s.payer_party,
+           case when s.status = 'VALIDATING' then s.phrase else '' end
     from settlement_transactions s left join accounts own on own.id = s.own_account
     where s.id > ')" +
          to_string(since) +
@@ -62,18 +63,20 @@ RiskPayment risk_payment_from(std::span<const PgText> row) {
   const bool inside = row_of(*flow).carrier == Carrier::ledger,
              comes_in = row_of(*flow).kind == OrderKind::collection;
   const AccountId own{uuid_from(text(9)).value_or(Uuid{})};
-  const Settlement s{.id = {uuid_from(text(11)).value()},
-                     .order = {.payer = {.phone = inside ? recorded_phone(text(2)) : phone(4),
-                                         .id = recorded_party_id(text(16)),
-                                         .account = comes_in ? AccountId{} : own},
-                               .payee = {.phone = inside ? recorded_phone(text(3)) : phone(5),
-                                         .id = recorded_party_id(text(15))},
-                               .amount = {integer_from<std::int64_t>(row[7]), *currency},
-                               .metadata = std::string(text(6)),
-                               .flow = *flow,
-                               .owner = std::string(text(12))},
-                     .status = status_from(text(13)).value(),
-                     .locked_at = row[14] ? micros_from(text(14)) : 0};
+  Settlement s{.id = {uuid_from(text(11)).value()},
+               .order = {.payer = {.phone = inside ? recorded_phone(text(2)) : phone(4),
+                                   .id = recorded_party_id(text(16)),
+                                   .account = comes_in ? AccountId{} : own},
+                         .payee = {.phone = inside ? recorded_phone(text(3)) : phone(5),
+                                   .id = recorded_party_id(text(15))},
+                         .amount = {integer_from<std::int64_t>(row[7]), *currency},
+                         .metadata = std::string(text(6)),
+                         .flow = *flow,
+                         .owner = std::string(text(12))},
+               .status = status_from(text(13)).value(),
+               .locked_at = row[14] ? micros_from(text(14)) : 0};
+  s.phrase = text(17);
+  if (s.status == Status::VALIDATING) s.waiting = Waiting::compliance;
   return as_counted(risk_payment(s.order, micros_from(text(0)), phone(10)), s);
 }
 

@@ -181,6 +181,98 @@ class UnderFraudRules(RestoreCase):
         self.assertEqual(self.end_of(again), "COMPLETED")
 
 
+class ToOnePayee(RestoreCase):
+    def test_a_fraud_rule_counts_the_waiting_transfers_of_all_merchants(self):
+        shops, payee = [self.house.merchant(f"payer-{n}", 3_000) for n in range(3)], self.house.wallet()
+        self.house.agree("risk_rule/mule", check="total", by="payee", window_s=86_400, above="5000", currency="XOF", action="refuse", text="mule")
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        shops[0].transfer(shops[0].wallet, payee, 3_000).ok(202)
+        second = shops[1].transfer(shops[1].wallet, payee, 3_000).ok(202)["id"]
+        self.house.start()
+        third = shops[2].transfer(shops[2].wallet, payee, 3_000).ok(202)["id"]
+        self.import_later_statement()
+        self.operator_shows()
+        self.hold_stands(f"2: {second}, {third}")
+
+
+class Cancelled(RestoreCase):
+    def test_only_its_sender_cancels_a_waiting_transfer(self):
+        self.house.fund(self.shop.wallet, 5_000, "takings")
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        order = self.shop.transfer(self.shop.wallet, self.house.wallet(), 4_000).ok(202)["id"]
+        self.refused(self.awa.post(f"settlements/{order}/cancel", reason="stuck"), 409, "two people can reject it")
+        self.shop.post(f"transfers/{order}/cancel", reason="a mistake").ok()
+        self.assertEqual(self.end_of(order), "cancelled")
+
+
+class Payroll(RestoreCase):
+    def approve(self, rows, policy="continue"):
+        file = "msisdn,amount\n" + "".join(f"{wallet['msisdn']},{amount}\n" for wallet, amount in rows)
+        job = self.shop.call("POST", f"bulk?account={self.shop.wallet['id']}&policy={policy}", file, Content_Type="text/csv").ok()
+        for person in (self.awa, self.kofi):
+            person.post(f"bulk/{job['id']}/approve", digest=job["digest"]).ok()
+        return job["id"]
+
+    def wait_for(self, job, **counts):
+        eventually(lambda: counts.items() <= self.awa.get("bulk/" + job).items())
+
+
+class LongPayroll(Payroll):
+    def test_rows_beyond_its_first_portion_keep_their_money(self):
+        worker = self.house.wallet()
+        rows = [(worker, 100)] * 250
+        self.house.fund(self.shop.wallet, 25_000, "takings")
+        self.house.back_up()
+        self.wait_for(self.approve(rows, "all_or_nothing"), state="DONE")
+        self.house.restore_and_lift_quarantine()
+        outward, again = self.disburse(self.shop.wallet, 5_000, self.shop), self.approve(rows, "all_or_nothing")
+        self.import_later_statement()
+        self.operator_shows()
+        eventually(lambda: self.house.end_hold("merchant_hold").status == 200)
+        self.wait_for(again, state="DONE", paid=250)
+        self.assertEqual((self.house.balance(worker), self.end_of(outward)), (25_000, "insufficient_funds"))
+
+
+class PausedPayroll(Payroll):
+    def test_it_keeps_the_hold_while_it_has_rows_to_send(self):
+        self.house.fund(self.shop.wallet, 25_000, "takings")
+        self.house.agree("risk_rule/large", check="amount", above="100", currency="XOF", action="hold", text="large")
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        worker = self.house.wallet()
+        job = self.approve([(worker, 101)] + [(worker, 100)] * 149, "stop_on_error")
+        eventually(lambda: len(self.in_review()) == 100)
+        self.awa.post(f"bulk/{job}/pause").ok()
+        self.import_later_statement()
+        self.operator_shows()
+        self.hold_stands(f"The payroll {job}")
+        self.awa.post(f"bulk/{job}/stop").ok()
+        self.wait_for(job, failed=100)
+        self.house.end_hold("merchant_hold").ok()
+        self.assertEqual(self.house.balance(worker), 0)
+
+
+class CheckedPayroll(Payroll):
+    def test_no_ceiling_or_fraud_rule_drops_a_row_that_may_be_lost(self):
+        full, other = self.house.merchant("worker", 4_000).wallet, self.house.wallet()
+        self.house.fund(self.shop.wallet, 7_000, "takings")
+        self.house.agree("wallet_limits/XOF-0", balance_max="5000")
+        self.house.agree("risk_rule/large", check="amount", above="3500", currency="XOF", action="refuse", text="large")
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        self.approve([(full, 3_000), (other, 4_000)], "all_or_nothing")
+        eventually(lambda: len(self.in_review()) == 2)
+        self.import_later_statement()
+        self.operator_shows()
+        self.hold_stands("The first of 2")
+
+
 class BetweenBanks(RestoreCase):
     """A bank with 500 has paid 400 to another one's vostro. The statements are booked, and the merchant_hold stands."""
 
@@ -190,10 +282,15 @@ class BetweenBanks(RestoreCase):
         self.system = self.house.enrol("system")
         self.house.back_up()
         self.assertEqual(self.end_of(self.order("lost", 400)["id"]), "COMPLETED")
-        self.house.restore_and_lift_quarantine()
+        self.house.restore()
         self.house.end_hold("netting_hold").ok()
+        self.in_quarantine()
+        self.house.lift_quarantine()
         self.import_later_statement()
         self.operator_shows()
+
+    def in_quarantine(self):
+        pass
 
     def order(self, name, amount, **more):
         return self.system.post("settlements", obligation_id=name, from_bank="LOSTCIAB", to_bank="LOSTSNDA", amount=str(amount),
@@ -208,6 +305,17 @@ class BetweenBanks(RestoreCase):
 class BeforeAnUrgentOrder(BetweenBanks):
     def test_it_is_paid_in_the_commit_that_ends_the_hold(self):
         self.is_paid_with_the_hold(self.order("lost", 400).ok()["id"])
+
+
+class InQuarantine(BetweenBanks):
+    def in_quarantine(self):
+        self.new = self.order("new", 450).ok()["id"]
+
+    def test_an_order_between_vostros_waits_for_the_hold_too(self):
+        again = self.order("lost", 400).ok()["id"]
+        self.hold_stands(f"{self.new}, {again}")
+        self.two_people(f"settlements/{self.new}/decide", verdict="reject")
+        self.is_paid_with_the_hold(again)
 
 
 class Queued(BetweenBanks):

@@ -233,3 +233,27 @@ test_the_hold_stands_while_a_window_or_the_netting_hold_keeps_an_order() {
 test_no_fraud_rule_ends_a_lost_transfer() {
   cases lost_transfers UnderFraudRules
 }
+
+test_a_fraud_rule_counts_the_transfers_that_the_hold_keeps() {
+  cases lost_transfers ToOnePayee
+}
+
+test_no_clerk_alone_cancels_a_lost_transfer() {
+  cases lost_transfers Cancelled
+}
+
+test_no_new_order_displaces_the_later_rows_of_a_lost_payroll() {
+  cases lost_transfers LongPayroll
+}
+
+test_the_hold_stands_while_a_payroll_has_transfers_to_send() {
+  cases lost_transfers PausedPayroll
+}
+
+test_the_check_of_a_lost_payroll_drops_no_transfer() {
+  cases lost_transfers CheckedPayroll
+}
+
+test_no_order_between_vostros_passes_the_hold_in_quarantine() {
+  cases lost_transfers InQuarantine
+}

@@ -157,12 +157,23 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "perdu pour un nouveau. Annulez-le, ou importez le relevé du lendemain."},
     {"hold_awaits_transfers",
      "Any waiting payment between customers may be a lost one, so the hold ends only if all can be paid. "
-     "Release those that were paid before the restore, in their old order, and reject or cancel new ones "
-     "that cannot be paid. The first of {count}: {ids}. {cause}",
+     "Release those that were paid before the restore, in their old order, and reject new ones that cannot "
+     "be paid. A freeze keeps a payer from sending more. The first of {count}: {ids}. {cause}",
      "Tout paiement en attente entre clients peut être un paiement perdu : le blocage ne prend fin que si "
      "tous peuvent être payés. Libérez ceux qui ont été payés avant la restauration, dans leur ordre "
-     "d'origine, et rejetez ou annulez les nouveaux qui ne peuvent pas l'être. Les premiers sur {count} : "
-     "{ids}. {cause}"},
+     "d'origine, et rejetez les nouveaux qui ne peuvent pas l'être. Un gel empêche un payeur d'en envoyer "
+     "d'autres. Les premiers sur {count} : {ids}. {cause}"},
+    {"hold_awaits_payroll",
+     "The payroll {job} has yet to send rows to our wallets, which may be lost payments. Resume it if it is "
+     "paused, and decide the rows that it waits for. Stop it only if it is new.",
+     "La paie {job} doit encore envoyer des lignes vers nos portefeuilles, qui peuvent être des paiements "
+     "perdus. Reprenez-la si elle est en pause, et décidez des lignes qu'elle attend. Ne l'arrêtez que si "
+     "elle est nouvelle."},
+    {"only_its_sender_cancels",
+     "This payment may have been made before a backup was restored. Its sender can cancel it, or two people "
+     "can reject it.",
+     "Ce paiement a pu être fait avant la restauration d'une sauvegarde. Son émetteur peut l'annuler, ou "
+     "deux personnes peuvent le rejeter."},
     {"what_stops_it", "What stops {id}: {why}", "Ce qui arrête {id} : {why}"},
     {"awaits_its_review", "it needs its own review", "il exige son propre examen"},
     {"awaits_its_window", "its window has not opened", "sa fenêtre n'est pas encore ouverte"},
