@@ -94,7 +94,8 @@ struct CancelSettlement {
   Caller caller;
   SettlementId id;
   std::string reason;
-  bool dismisses = false;  // it is a dead letter, which is not to be paid
+  bool dismisses = false;      // it is a dead letter, which is not to be paid
+  bool with_its_file = false;  // its file of payments was stopped
 };
 
 /// Tries to start every order that waits without a hold, the most urgent first, then the oldest. Sent by

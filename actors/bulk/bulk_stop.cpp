@@ -31,8 +31,9 @@ void cancel_all(StopSelf self, const OpenBulkPayments& open) {
   };
   const auto reason = "stop " + state.job.text();
   for (const SettlementId id : open.payments)
-    self->request(state.settings.intake, state.settings.answer_max,
-                  CancelSettlement{open.stopped_by, id, reason})
+    self->request(
+            state.settings.intake, state.settings.answer_max,
+            CancelSettlement{.caller = open.stopped_by, .id = id, .reason = reason, .with_its_file = true})
         .then([=](const ActionAnswered&) { answered(true); }, [=](const caf::error&) { answered(false); });
 }
 

@@ -22,6 +22,8 @@ namespace {
 using Trace = HandBookings::Trace;
 
 constexpr int later_tries_max = 6;  // next banks and replays
+/// After the hold's end. A later file with the same amounts is taken for the next payday's.
+constexpr Micros late_upload_max = 7 * one_day;
 
 // Any other stop says itself that the money may have been paid, or must not be.
 bool looks_unpaid(const Settlement& s) {
@@ -95,8 +97,11 @@ bool RestoreCheck::awaits_statements(const Settlement& s) const {
 }
 
 Text RestoreCheck::and_its_statements(const Settlement& s, Text why) const {
-  if (why.empty() || !awaits_statements(s)) return why;
-  return and_also(std::move(why), say_try("awaits_statements"));
+  if (why.empty()) return why;
+  if (awaits_statements(s)) why = and_also(std::move(why), say_try("awaits_statements"));
+  if (s.order.job && pays_out(s))
+    why = and_also(std::move(why), say_merchant("row_may_have_other_reference"));
+  return why;
 }
 
 bool RestoreCheck::is_lost(const std::string& reference) const {
@@ -225,11 +230,24 @@ Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& ori
   if (s.order.flow == Flow::repayment && was_paid_before(original) && !booked->with_reference_of(s))
     if (const auto& debits = booked->traces(s.credit_account, Trace::paid_out); !debits.empty())
       return may_be_in_debit_of(debits.begin()->second, s);
+  if (auto why = may_repeat_a_row(s); !why.empty()) return why;
   if (from_treasury(s.order)) return may_be_in_a_debit(s);
   if (!pays_out(s) || settings_.finds_by_reference(s.connector)) return {};
   // A file sender keeps a reference that a statement shows out of its files.
   if (is_lost(s.reference) && !settings_.terms_of(s.connector)->takes_files)
     return say_try("a_bank_shows_it");
+  return may_be_in_a_debit(s);
+}
+
+Text RestoreCheck::may_repeat_a_row(const Settlement& s) const {
+  if (!s.order.job || !pays_out(s) || paid_before(s)) return {};
+  const Micros uploaded_at = unix_ms_of(s.order.job.uuid) * 1'000;
+  if (merchant_hold(records_).empty() && uploaded_at > end_of_last_merchant_hold(records_) + late_upload_max)
+    return {};
+  const auto amount = whole_amount(s.order);
+  // A payout may have left in slices.
+  for (const auto& [journal, size] : booked->traces(s.debit_account, Trace::paid_out))
+    if (size == amount || (size < amount && from_treasury(s.order))) return may_be_in_debit_of(size, s);
   return may_be_in_a_debit(s);
 }
 

@@ -17,7 +17,7 @@ class RestoreCheck {
 
   /// A payout may have left by any treasury account, and an order between banks by its own nostro.
   bool awaits_statements(const Settlement& s) const;
-  /// Adds that to the reason of its review, because a release covers both.
+  /// `why` is the hold. Adds what only statements can tell, because a release covers that too.
   Text and_its_statements(const Settlement& s, Text why) const;
   /// True if a bank has shown the slice, another one of its payout, or a later try of these. `connector` is
   /// empty if the payout is cut. A file sender keeps a whole payout out of its files, so that needs no
@@ -78,6 +78,8 @@ class RestoreCheck {
  private:
   /// Refuses the reversal of an entry that a lost order has taken back, or may count as its booking.
   std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
+  /// A payroll's references come of its id and its last approver. So no rail knows a row that comes again.
+  Text may_repeat_a_row(const Settlement& s) const;
   bool needs_no_people_after_hold(const Settlement& s) const;
   /// True if it takes a customer's money out of the house.
   bool pays_out(const Settlement& s) const;

@@ -266,6 +266,7 @@ void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& bat
   s.waiting = Waiting::compliance;
   if (review_outlasts_window(s.order)) s.next_cut_off = 0;  // see held_by_rule
   set_waiting_detail(s, why);
+  if (awaits_only_the_hold(s)) risk_.agreed(s);  // see as_counted
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));
   const SettlementPtr row(std::move(s));
   batch.change_again(row, Status::PENDING);
@@ -360,8 +361,8 @@ ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& 
   const SettlementPtr s = *found;
   if (auto refusal = steps_.client_ends_blindly(s)) return {.settlement = s, .refusal = std::move(*refusal)};
   if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};
-  // Its sender could as well not have sent it again. A file is stopped as a whole.
-  if (request.caller.participant.empty() && request.caller.client != s->caller && !s->order.job &&
+  // Its sender could as well not have sent it again.
+  if (request.caller.participant.empty() && request.caller.client != s->caller && !request.with_its_file &&
       holds_nothing(s->status) && may_be_a_lost_transfer(s))
     return {.settlement = s,
             .refusal = {Errc::illegal_transition, "", say_merchant("only_its_sender_cancels")}};

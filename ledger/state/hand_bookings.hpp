@@ -31,7 +31,7 @@ class HandBookings {
     credit,    // or that credits it
     fee,       // or any fee that it pays
     funding,   // or any collection for this wallet, but not on our account at its rail
-    paid_out,  // money has left by this account at a bank, with whatever reference
+    paid_out,  // money has left by this account at a bank, or from this customer, with whatever reference
   };
 
   void add_named(std::string_view reference, HandBooking booking);

@@ -102,7 +102,11 @@ void read_closed_breaks(pqxx::transaction_base& tx, HandBookings& all) {
       trace_at_bank(all, booking.journal, at_bank, names_one);
       if (row["line"].is_null())
         trace_at_bank(all, booking.journal, {at_bank.account, -at_bank.amount}, false);
-      if (!names_one) trace_sum(all, booking.journal, booking.postings.back());
+      const Posting& borne = booking.postings.back();
+      if (!names_one)
+        trace_sum(all, booking.journal, borne);
+      else if (at_bank.amount < 0)
+        all.add_trace(borne.account, Trace::paid_out, booking.journal, size_of(borne));
     }
     all.add_named(row["reference"].c_str(), std::move(booking));
   }

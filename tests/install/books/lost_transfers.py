@@ -182,19 +182,32 @@ class UnderFraudRules(RestoreCase):
 
 
 class ToOnePayee(RestoreCase):
+    def send_first(self, shop, payee):
+        shop.transfer(shop.wallet, payee, 3_000).ok(202)
+
     def test_a_fraud_rule_counts_the_waiting_transfers_of_all_merchants(self):
         shops, payee = [self.house.merchant(f"payer-{n}", 3_000) for n in range(3)], self.house.wallet()
         self.house.agree("risk_rule/mule", check="total", by="payee", window_s=86_400, above="5000", currency="XOF", action="refuse", text="mule")
         self.house.back_up()
         self.house.wallet(1)
         self.house.restore_and_lift_quarantine()
-        shops[0].transfer(shops[0].wallet, payee, 3_000).ok(202)
+        self.send_first(shops[0], payee)
         second = shops[1].transfer(shops[1].wallet, payee, 3_000).ok(202)["id"]
         self.house.start()
         third = shops[2].transfer(shops[2].wallet, payee, 3_000).ok(202)["id"]
         self.import_later_statement()
         self.operator_shows()
         self.hold_stands(f"2: {second}, {third}")
+
+
+class ToOnePayeeWithApproval(ToOnePayee):
+    def send_first(self, shop, payee):
+        admin, approver = (self.house.enrol(f"first-{role}", role, "payer-0", person=True) for role in ("admin", "approver"))
+        admin.put("second_person/payer-0", daily_max={"XOF": "100"}).ok(200)
+        super().send_first(shop, payee)
+        (asked,) = approver.get("approvals")["data"]
+        approver.post(f"approvals/{asked['id']}/approve", digest=asked["digest"]).ok()
+        eventually(lambda: "goes on by itself" in str(self.house.held()))
 
 
 class Cancelled(RestoreCase):
@@ -210,10 +223,15 @@ class Cancelled(RestoreCase):
 
 
 class Payroll(RestoreCase):
+    def draft(self, file, policy="continue"):
+        return self.shop.call("POST", f"bulk?account={self.shop.wallet['id']}&policy={policy}", file, Content_Type="text/csv").ok()
+
     def approve(self, rows, policy="continue"):
         file = "msisdn,amount\n" + "".join(f"{wallet['msisdn']},{amount}\n" for wallet, amount in rows)
-        job = self.shop.call("POST", f"bulk?account={self.shop.wallet['id']}&policy={policy}", file, Content_Type="text/csv").ok()
-        for person in (self.awa, self.kofi):
+        return self.sign(self.draft(file, policy), self.awa, self.kofi)
+
+    def sign(self, job, *people):
+        for person in people:
             person.post(f"bulk/{job['id']}/approve", digest=job["digest"]).ok()
         return job["id"]
 
@@ -251,6 +269,7 @@ class PausedPayroll(Payroll):
         self.import_later_statement()
         self.operator_shows()
         self.hold_stands(f"The payroll {job}")
+        self.refused(self.awa.post(f"settlements/{max(self.in_review())}/cancel", reason="stuck"), 409, "two people can reject it")
         self.awa.post(f"bulk/{job}/stop").ok()
         self.wait_for(job, failed=100)
         self.house.end_hold("merchant_hold").ok()
@@ -271,6 +290,44 @@ class CheckedPayroll(Payroll):
         self.import_later_statement()
         self.operator_shows()
         self.hold_stands("The first of 2")
+
+
+class ApprovedAgain(Payroll):
+    """A draft of the backup was paid. Now the other person signs last, so its rows get other references."""
+    file = "msisdn,amount\n+221773000001,4000\n"
+
+    def again(self, draft):
+        return draft
+
+    def statements_show(self, reference):
+        self.import_later_statement()
+        self.operator_shows((-4_000, reference))
+        return self.operator
+
+    def test_a_row_that_a_booked_debit_may_have_paid_needs_two_people(self):
+        wallet = self.shop.wallet
+        self.house.fund(wallet, 20_000, "takings")
+        draft = self.draft(self.file)
+        self.house.back_up()
+        self.wait_for(self.sign(draft, self.awa, self.kofi), state="DONE", paid=1)
+        reference = self.in_books("select reference from settlement_transactions where job is not null")
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        self.sign(self.again(draft), self.kofi, self.awa)
+        eventually(lambda: "has other references" in str(self.house.held()))
+        (found,) = self.breaks_of(self.statements_show(reference))
+        self.close(found, book_to=wallet["id"])
+        self.house.end_hold("merchant_hold").ok()
+        eventually(lambda: "a debit of 4 000 XOF" in str(self.house.held()))
+        self.assertEqual(self.house.balance(wallet), 16_000)
+
+
+class UploadedAgain(ApprovedAgain):
+    def again(self, _):
+        return self.draft(self.file)
+
+    def statements_show(self, _):
+        return super().statements_show("a salary")
 
 
 class BetweenBanks(RestoreCase):

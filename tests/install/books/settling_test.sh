@@ -257,3 +257,15 @@ test_the_check_of_a_lost_payroll_drops_no_transfer() {
 test_no_order_between_vostros_passes_the_hold_in_quarantine() {
   cases lost_transfers InQuarantine
 }
+
+test_a_fraud_rule_counts_a_held_transfer_from_its_merchants_approval_on() {
+  cases lost_transfers ToOnePayeeWithApproval
+}
+
+test_a_lost_payroll_that_is_approved_again_pays_no_row_twice() {
+  cases lost_transfers ApprovedAgain
+}
+
+test_a_lost_payroll_that_is_uploaded_again_pays_no_row_twice() {
+  cases lost_transfers UploadedAgain
+}

@@ -165,10 +165,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "d'autres. Les premiers sur {count} : {ids}. {cause}"},
     {"hold_awaits_payroll",
      "The payroll {job} has yet to send rows to our wallets, which may be lost payments. Resume it if it is "
-     "paused, and decide the rows that it waits for. Stop it only if it is new.",
+     "paused, and decide the rows that it waits for. A long one may need a higher "
+     "settlement.max_waiting_per_client. Stop it only if it is new.",
      "La paie {job} doit encore envoyer des lignes vers nos portefeuilles, qui peuvent être des paiements "
-     "perdus. Reprenez-la si elle est en pause, et décidez des lignes qu'elle attend. Ne l'arrêtez que si "
-     "elle est nouvelle."},
+     "perdus. Reprenez-la si elle est en pause, et décidez des lignes qu'elle attend. Si elle est longue, "
+     "augmentez settlement.max_waiting_per_client. Ne l'arrêtez que si elle est nouvelle."},
     {"only_its_sender_cancels",
      "This payment may have been made before a backup was restored. Its sender can cancel it, or two people "
      "can reject it.",
@@ -273,6 +274,11 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"wallet_may_be_paid_out",
      "a lost payment may have paid out the money that {id} takes, because a backup was restored ({name})",
      "un paiement perdu a pu dépenser la somme que prend {id}, car une sauvegarde a été restaurée ({name})"},
+    {"row_may_have_other_reference",
+     "a payroll that is uploaded or approved again has other references: reject this row if a statement "
+     "shows its payment under another one, or it is paid twice",
+     "une paie téléversée ou approuvée de nouveau a d'autres références : rejetez cette ligne si un relevé "
+     "montre son paiement sous une autre, sinon elle est payée deux fois"},
     {"until_hold_ends", "{why}. It goes on by itself when that hold ends",
      "{why}. Il repart de lui-même à la fin de ce blocage"},
     {"settlement_not_sent_after_restore", "a backup was restored, so its money waits for the next settlement",
