@@ -22,7 +22,7 @@ namespace {
 using Trace = HandBookings::Trace;
 
 constexpr int later_tries_max = 6;  // next banks and replays
-/// After the hold's end. A later file with the same amounts is taken for the next payday's.
+/// After the hold's end. A later file is taken for the next payday's.
 constexpr Micros late_upload_max = 7 * one_day;
 
 // Any other stop says itself that the money may have been paid, or must not be.
@@ -244,11 +244,10 @@ Text RestoreCheck::may_repeat_a_row(const Settlement& s) const {
   const Micros uploaded_at = unix_ms_of(s.order.job.uuid) * 1'000;
   if (merchant_hold(records_).empty() && uploaded_at > end_of_last_merchant_hold(records_) + late_upload_max)
     return {};
-  const auto amount = whole_amount(s.order);
-  // A payout may have left in slices.
-  for (const auto& [journal, size] : booked->traces(s.debit_account, Trace::paid_out))
-    if (size == amount || (size < amount && from_treasury(s.order))) return may_be_in_debit_of(size, s);
-  return may_be_in_a_debit(s);
+  // Amounts prove nothing: a debit may be a slice, a total or a corrected row, and may include fees.
+  const bool was_debited = !booked->traces(s.debit_account, Trace::paid_out).empty() ||
+                           !booked->traces(s.debit_account, Trace::debit).empty();
+  return was_debited ? and_also(say_merchant("row_may_have_other_reference"), may_be_in_a_debit(s)) : Text();
 }
 
 bool RestoreCheck::pays_out(const Settlement& s) const {

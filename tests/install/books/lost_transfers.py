@@ -294,14 +294,15 @@ class CheckedPayroll(Payroll):
 
 class ApprovedAgain(Payroll):
     """A draft of the backup was paid. Now the other person signs last, so its rows get other references."""
-    file = "msisdn,amount\n+221773000001,4000\n"
+    file, debit = "msisdn,amount\n+221773000001,4000\n", 4_040  # with the operator's charge
+    reason = "has other references"
 
     def again(self, draft):
         return draft
 
     def statements_show(self, reference):
         self.import_later_statement()
-        self.operator_shows((-4_000, reference))
+        self.operator_shows((-self.debit, reference))
         return self.operator
 
     def test_a_row_that_a_booked_debit_may_have_paid_needs_two_people(self):
@@ -318,11 +319,13 @@ class ApprovedAgain(Payroll):
         (found,) = self.breaks_of(self.statements_show(reference))
         self.close(found, book_to=wallet["id"])
         self.house.end_hold("merchant_hold").ok()
-        eventually(lambda: "a debit of 4 000 XOF" in str(self.house.held()))
-        self.assertEqual(self.house.balance(wallet), 16_000)
+        eventually(lambda: self.reason in (held := str(self.house.held())) and "goes on by itself" not in held)
+        self.assertEqual(self.house.balance(wallet), 20_000 - self.debit)
 
 
 class UploadedAgain(ApprovedAgain):
+    debit, reason = 4_000, "a debit of 4 000 XOF"
+
     def again(self, _):
         return self.draft(self.file)
 
