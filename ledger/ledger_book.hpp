@@ -65,7 +65,7 @@ class LedgerBook {
   OwnTransfers own{settings_, core_, records_, open_, breaks_, sums_, steps, fact_book};
   OrderOpener orders{settings_, core_,      open_,   risk_, screener_, funds_,
                      on_behalf, risk_check, restore, facts, steps,     own};
-  OrderQueue queue{settings_, core_, records_, open_, risk_, screener_, funds_, restore, steps, own};
+  OrderQueue queue{settings_, core_, records_, open_, risk_check, screener_, funds_, restore, steps, own};
   MerchantHold merchant_hold{settings_, core_, records_, open_, screener_, funds_, restore, queue};
 
   BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,

@@ -24,6 +24,10 @@ using Trace = HandBookings::Trace;
 constexpr int later_tries_max = 6;  // next banks and replays
 /// After the hold's end. A later file is taken for the next payday's.
 constexpr Micros late_upload_max = 7 * one_day;
+/// Before the restore: the age of a backup, and of a draft in it.
+constexpr Micros earlier_upload_max = 90 * one_day;
+
+Micros made_at(const Uuid& id) { return unix_ms_of(id) * 1'000; }
 
 // Any other stop says itself that the money may have been paid, or must not be.
 bool looks_unpaid(const Settlement& s) {
@@ -99,7 +103,7 @@ bool RestoreCheck::awaits_statements(const Settlement& s) const {
 Text RestoreCheck::and_its_statements(const Settlement& s, Text why) const {
   if (why.empty()) return why;
   if (awaits_statements(s)) why = and_also(std::move(why), say_try("awaits_statements"));
-  if (s.order.job && pays_out(s))
+  if (is_row_that_a_rail_may_have_paid(s))
     why = and_also(std::move(why), say_merchant("row_may_have_other_reference"));
   return why;
 }
@@ -239,9 +243,16 @@ Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& ori
   return may_be_in_a_debit(s);
 }
 
+// A payee who has got a wallet since an earlier upload was paid at an operator.
+bool RestoreCheck::is_row_that_a_rail_may_have_paid(const Settlement& s) const {
+  if (!s.order.job) return false;
+  return pays_out(s) || (stays_inside(s.order) && known.was_restored &&
+                         made_at(s.credit_account.uuid) > known.restored_at - earlier_upload_max);
+}
+
 Text RestoreCheck::may_repeat_a_row(const Settlement& s) const {
-  if (!s.order.job || !pays_out(s) || paid_before(s)) return {};
-  const Micros uploaded_at = unix_ms_of(s.order.job.uuid) * 1'000;
+  if (!is_row_that_a_rail_may_have_paid(s) || paid_before(s)) return {};
+  const Micros uploaded_at = made_at(s.order.job.uuid);
   if (merchant_hold(records_).empty() && uploaded_at > end_of_last_merchant_hold(records_) + late_upload_max)
     return {};
   // Amounts prove nothing: a debit may be a slice, a total or a corrected row, and may include fees.

@@ -80,6 +80,7 @@ class RestoreCheck {
   std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
   /// A payroll's references come of its id and its last approver. So no rail knows a row that comes again.
   Text may_repeat_a_row(const Settlement& s) const;
+  bool is_row_that_a_rail_may_have_paid(const Settlement& s) const;
   bool needs_no_people_after_hold(const Settlement& s) const;
   /// True if it takes a customer's money out of the house.
   bool pays_out(const Settlement& s) const;

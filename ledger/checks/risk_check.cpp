@@ -1,6 +1,8 @@
 #include "ledger/checks/risk_check.hpp"
 
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/tries.hpp"
 #include "text/catalogue/risk.hpp"
 
 namespace settled {
@@ -11,6 +13,11 @@ RiskVerdict of_listed_numbers(RiskVerdict verdict) {
   verdict.action = RiskRule::Action::pass;
   for (const auto& fired : verdict.fired) verdict.action = std::max(verdict.action, fired.rule->action);
   return verdict;
+}
+
+/// A payout counts once, as its first slice.
+SettlementId counted_id(const Settlement& s) {
+  return s.order.payout.id ? SettlementId{s.order.payout.id.uuid} : s.id;
 }
 }  // namespace
 
@@ -40,6 +47,38 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
   found.admission->waiting = Waiting::compliance;
   s.next_cut_off = s.created_at + decide_within(verdict);
   return found;
+}
+
+bool RiskCheck::is_added_up_at_its_turn(const Settlement& s) {
+  return has_risk(s.order) && settings_.controls >= 2 && !s.order.parent && !needs_approval(s.order) &&
+         !settings_.quarantined() && risk_.has_rules(records_.records(), settings_.clock());
+}
+
+RiskPayment RiskCheck::payment_at_its_turn(const Settlement& s) const {
+  auto payment = risk_payment(s.order, settings_.clock(), phone_of(named_account(s.order)));
+  payment.amount.minor = whole_amount(s.order);
+  payment.asker = 0;
+  return payment;
+}
+
+Text RiskCheck::held_at_its_turn(const Settlement& s, std::string_view approved) {
+  if (!is_added_up_at_its_turn(s)) return {};
+  if (const auto* counted = risk_.find(counted_id(s), s.created_at); counted && counted->asker == 0)
+    return {};
+  const auto payment = payment_at_its_turn(s);
+  auto verdict = risk_.judge(payment, tier_of_payer(payment));
+  std::erase_if(verdict.fired, [&](const auto& fired) {
+    const RiskRule& rule = *fired.rule;
+    return !rule.looks_back() || was_shown(say_risk("risk_rule", Text(), rule.name, rule.text), approved);
+  });
+  return verdict.fired.empty() ? Text() : why(verdict);
+}
+
+void RiskCheck::count_at_its_turn(const Settlement& s) {
+  if (risk_.find(s.id, s.created_at))
+    risk_.agreed(s);
+  else if (is_added_up_at_its_turn(s) && counted_id(s) == s.id)  // it has waited for more than a day
+    risk_.note(payment_at_its_turn(s));
 }
 
 std::optional<Refusal> RiskCheck::barred_row(const Settlement& s, std::int64_t before) const {

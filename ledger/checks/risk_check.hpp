@@ -30,6 +30,11 @@ class RiskCheck {
   };
   /// Nothing: no rule applies to this order. Notes in the settlement until when people can decide.
   std::optional<Assessed> assess_risk(Settlement& s, const Admission& admission);
+  /// Waiting orders of different participants are not added up. So at level 2 each is added to the others'
+  /// payments at its turn. Says why two people must review it, unless they have read that in `approved`.
+  Text held_at_its_turn(const Settlement& s, std::string_view approved);
+  /// An order that has waited counts for everybody from now on.
+  void count_at_its_turn(const Settlement& s);
   /// The payer and the payee of this order, if a rule asks whether it would be the first payment between
   /// them.
   std::optional<RiskPair> perhaps_new_pair(const SettlementOrder& order);
@@ -39,6 +44,9 @@ class RiskCheck {
   OrdersTried try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs);
 
  private:
+  bool is_added_up_at_its_turn(const Settlement& s);
+  /// The whole order, as of now and for everybody.
+  RiskPayment payment_at_its_turn(const Settlement& s) const;
   /// It may have passed the rules and ceilings before a restore. So they do not end it: people decide.
   bool may_be_a_lost_transfer(const Settlement& s) const;
   /// What freezes, suspensions and ceilings say of a row, after rows with this sum.

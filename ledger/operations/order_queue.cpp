@@ -191,6 +191,8 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
     return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
+  if (auto why = risk_.held_at_its_turn(s, open_.approved_of(s.id)); !why.empty())
+    return {.next = Next::review, .why = std::move(why)};
   // A quarantine only asks its bank. If that has not paid, `screen_again` stops it afterwards.
   // An order that is in review for the hold has a turn only at the hold's end.
   if (auto why = screener_.funds_may_be_spent(s, open_.approved_of(s.id));
@@ -239,7 +241,7 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
 SettlementPtr OrderQueue::release(Settlement s, Micros now, LedgerBatch& batch) {
   const Waiting waited_for = s.waiting;
   steps_.lock_and_send(s, now, batch);
-  if (!needs_approval(s.order)) risk_.agreed(s);
+  if (!needs_approval(s.order)) risk_.count_at_its_turn(s);
   core_.event(batch, now, event_kind(s.status), s.id.uuid, released_payload(s, waited_for));
   SettlementPtr row(std::move(s));
   open_.forget_waiting(row);
@@ -266,7 +268,7 @@ void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& bat
   s.waiting = Waiting::compliance;
   if (review_outlasts_window(s.order)) s.next_cut_off = 0;  // see held_by_rule
   set_waiting_detail(s, why);
-  if (awaits_only_the_hold(s)) risk_.agreed(s);  // see as_counted
+  if (awaits_only_the_hold(s)) risk_.count_at_its_turn(s);  // see as_counted
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));
   const SettlementPtr row(std::move(s));
   batch.change_again(row, Status::PENDING);
@@ -362,8 +364,10 @@ ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& 
   if (auto refusal = steps_.client_ends_blindly(s)) return {.settlement = s, .refusal = std::move(*refusal)};
   if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};
   // Its sender could as well not have sent it again.
-  if (request.caller.participant.empty() && request.caller.client != s->caller && !request.with_its_file &&
-      holds_nothing(s->status) && may_be_a_lost_transfer(s))
+  const bool by_its_sender = s->order.job
+                                 ? request.with_its_file
+                                 : !request.caller.participant.empty() || request.caller.client == s->caller;
+  if (!by_its_sender && holds_nothing(s->status) && may_be_a_lost_transfer(s))
     return {.settlement = s,
             .refusal = {Errc::illegal_transition, "", say_merchant("only_its_sender_cancels")}};
 

@@ -4,13 +4,13 @@
 #include "ledger/books/own_transfers.hpp"
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/restore_check.hpp"
+#include "ledger/checks/risk_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
 #include "ledger/state/record_book.hpp"
-#include "ledger/state/risk_book.hpp"
 
 #include <map>
 
@@ -19,7 +19,7 @@ namespace settled {
 class OrderQueue {
  public:
   OrderQueue(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
-             OpenOrders& open, RiskBook& risk, const Screener& screener, FundsCheck& funds,
+             OpenOrders& open, RiskCheck& risk, const Screener& screener, FundsCheck& funds,
              const RestoreCheck& restore, SettlementSteps& steps, const OwnTransfers& own)
       : settings_(settings),
         core_(core),
@@ -80,7 +80,7 @@ class OrderQueue {
   LedgerCore& core_;
   const RecordBook& records_;
   OpenOrders& open_;
-  RiskBook& risk_;
+  RiskCheck& risk_;
   const Screener& screener_;
   FundsCheck& funds_;
   const RestoreCheck& restore_;

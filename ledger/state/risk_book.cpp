@@ -74,14 +74,26 @@ void RiskBook::note(RiskPayment payment) {
   for (Window& window : windows_) window.add(payment);
 }
 
-void RiskBook::agreed(const Settlement& s) {
+std::size_t RiskBook::place_of(SettlementId id, Micros created_at) const {
   const auto earlier = [](const RiskPayment& payment, Micros at) { return payment.at < at; };
-  auto at = std::lower_bound(payments_.begin(), payments_.end(), s.created_at, earlier);
+  auto at = std::lower_bound(payments_.begin(), payments_.end(), created_at, earlier);
   // Its time is that of its settlement, unless the clock was set back.
   const Micros noted_at = at == payments_.end() ? 0 : at->at;
-  while (at != payments_.end() && at->at == noted_at && at->id != s.id) ++at;
-  if (at == payments_.end() || at->id != s.id || at->asker == 0) return;
-  const auto number = first_ + static_cast<std::uint64_t>(at - payments_.begin());
+  while (at != payments_.end() && at->at == noted_at && at->id != id) ++at;
+  if (at == payments_.end() || at->id != id) return payments_.size();
+  return static_cast<std::size_t>(at - payments_.begin());
+}
+
+const RiskPayment* RiskBook::find(SettlementId id, Micros created_at) const {
+  const auto place = place_of(id, created_at);
+  return place == payments_.size() ? nullptr : &payments_[place];
+}
+
+void RiskBook::agreed(const Settlement& s) {
+  const auto place = place_of(s.id, s.created_at);
+  if (place == payments_.size() || payments_[place].asker == 0) return;
+  RiskPayment* const at = &payments_[place];
+  const auto number = first_ + place;
   const RiskPayment asked = *at;
   at->asker = 0;
   for (Window& window : windows_)

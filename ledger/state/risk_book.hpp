@@ -40,6 +40,8 @@ class RiskBook {
 
   /// Its payer has agreed, or its money is reserved: from now on it counts for everybody.
   void agreed(const Settlement& s);
+  /// Null: it was never counted, or is forgotten. Valid until the next change.
+  const RiskPayment* find(SettlementId id, Micros created_at) const;
 
   /// True if a rule asks about this amount whether the payer has paid the payee before.
   bool asks_for_new_payee(const Money& amount) const;
@@ -72,6 +74,8 @@ class RiskBook {
   };
   static constexpr std::size_t no_window = static_cast<std::size_t>(-1);
 
+  /// In `payments_`; their number if it is not there.
+  std::size_t place_of(SettlementId id, Micros created_at) const;
   /// Leaves in `before_` what each rule's window has.
   void sum_up(const RiskPayment& payment);
   RiskVerdict verdict(const RiskPayment& payment, std::int64_t tier,

@@ -269,7 +269,8 @@ class PausedPayroll(Payroll):
         self.import_later_statement()
         self.operator_shows()
         self.hold_stands(f"The payroll {job}")
-        self.refused(self.awa.post(f"settlements/{max(self.in_review())}/cancel", reason="stuck"), 409, "two people can reject it")
+        for signer in (self.awa, self.kofi):
+            self.refused(signer.post(f"settlements/{max(self.in_review())}/cancel", reason="stuck"), 409, "two people can reject it")
         self.awa.post(f"bulk/{job}/stop").ok()
         self.wait_for(job, failed=100)
         self.house.end_hold("merchant_hold").ok()
@@ -318,9 +319,12 @@ class ApprovedAgain(Payroll):
         eventually(lambda: "has other references" in str(self.house.held()))
         (found,) = self.breaks_of(self.statements_show(reference))
         self.close(found, book_to=wallet["id"])
+        self.awaits_two_people()
+        self.assertEqual(self.house.balance(wallet), 20_000 - self.debit)
+
+    def awaits_two_people(self):
         self.house.end_hold("merchant_hold").ok()
         eventually(lambda: self.reason in (held := str(self.house.held())) and "goes on by itself" not in held)
-        self.assertEqual(self.house.balance(wallet), 20_000 - self.debit)
 
 
 class UploadedAgain(ApprovedAgain):
@@ -331,6 +335,15 @@ class UploadedAgain(ApprovedAgain):
 
     def statements_show(self, _):
         return super().statements_show("a salary")
+
+
+class WithAWalletSince(ApprovedAgain):
+    def again(self, _):
+        self.house.account(0, kind="wallet", msisdn="+221773000001")
+        return self.draft(self.file)
+
+    def awaits_two_people(self):
+        self.hold_stands(self.reason)
 
 
 class BetweenBanks(RestoreCase):

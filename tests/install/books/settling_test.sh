@@ -269,3 +269,7 @@ test_a_lost_payroll_that_is_approved_again_pays_no_row_twice() {
 test_a_lost_payroll_that_is_uploaded_again_pays_no_row_twice() {
   cases lost_transfers UploadedAgain
 }
+
+test_a_lost_row_is_not_paid_again_to_its_payees_new_wallet() {
+  cases lost_transfers WithAWalletSince
+}

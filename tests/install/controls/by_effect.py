@@ -110,6 +110,20 @@ class ByEffect(Case):
         self.refused(shop.post(f"transfers/{sale['id']}/refund", amount="5000", currency="XOF"), 422, "risk_refused")
         self.assertEqual(self.house.balance(customer), 0)
 
+    def test_a_rule_against_fraud_adds_up_the_orders_that_merchants_had_waiting_at_once(self):
+        shops = [self.house.merchant(f"mule-{number}", 3_001) for number in range(2)]
+        self.house.agree("risk_rule/same-payee", check="total", by="payee", window_s=3_600, above="5000", currency="XOF",
+                         action="refuse", text="one payee", **{"from": "3001", "to": "3001"})
+        self.house.open_on([(TODAY + datetime.timedelta(3)).isoweekday()])
+        for shop in shops:
+            shop.payout(shop.wallet, 3_001).ok()
+        self.house.open_on(range(1, 8))
+        (held,) = eventually(lambda: [one for one in self.house.held() if "6 002 XOF to this payee" in str(one)])
+        eventually(lambda: self.house.balance(shops[0].wallet) == 0)
+        self.assertEqual(self.house.balance(shops[1].wallet), 3_001)
+        self.house.release(held["settlement"])
+        eventually(lambda: self.house.balance(shops[1].wallet) == 0)
+
     def test_each_role_of_the_trade_changes_only_its_own(self):
         routes = {"payroll": "bulk/blk_01m7z0ved7fa29z9vrpd70s9f6/pause", "accounting": "reconciliations",
                   "compliance": "settlements/set_01m7z0ved7fa29z9vrpd70s9f6/decide", "operator": "transfers"}
