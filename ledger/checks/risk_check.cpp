@@ -75,10 +75,10 @@ Text RiskCheck::held_at_its_turn(const Settlement& s, std::string_view approved)
 }
 
 void RiskCheck::count_at_its_turn(const Settlement& s) {
-  if (risk_.find(s.id, s.created_at))
+  if (is_added_up_at_its_turn(s) && counted_id(s) == s.id)
+    risk_.agreed_late(s, payment_at_its_turn(s));
+  else
     risk_.agreed(s);
-  else if (is_added_up_at_its_turn(s) && counted_id(s) == s.id)  // it has waited for more than a day
-    risk_.note(payment_at_its_turn(s));
 }
 
 std::optional<Refusal> RiskCheck::barred_row(const Settlement& s, std::int64_t before) const {

@@ -89,18 +89,32 @@ const RiskPayment* RiskBook::find(SettlementId id, Micros created_at) const {
   return place == payments_.size() ? nullptr : &payments_[place];
 }
 
+void RiskBook::replace(std::size_t place, const RiskPayment& other) {
+  for (Window& window : windows_)
+    if (first_ + place >= window.oldest) {
+      window.take_out(payments_[place]);
+      window.add(other);
+    }
+  payments_[place] = other;
+}
+
 void RiskBook::agreed(const Settlement& s) {
   const auto place = place_of(s.id, s.created_at);
   if (place == payments_.size() || payments_[place].asker == 0) return;
-  RiskPayment* const at = &payments_[place];
-  const auto number = first_ + place;
-  const RiskPayment asked = *at;
-  at->asker = 0;
-  for (Window& window : windows_)
-    if (number >= window.oldest) {
-      window.take_out(asked);
-      window.add(*at);
-    }
+  RiskPayment for_all = payments_[place];
+  for_all.asker = 0;
+  replace(place, for_all);
+}
+
+void RiskBook::agreed_late(const Settlement& s, const RiskPayment& again) {
+  if (const auto place = place_of(s.id, s.created_at); place != payments_.size()) {
+    if (payments_[place].asker == 0) return;
+    RiskPayment of_nobody;  // `find` still tells that it is counted
+    of_nobody.id = s.id;
+    of_nobody.at = payments_[place].at;
+    replace(place, of_nobody);
+  }
+  note(again);
 }
 
 bool RiskBook::asks_for_new_payee(const Money& amount) const {

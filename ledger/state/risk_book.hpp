@@ -40,6 +40,8 @@ class RiskBook {
 
   /// Its payer has agreed, or its money is reserved: from now on it counts for everybody.
   void agreed(const Settlement& s);
+  /// The same, but `again` counts in its place, at that one's time.
+  void agreed_late(const Settlement& s, const RiskPayment& again);
   /// Null: it was never counted, or is forgotten. Valid until the next change.
   const RiskPayment* find(SettlementId id, Micros created_at) const;
 
@@ -76,6 +78,7 @@ class RiskBook {
 
   /// In `payments_`; their number if it is not there.
   std::size_t place_of(SettlementId id, Micros created_at) const;
+  void replace(std::size_t place, const RiskPayment& other);
   /// Leaves in `before_` what each rule's window has.
   void sum_up(const RiskPayment& payment);
   RiskVerdict verdict(const RiskPayment& payment, std::int64_t tier,

@@ -1,5 +1,6 @@
 """Level 2 in production: keys, breaks, payouts, roles, secrets and stolen keys."""
 import datetime
+import time
 import unittest
 
 from house import DAILY_SUM, IBAN, OTHER_IBAN, TODAY, Case, Client, eventually
@@ -112,11 +113,12 @@ class ByEffect(Case):
 
     def test_a_rule_against_fraud_adds_up_the_orders_that_merchants_had_waiting_at_once(self):
         shops = [self.house.merchant(f"mule-{number}", 3_001) for number in range(2)]
-        self.house.agree("risk_rule/same-payee", check="total", by="payee", window_s=3_600, above="5000", currency="XOF",
+        self.house.agree("risk_rule/same-payee", check="total", by="payee", window_s=5, above="5000", currency="XOF",
                          action="refuse", text="one payee", **{"from": "3001", "to": "3001"})
         self.house.open_on([(TODAY + datetime.timedelta(3)).isoweekday()])
         for shop in shops:
             shop.payout(shop.wallet, 3_001).ok()
+        time.sleep(6)  # the rule's window passes
         self.house.open_on(range(1, 8))
         (held,) = eventually(lambda: [one for one in self.house.held() if "6 002 XOF to this payee" in str(one)])
         eventually(lambda: self.house.balance(shops[0].wallet) == 0)
