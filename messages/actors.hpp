@@ -3,10 +3,10 @@
 #pragma once
 #include "messages/accounts.hpp"
 #include "messages/bank_watch.hpp"
+#include "messages/books/merchant_hold.hpp"
 #include "messages/books/own_books.hpp"
 #include "messages/compliance.hpp"
 #include "messages/differences.hpp"
-#include "messages/merchant_hold.hpp"
 #include "messages/nettings.hpp"
 #include "messages/notes.hpp"
 #include "messages/operating.hpp"

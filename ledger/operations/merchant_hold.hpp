@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ledger/operations/order_queue.hpp"
-#include "messages/merchant_hold.hpp"
+#include "messages/books/merchant_hold.hpp"
 
 namespace settled {
 
