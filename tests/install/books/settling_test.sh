@@ -243,15 +243,15 @@ test_no_clerk_alone_cancels_a_lost_transfer() {
 }
 
 test_no_new_order_displaces_the_later_rows_of_a_lost_payroll() {
-  cases lost_transfers LongPayroll
+  cases lost_payrolls LongPayroll
 }
 
 test_the_hold_stands_while_a_payroll_has_transfers_to_send() {
-  cases lost_transfers PausedPayroll
+  cases lost_payrolls PausedPayroll
 }
 
 test_the_check_of_a_lost_payroll_drops_no_transfer() {
-  cases lost_transfers CheckedPayroll
+  cases lost_payrolls CheckedPayroll
 }
 
 test_no_order_between_vostros_passes_the_hold_in_quarantine() {
@@ -263,13 +263,13 @@ test_a_fraud_rule_counts_a_held_transfer_from_its_merchants_approval_on() {
 }
 
 test_a_lost_payroll_that_is_approved_again_pays_no_row_twice() {
-  cases lost_transfers ApprovedAgain
+  cases lost_payrolls ApprovedAgain
 }
 
 test_a_lost_payroll_that_is_uploaded_again_pays_no_row_twice() {
-  cases lost_transfers UploadedAgain
+  cases lost_payrolls UploadedAgain
 }
 
 test_a_lost_row_is_not_paid_again_to_its_payees_new_wallet() {
-  cases lost_transfers WithAWalletSince
+  cases lost_payrolls WithAWalletSince
 }

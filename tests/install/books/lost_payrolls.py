@@ -1,0 +1,132 @@
+"""A payroll that a backup has lost comes again. Its rows keep their money, and none is paid twice."""
+import unittest
+
+from house import eventually
+from restore_case import RestoreCase
+
+
+class Payroll(RestoreCase):
+    def draft(self, file, policy="continue"):
+        return self.shop.call("POST", f"bulk?account={self.shop.wallet['id']}&policy={policy}", file, Content_Type="text/csv").ok()
+
+    def approve(self, rows, policy="continue"):
+        file = "msisdn,amount\n" + "".join(f"{wallet['msisdn']},{amount}\n" for wallet, amount in rows)
+        return self.sign(self.draft(file, policy), self.awa, self.kofi)
+
+    def sign(self, job, *people):
+        for person in people:
+            person.post(f"bulk/{job['id']}/approve", digest=job["digest"]).ok()
+        return job["id"]
+
+    def wait_for(self, job, **counts):
+        eventually(lambda: counts.items() <= self.awa.get("bulk/" + job).items())
+
+
+class LongPayroll(Payroll):
+    def test_rows_beyond_its_first_portion_keep_their_money(self):
+        worker = self.house.wallet()
+        rows = [(worker, 100)] * 250
+        self.house.fund(self.shop.wallet, 25_000, "takings")
+        self.house.back_up()
+        self.wait_for(self.approve(rows, "all_or_nothing"), state="DONE")
+        self.house.restore_and_lift_quarantine()
+        outward, again = self.disburse(self.shop.wallet, 5_000, self.shop), self.approve(rows, "all_or_nothing")
+        self.import_later_statement()
+        self.operator_shows()
+        eventually(lambda: self.house.end_hold("merchant_hold").status == 200)
+        self.wait_for(again, state="DONE", paid=250)
+        self.assertEqual((self.house.balance(worker), self.end_of(outward)), (25_000, "insufficient_funds"))
+
+
+class PausedPayroll(Payroll):
+    def test_it_keeps_the_hold_while_it_has_rows_to_send(self):
+        self.house.fund(self.shop.wallet, 25_000, "takings")
+        self.house.agree("risk_rule/large", check="amount", above="100", currency="XOF", action="hold", text="large")
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        worker = self.house.wallet()
+        job = self.approve([(worker, 101)] + [(worker, 100)] * 149, "stop_on_error")
+        eventually(lambda: len(self.in_review()) == 100)
+        self.awa.post(f"bulk/{job}/pause").ok()
+        self.import_later_statement()
+        self.operator_shows()
+        self.hold_stands(f"The payroll {job}")
+        for signer in (self.awa, self.kofi):
+            self.refused(signer.post(f"settlements/{max(self.in_review())}/cancel", reason="stuck"), 409, "two people can reject it")
+        self.awa.post(f"bulk/{job}/stop").ok()
+        self.wait_for(job, failed=100)
+        self.house.end_hold("merchant_hold").ok()
+        self.assertEqual(self.house.balance(worker), 0)
+
+
+class CheckedPayroll(Payroll):
+    def test_no_ceiling_or_fraud_rule_drops_a_row_that_may_be_lost(self):
+        full, other = self.house.merchant("worker", 4_000).wallet, self.house.wallet()
+        self.house.fund(self.shop.wallet, 7_000, "takings")
+        self.house.agree("wallet_limits/XOF-0", balance_max="5000")
+        self.house.agree("risk_rule/large", check="amount", above="3500", currency="XOF", action="refuse", text="large")
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        self.approve([(full, 3_000), (other, 4_000)], "all_or_nothing")
+        eventually(lambda: len(self.in_review()) == 2)
+        self.import_later_statement()
+        self.operator_shows()
+        self.hold_stands("The first of 2")
+
+
+class ApprovedAgain(Payroll):
+    """A draft of the backup was paid. Now the other person signs last, so its rows get other references."""
+    file, debit = "msisdn,amount\n+221773000001,4000\n", 4_040  # with the operator's charge
+    reason = "has other references"
+
+    def again(self, draft):
+        return draft
+
+    def statements_show(self, reference):
+        self.import_later_statement()
+        self.operator_shows((-self.debit, reference))
+        return self.operator
+
+    def test_a_row_that_a_booked_debit_may_have_paid_needs_two_people(self):
+        wallet = self.shop.wallet
+        self.house.fund(wallet, 20_000, "takings")
+        draft = self.draft(self.file)
+        self.house.back_up()
+        self.wait_for(self.sign(draft, self.awa, self.kofi), state="DONE", paid=1)
+        reference = self.in_books("select reference from settlement_transactions where job is not null")
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        self.sign(self.again(draft), self.kofi, self.awa)
+        eventually(lambda: "has other references" in str(self.house.held()))
+        (found,) = self.breaks_of(self.statements_show(reference))
+        self.close(found, book_to=wallet["id"])
+        self.awaits_two_people()
+        self.assertEqual(self.house.balance(wallet), 20_000 - self.debit)
+
+    def awaits_two_people(self):
+        self.house.end_hold("merchant_hold").ok()
+        eventually(lambda: self.reason in (held := str(self.house.held())) and "goes on by itself" not in held)
+
+
+class UploadedAgain(ApprovedAgain):
+    debit, reason = 4_000, "a debit of 4 000 XOF"
+
+    def again(self, _):
+        return self.draft(self.file)
+
+    def statements_show(self, _):
+        return super().statements_show("a salary")
+
+
+class WithAWalletSince(ApprovedAgain):
+    def again(self, _):
+        self.house.account(0, kind="wallet", msisdn="+221773000001")
+        return self.draft(self.file)
+
+    def awaits_two_people(self):
+        self.hold_stands(self.reason)
+
+
+unittest.main()
