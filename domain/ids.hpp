@@ -23,6 +23,8 @@ struct Uuid {
 Uuid make_uuid_v7(std::int64_t unix_ms, std::uint64_t random_high, std::uint64_t random_low);
 /// The Unix milliseconds in a version 7 id.
 std::int64_t unix_ms_of(const Uuid& id);
+/// The same in microseconds.
+inline std::int64_t time_of_id(const Uuid& id) { return unix_ms_of(id) * 1'000; }
 /// The number of the ledger that has made this id: 8 bits behind the time. So any node can tell where to ask.
 /// Ids from before this rule are of ledger 0, but have a random number here.
 constexpr std::uint8_t ledger_of(const Uuid& id) { return id.bytes[7]; }

@@ -76,7 +76,7 @@ RailAnswer FileQueue::answer_of(const FiledPayment& filed, const Settlement& pay
       if (doubts_.contains(filed.file) && filed.status == FiledStatus::filed)
         return queue_answer(Outcome::unknown, "file_in_doubt",
                             filed.file.text() + " may have reached the bank");
-      if (wall_() - unix_ms_of(filed.file.uuid) * 1'000 > micros(verdict_within_))
+      if (wall_() - time_of_id(filed.file.uuid) > micros(verdict_within_))
         return queue_answer(Outcome::unknown, "no_verdict",
                             "the bank has not ended its payment in " + filed.file.text());
       answer.outcome = Outcome::accepted;

@@ -189,7 +189,7 @@ class Explainer {
 
   /// A return may come in parts, so a line with one of them does not show that the others are missing.
   bool compensation_has_time(const Settlement& s) const {
-    return s.compensated_by && !is_due(micros(std::chrono::milliseconds(unix_ms_of(s.compensated_by.uuid))));
+    return s.compensated_by && !is_due(time_of_id(s.compensated_by.uuid));
   }
 
   static bool is_advised(const LeftPayment& payment, const LeftItem& line) {

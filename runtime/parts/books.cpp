@@ -192,7 +192,7 @@ void wait_for_the_books(PartContext& context) {
   const auto end = read_installation(context.database_url.text());
   context.believed.go_on_from(last_believed_time(context.database_url.text()),
                               time_from(context.config.history.today_is).value_or(0));
-  const Micros newest = std::max(end.last_event_at, unix_ms_of(end.newest_id) * 1'000) + 1'000;
+  const Micros newest = std::max(end.last_event_at, time_of_id(end.newest_id)) + 1'000;
   // An id that is further ahead is from a clock that has jumped, and must not drag all others along.
   if (newest < context.clock() + micros(1h)) context.ids_from = newest;
   for (const auto& key : context.books.records_seen().keys_that_came_back(*context.records.get()))

@@ -203,7 +203,7 @@ class Finder {
            .title = (a.name.empty() ? "" : a.name + ", ") + std::string(to_string(a.kind)) + ' ' +
                     (a.phone ? a.phone.text() : a.bank) + ' ' + format_for_people(a.balance, a.currency),
            .status = std::string(to_string(a.status)),
-           .at = unix_ms_of(a.id.uuid) * 1000});
+           .at = time_of_id(a.id.uuid)});
     }
   }
 

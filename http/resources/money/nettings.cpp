@@ -101,7 +101,7 @@ void net_booking_shape(Shape out, const NettingBooked& booked, const Netting& ne
   out.named("NettingBooked");
   out.text("id", booked.journal.text(), {.like = "jrn_01m7z0wyhefp0svh80fk7v5vbc"});
   // The id carries its time, so that a replay says the same.
-  out.time("at", unix_ms_of(booked.journal.uuid) * 1000);
+  out.time("at", time_of_id(booked.journal.uuid));
   out.flag("dry_run", false, {.more = R"({"const":false})"});
   netting_rows(out, netting);
 }

@@ -63,7 +63,7 @@ void netting_options_shape(Shape out, const RunFound& found, const NettingChoice
     out.amount("amount", one.amount.minor, run.currency());
     out.text_or_null("held_up_by", cause == causes.end() ? "" : *cause++,
                      {"The bank that is short. Null: a partial netting would settle it now."});
-    out.time("owed_since", unix_ms_of(order ? order->uuid : run.id.uuid) * 1000);
+    out.time("owed_since", time_of_id(order ? order->uuid : run.id.uuid));
   });
   out.list("options", options, with(option_rows, run.currency()));
 }
@@ -72,7 +72,7 @@ void netting_run_shape(Shape out, const RunFound& found, const NettingChoice& as
   const NettingRun& run = found.run;
   out.named("NettingRun");
   out.text("id", run.id.text());
-  out.time("at", unix_ms_of(run.id.uuid) * 1000);
+  out.time("at", time_of_id(run.id.uuid));
   out.text("state", to_string(run.state()), {.one_of = "open|waiting|at_bank|in_doubt|ended"});
   out.time("waits_until", run.state() == RunState::waiting ? run.wait_until : 0);
   out.flag("has_proposal", found.has_proposal,

@@ -69,7 +69,7 @@ ProposeNettingChoice netting_choice_body(Body& in, Currency currency) {
 void run_summary_shape(Shape out, const RunSummary& run) {
   out.named("NettingRunSummary");
   out.text("id", run.id.text());
-  out.time("at", unix_ms_of(run.id.uuid) * 1000);
+  out.time("at", time_of_id(run.id.uuid));
   out.text("state", to_string(run.state), {.one_of = "open|waiting|at_bank|in_doubt|ended"});
   out.amount("unsettled", run.owed.minor, run.owed.currency);
   out.currency(run.owed.currency);
