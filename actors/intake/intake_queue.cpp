@@ -76,9 +76,9 @@ std::vector<Refusal> wrong_with(const IntakeState& state, const ChangeRules& req
   with.rules.push_back(*request.put_holiday);
   return problems(with);
 }
-}  // namespace
 
-void load_rules(IntakeSelf self) {
+/// `then` follows the first try, whatever comes of it.
+void load_rules_and(IntakeSelf self, std::function<void()> then) {
   self->request(self->state.settings.ledger, caf::infinite, ReadRules{})
       .then(
           [=](RulesFound& found) {
@@ -87,9 +87,18 @@ void load_rules(IntakeSelf self) {
             self->state.rules_known = true;
             if (self->state.waiting > 0) look_soon(self);
             plan_queue(self);
+            then();
           },
           // The ledger writer is restarting. Until it answers, it could not record an order either.
-          [=](const caf::error&) { self->delayed_send(self, std::chrono::milliseconds(200), LoadRules{}); });
+          [=](const caf::error&) {
+            self->delayed_send(self, std::chrono::milliseconds(200), LoadRules{});
+            then();
+          });
+}
+}  // namespace
+
+void load_rules(IntakeSelf self) {
+  load_rules_and(self, [] {});
 }
 
 bool note_waiting(IntakeSelf self, const Settlement& s) {
@@ -213,9 +222,19 @@ caf::result<RulesFound> change_rules(IntakeSelf self, const ChangeRules& request
 
 caf::result<RecordsFound> decide_record(IntakeSelf self, const DecideRecord& request) {
   if (request.approve && request.kind == merchant_hold_type.name) return end_merchant_hold(self, request);
-  const auto answered = self->delegate(self->state.settings.ledger, request);
-  load_rules(self);  // the ledger writer answers this after the decision
-  return answered;
+  // Whoever has the answer may order at once, and that order must meet the new windows.
+  auto promise = self->make_response_promise<RecordsFound>();
+  self->request(self->state.settings.ledger, caf::infinite, request)
+      .then(
+          [=](RecordsFound& found) {
+            load_rules_and(
+                self, [promise, found = std::move(found)]() mutable { promise.deliver(std::move(found)); });
+          },
+          [=](caf::error& why) mutable {
+            promise.deliver(std::move(why));
+            load_rules(self);  // it may have been recorded all the same
+          });
+  return promise;
 }
 
 std::string calendars_to_look_at(const IntakeState& state) {
