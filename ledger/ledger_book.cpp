@@ -4,6 +4,14 @@
 #include "domain/rules/rule_records.hpp"
 
 namespace settled {
+namespace {
+/// Level 1 counts a payment at the time of its order, however long it waits.
+std::vector<RiskPayment> dated_for(const LedgerBookSettings& settings, std::vector<RiskPayment> recent) {
+  if (settings.controls < 2)
+    for (RiskPayment& payment : recent) payment.at = payment.ordered_at;
+  return recent;
+}
+}  // namespace
 
 LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
     : settings_(std::move(settings)),
@@ -16,7 +24,7 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       rules_(rules_from(snapshot.records)),
       records_(std::move(snapshot.records), record_types(), settings_.two_people, settings_.by_effect()),
       participants_(participants_from(records_.records())),
-      risk_(std::move(snapshot.recent_payments)),
+      risk_(dated_for(settings_, std::move(snapshot.recent_payments))),
       sums_(snapshot.daily_sums),
       customer_book_(core_.accounts(), std::move(snapshot.customers)),
       reopened_(snapshot.netting_runs) {

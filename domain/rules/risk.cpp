@@ -1,6 +1,7 @@
 #include "domain/rules/risk.hpp"
 
 #include "domain/settlements/holds.hpp"
+#include "domain/settlements/tries.hpp"
 #include "text/catalogue/risk.hpp"
 #include "text/json/json_text.hpp"
 #include "text/json/json_value.hpp"
@@ -129,7 +130,9 @@ std::string json_of(const RiskVerdict::Fired& fired) {
 std::uint64_t asker_of(std::string_view owner) { return std::hash<std::string_view>{}(owner) | 1U; }
 
 RiskPayment as_counted(RiskPayment payment, const Settlement& s) {
-  payment.id = s.id;
+  payment.id = id_of_whole(s);
+  payment.ordered_at = s.created_at;
+  payment.at = needs_approval(s.order) ? s.created_at : std::max(s.created_at, s.locked_at);
   if (fills_a_float(s.order) ? s.status == Status::COMPLETED : s.locked_at != 0) payment.asker = 0;
   if (awaits_only_the_hold(s)) payment.asker = 0;  // it would have left, and no rule judges it again
   return payment;

@@ -31,16 +31,22 @@ struct RiskPayment {
   /// for it. It then counts only for that participant's own payments, so that nobody can use up another's
   /// limits.
   std::uint64_t asker = 0;
+  /// These two name it. The slices that were cut together are one payment, with the id of their payout.
   SettlementId id = {};
+  Micros ordered_at = 0;
 };
 /// A hash of the participant, or of the house; never 0.
 std::uint64_t asker_of(std::string_view owner);
-/// The payment as this state of its settlement lets it count.
+/// The payment as this state of its settlement lets it count. One that has waited is dated when it left.
 RiskPayment as_counted(RiskPayment payment, const Settlement& s);
 /// True if the rules apply to this order and count it. Money that goes on was assessed before. A refund
 /// is judged, but not counted: it is at most what was counted.
 inline bool has_risk(const SettlementOrder& order) {
   return is_slice(order) || (!order.parent && !among_banks(order) && !is_own_transfer(order));
+}
+/// The next bank's try was counted with the first one. A replay counts by itself.
+inline bool is_counted(const SettlementOrder& order) {
+  return has_risk(order) && (!order.parent || order.tried.empty());
 }
 /// `owner`: the phone number of the payer's account, if that is a wallet. Then the money that it pays is its
 /// owner's. REQUIRES: has_risk(order), or it was opened after such an order.

@@ -64,9 +64,12 @@ Clearance refused_as_paid(const Try& one) {
 }
 }  // namespace
 
-SettlementId first_try_of(const Settlement& s) {
-  if (s.order.first_try) return s.order.first_try;
+SettlementId id_of_whole(const Settlement& s) {
   return s.order.payout.id ? SettlementId{s.order.payout.id.uuid} : s.id;
+}
+
+SettlementId first_try_of(const Settlement& s) {
+  return s.order.first_try ? s.order.first_try : id_of_whole(s);
 }
 
 bool has_tries(const SettlementOrder& order) {

@@ -16,6 +16,8 @@ struct Try {
   std::string name() const { return netting ? netting.text() : settlement->id.text(); }
 };
 
+/// Of a slice: the id of its payout.
+SettlementId id_of_whole(const Settlement& s);
 /// What all tries of its obligation name as the first one. For a payout, that is the payout.
 SettlementId first_try_of(const Settlement& s);
 /// False for money that a customer or the transit account has: a late success of that finds its own way back.

@@ -14,11 +14,6 @@ RiskVerdict of_listed_numbers(RiskVerdict verdict) {
   for (const auto& fired : verdict.fired) verdict.action = std::max(verdict.action, fired.rule->action);
   return verdict;
 }
-
-/// A payout counts once, as its first slice.
-SettlementId counted_id(const Settlement& s) {
-  return s.order.payout.id ? SettlementId{s.order.payout.id.uuid} : s.id;
-}
 }  // namespace
 
 bool RiskCheck::may_be_a_lost_transfer(const Settlement& s) const {
@@ -50,23 +45,23 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
 }
 
 bool RiskCheck::is_added_up_at_its_turn(const Settlement& s) {
-  return has_risk(s.order) && settings_.controls >= 2 && !s.order.parent && !needs_approval(s.order) &&
+  return is_counted(s.order) && settings_.controls >= 2 && !needs_approval(s.order) &&
          !settings_.quarantined() && risk_.has_rules(records_.records(), settings_.clock());
 }
 
 RiskPayment RiskCheck::payment_at_its_turn(const Settlement& s) const {
-  auto payment = risk_payment(s.order, settings_.clock(), phone_of(named_account(s.order)));
+  auto payment = as_counted(risk_payment(s.order, s.created_at, phone_of(named_account(s.order))), s);
+  payment.at = settings_.clock();
   payment.amount.minor = whole_amount(s.order);
   payment.asker = 0;
   return payment;
 }
 
 Text RiskCheck::held_at_its_turn(const Settlement& s, std::string_view approved) {
-  if (!is_added_up_at_its_turn(s)) return {};
-  if (const auto* counted = risk_.find(counted_id(s), s.created_at); counted && counted->asker == 0)
-    return {};
+  // Such an order has a turn only at the hold's end, which pays all of them. It has counted for everybody.
+  if (!is_added_up_at_its_turn(s) || awaits_only_the_hold(s)) return {};
   const auto payment = payment_at_its_turn(s);
-  auto verdict = risk_.judge(payment, tier_of_payer(payment));
+  auto verdict = risk_.judge_again(payment, tier_of_payer(payment));
   std::erase_if(verdict.fired, [&](const auto& fired) {
     const RiskRule& rule = *fired.rule;
     return !rule.looks_back() || was_shown(say_risk("risk_rule", Text(), rule.name, rule.text), approved);
@@ -75,8 +70,8 @@ Text RiskCheck::held_at_its_turn(const Settlement& s, std::string_view approved)
 }
 
 void RiskCheck::count_at_its_turn(const Settlement& s) {
-  if (is_added_up_at_its_turn(s) && counted_id(s) == s.id)
-    risk_.agreed_late(s, payment_at_its_turn(s));
+  if (is_added_up_at_its_turn(s))
+    risk_.note_again(payment_at_its_turn(s));
   else
     risk_.agreed(s);
 }

@@ -33,7 +33,7 @@ class RiskCheck {
   /// Waiting orders of different participants are not added up. So at level 2 each is added to the others'
   /// payments at its turn. Says why two people must review it, unless they have read that in `approved`.
   Text held_at_its_turn(const Settlement& s, std::string_view approved);
-  /// An order that has waited counts for everybody from now on.
+  /// An order that has waited counts for everybody from now on. At level 2 it is dated now, as a whole.
   void count_at_its_turn(const Settlement& s);
   /// The payer and the payee of this order, if a rule asks whether it would be the first payment between
   /// them.

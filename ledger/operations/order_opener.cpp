@@ -310,6 +310,8 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
   if (!draft.route.empty())
     core_.event(batch, row->created_at, routed_event, row->id.uuid, std::move(draft.route));
   count(caller, row, amount, found, batch);
+  for (const SettlementPtr& slice : opened.other_slices)
+    if (slice->locked_at != 0) risk_.agreed(slice);
   if (is_own_transfer(row->order)) own_.note_opened(caller, row, batch);
   if (row->order.flow == Flow::refund && row->status == Status::COMPLETED) {
     Settlement given_back = original;

@@ -1,17 +1,34 @@
 #include "ledger/state/risk_book.hpp"
 
+#include "domain/settlements/tries.hpp"
+
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace settled {
 namespace {
 constexpr Micros rules_valid = 1'000'000;
+
+std::pair<SettlementId, Micros> name_in_book(const RiskPayment& payment) {
+  return {payment.id, payment.ordered_at};
+}
+
+/// It keeps the place of another one, and counts for nobody.
+RiskPayment gap_at(Micros at) {
+  RiskPayment gap;
+  gap.at = at;
+  return gap;
+}
 }  // namespace
 
 RiskBook::RiskBook(std::vector<RiskPayment> recent, std::size_t most) : most_(most) {
-  std::sort(recent.begin(), recent.end(), [](const auto& a, const auto& b) { return a.at < b.at; });
-  const auto too_many = recent.size() - std::min(recent.size(), most_);
-  payments_.assign(recent.begin() + static_cast<std::ptrdiff_t>(too_many), recent.end());
+  std::ranges::sort(recent, {},
+                    [](const RiskPayment& one) { return std::tuple(name_in_book(one), one.asker, -one.at); });
+  const auto other_slices = std::ranges::unique(recent, {}, name_in_book);
+  recent.erase(other_slices.begin(), other_slices.end());
+  std::ranges::sort(recent, {}, &RiskPayment::at);
+  for (const RiskPayment& payment : recent) keep(payment);
 }
 
 bool RiskBook::has_rules(const Records& records, Micros now) {
@@ -67,26 +84,25 @@ RiskVerdict RiskBook::try_after(RiskBook& tried, const RiskPayment& payment, std
 
 void RiskBook::note(RiskPayment payment) {
   if (rules_.empty()) return;
-  if (payments_.size() >= most_) forget_oldest();
   // The clock may have been set back.
   if (!payments_.empty()) payment.at = std::max(payment.at, payments_.back().at);
+  keep(payment);
+}
+
+void RiskBook::keep(const RiskPayment& payment) {
+  if (payments_.size() >= most_) forget_oldest();
+  if (payment.id && payment.at != payment.ordered_at)
+    late_[name_in_book(payment)] = first_ + payments_.size();
   payments_.push_back(payment);
   for (Window& window : windows_) window.add(payment);
 }
 
-std::size_t RiskBook::place_of(SettlementId id, Micros created_at) const {
-  const auto earlier = [](const RiskPayment& payment, Micros at) { return payment.at < at; };
-  auto at = std::lower_bound(payments_.begin(), payments_.end(), created_at, earlier);
-  // Its time is that of its settlement, unless the clock was set back.
-  const Micros noted_at = at == payments_.end() ? 0 : at->at;
-  while (at != payments_.end() && at->at == noted_at && at->id != id) ++at;
-  if (at == payments_.end() || at->id != id) return payments_.size();
+std::optional<std::size_t> RiskBook::place_of(const Name& name) const {
+  if (const auto late = late_.find(name); late != late_.end()) return late->second - first_;
+  const auto of_its_time = std::ranges::equal_range(payments_, name.second, {}, &RiskPayment::at);
+  const auto at = std::ranges::find(of_its_time, name, name_in_book);
+  if (at == of_its_time.end()) return std::nullopt;
   return static_cast<std::size_t>(at - payments_.begin());
-}
-
-const RiskPayment* RiskBook::find(SettlementId id, Micros created_at) const {
-  const auto place = place_of(id, created_at);
-  return place == payments_.size() ? nullptr : &payments_[place];
 }
 
 void RiskBook::replace(std::size_t place, const RiskPayment& other) {
@@ -99,22 +115,28 @@ void RiskBook::replace(std::size_t place, const RiskPayment& other) {
 }
 
 void RiskBook::agreed(const Settlement& s) {
-  const auto place = place_of(s.id, s.created_at);
-  if (place == payments_.size() || payments_[place].asker == 0) return;
-  RiskPayment for_all = payments_[place];
+  const auto place = place_of({id_of_whole(s), s.created_at});
+  if (!place) return;
+  RiskPayment for_all = payments_[*place];
   for_all.asker = 0;
-  replace(place, for_all);
+  replace(*place, for_all);
 }
 
-void RiskBook::agreed_late(const Settlement& s, const RiskPayment& again) {
-  if (const auto place = place_of(s.id, s.created_at); place != payments_.size()) {
-    if (payments_[place].asker == 0) return;
-    RiskPayment of_nobody;  // `find` still tells that it is counted
-    of_nobody.id = s.id;
-    of_nobody.at = payments_[place].at;
-    replace(place, of_nobody);
-  }
-  note(again);
+RiskVerdict RiskBook::judge_again(const RiskPayment& payment, std::int64_t tier) {
+  move_windows(payment.at);
+  const auto place = place_of(name_in_book(payment));
+  if (!place) return judge(payment, tier);
+  const RiskPayment counted = payments_[*place];
+  replace(*place, gap_at(counted.at));
+  auto found = judge(payment, tier);
+  replace(*place, counted);
+  return found;
+}
+
+void RiskBook::note_again(const RiskPayment& payment) {
+  if (const auto place = place_of(name_in_book(payment))) replace(*place, gap_at(payments_[*place].at));
+  late_.erase(name_in_book(payment));
+  note(payment);
 }
 
 bool RiskBook::asks_for_new_payee(const Money& amount) const {
@@ -152,6 +174,7 @@ void RiskBook::make_windows() {
   if (!rules_.empty()) return;
   first_ += payments_.size();
   payments_.clear();
+  late_.clear();
 }
 
 void RiskBook::move_windows(Micros now) {
@@ -170,6 +193,7 @@ void RiskBook::forget_oldest() {
       window.take_out(payments_.front());
       ++window.oldest;
     }
+  late_.erase(name_in_book(payments_.front()));
   payments_.pop_front();
   ++first_;
 }

@@ -11,18 +11,20 @@
 
 #include <cstddef>
 #include <deque>
+#include <map>
 #include <unordered_map>
 
 namespace settled {
 
 class RiskBook {
  public:
-  /// About 50 bytes each, and about 80 in each window. Of more payments in 24 hours, the oldest are
+  /// About 80 bytes each, and about 80 in each window. Of more payments in 24 hours, the oldest are
   /// forgotten.
   static constexpr std::size_t payments_max = 1'000'000;
   /// In a book of orders that are only tried: what those that would pass add up to.
   std::int64_t tried_sum = 0;
 
+  /// `recent` may have a payment once for each slice. The latest dates it.
   explicit RiskBook(std::vector<RiskPayment> recent = {}, std::size_t most = payments_max);
 
   /// True if there are rules now. Reads the records once a second, and parses a rule only if one has changed.
@@ -40,10 +42,10 @@ class RiskBook {
 
   /// Its payer has agreed, or its money is reserved: from now on it counts for everybody.
   void agreed(const Settlement& s);
-  /// The same, but `again` counts in its place, at that one's time.
-  void agreed_late(const Settlement& s, const RiskPayment& again);
-  /// Null: it was never counted, or is forgotten. Valid until the next change.
-  const RiskPayment* find(SettlementId id, Micros created_at) const;
+  /// As `judge`, for a payment that may be counted already: it is not added to itself.
+  RiskVerdict judge_again(const RiskPayment& payment, std::int64_t tier);
+  /// As `note`. What was counted of it before counts no more.
+  void note_again(const RiskPayment& payment);
 
   /// True if a rule asks about this amount whether the payer has paid the payee before.
   bool asks_for_new_payee(const Money& amount) const;
@@ -76,8 +78,11 @@ class RiskBook {
   };
   static constexpr std::size_t no_window = static_cast<std::size_t>(-1);
 
-  /// In `payments_`; their number if it is not there.
-  std::size_t place_of(SettlementId id, Micros created_at) const;
+  using Name = std::pair<SettlementId, Micros>;  // RiskPayment::id and ordered_at
+
+  void keep(const RiskPayment& payment);
+  /// In `payments_`. Nothing: it was never counted, or is forgotten.
+  std::optional<std::size_t> place_of(const Name& name) const;
   void replace(std::size_t place, const RiskPayment& other);
   /// Leaves in `before_` what each rule's window has.
   void sum_up(const RiskPayment& payment);
@@ -89,8 +94,9 @@ class RiskBook {
   void forget_oldest();
 
   std::size_t most_;
-  std::deque<RiskPayment> payments_;  // the oldest first
-  std::uint64_t first_ = 0;           // the number of the first of them; they are numbered as they come
+  std::deque<RiskPayment> payments_;    // the oldest first
+  std::uint64_t first_ = 0;             // the number of the first of them; they are numbered as they come
+  std::map<Name, std::uint64_t> late_;  // the numbers of those that are dated after their order
   std::vector<RiskRule> rules_;
   Micros rules_read_at_ = 0;
   std::vector<Window> windows_;

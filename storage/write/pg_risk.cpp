@@ -5,6 +5,8 @@
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_flows.hpp"
 
+#include <fmt/format.h>
+
 namespace settled {
 namespace {
 // Looks at the last payments of one payer only, because an agent may have made very many. A number may pay
@@ -27,29 +29,32 @@ constexpr const char* never_paid = R"(
 }  // namespace
 
 std::string recent_payments_query(pqxx::transaction_base& tx) {
-  // Ids begin with their time, so the primary key finds these rows.
+  // Ids begin with their time, so the primary key finds most of these rows. `left_late` has the older ones.
   const auto newest = tx.exec("select id from settlement_transactions order by id desc limit 1");
   const auto last = newest.empty() ? std::optional(Uuid{}) : uuid_from(newest[0][0].c_str());
-  constexpr std::int64_t day_ms = risk_window_max / 1'000, in_queue_ms = 60'000;
-  const auto since =
-      make_uuid_v7(std::max<std::int64_t>(0, unix_ms_of(last.value()) - day_ms - in_queue_ms), 0, 0);
-  return R"(
-    select s.created_at, s.flow, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
-           case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end,
-           greatest(s.amount, s.payout_amount), s.currency,
-           s.own_account, coalesce(own.msisdn, 0), s.id, s.owner, s.status, s.locked_at, s.payee_party, s.payer_party,
-           case when s.status = 'VALIDATING' then s.phrase else '' end
-    from settlement_transactions s left join accounts own on own.id = s.own_account
-    where s.id > ')" +
-         to_string(since) +
-         R"(' and s.parent is null and coalesce(s.payout, s.id) = s.id and s.opened_as <> 'FAILED'
-      and )" +
-         flow_where([](const FlowRow& row) {
-           return row.carrier != Carrier::banks && row.kind != OrderKind::own_transfer;
-         }) +
-         R"(
-    order by s.id desc limit )" +
-         std::to_string(RiskBook::payments_max);
+  constexpr std::int64_t day_ms = risk_window_max / 1'000, in_queue_ms = 120'000;
+  const auto day_began_ms = unix_ms_of(last.value()) - day_ms;
+  const auto since = to_string(make_uuid_v7(std::max<std::int64_t>(0, day_began_ms - in_queue_ms), 0, 0));
+  const auto of_customers = flow_where([](const FlowRow& row) {
+    return row.carrier != Carrier::banks && row.kind != OrderKind::own_transfer;
+  });
+  const auto newest_rows = [&](const std::string& condition, std::string_view time) {
+    return fmt::format(R"((
+      select s.created_at, s.flow, s.from_bank, s.to_bank, coalesce(s.payer_msisdn, 0), coalesce(s.payee_msisdn, 0),
+             case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end,
+             greatest(s.amount, s.payout_amount), s.currency,
+             s.own_account, coalesce(own.msisdn, 0), coalesce(s.payout, s.id), s.owner, s.status, s.locked_at, s.payee_party, s.payer_party,
+             case when s.status = 'VALIDATING' then s.phrase else '' end
+      from settlement_transactions s left join accounts own on own.id = s.own_account
+      where {} and (s.parent is null or s.payout is not null and s.tried = '') and s.opened_as <> 'FAILED' and {}
+      order by {} desc limit {}))",
+                       condition, of_customers, time, RiskBook::payments_max);
+  };
+  const auto left_late = fmt::format(
+      "s.id <= '{}' and s.locked_at - s.created_at > interval '1 minute' and s.locked_at > to_timestamp({})",
+      since, day_began_ms / 1'000);
+  return newest_rows(fmt::format("s.id > '{}'", since), "s.id") + " union all " +
+         newest_rows(left_late, "s.locked_at");
 }
 
 RiskPayment risk_payment_from(std::span<const PgText> row) {
@@ -74,10 +79,11 @@ RiskPayment risk_payment_from(std::span<const PgText> row) {
                          .flow = *flow,
                          .owner = std::string(text(12))},
                .status = status_from(text(13)).value(),
+               .created_at = micros_from(text(0)),
                .locked_at = row[14] ? micros_from(text(14)) : 0};
   s.phrase = text(17);
   if (s.status == Status::VALIDATING) s.waiting = Waiting::compliance;
-  return as_counted(risk_payment(s.order, micros_from(text(0)), phone(10)), s);
+  return as_counted(risk_payment(s.order, s.created_at, phone(10)), s);
 }
 
 std::vector<RiskPair> read_new_pairs(pqxx::transaction_base& tx, std::span<const RiskPair> pairs) {

@@ -11,7 +11,8 @@
 
 namespace settled {
 
-/// The query for the payments of the last 24 hours that rules count. risk_payment_from reads its rows.
+/// The query for the payments that rules count, and that were ordered or have left in the last 24 hours.
+/// risk_payment_from reads its rows, of which each slice has one.
 std::string recent_payments_query(pqxx::transaction_base& tx);
 RiskPayment risk_payment_from(std::span<const PgText> row);
 

@@ -121,6 +121,33 @@ BOOST_AUTO_TEST_CASE(memory_has_a_limit_and_the_oldest_payments_go_first) {
   BOOST_TEST(book.size() == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(a_payout_counts_once_from_its_latest_slice_and_is_not_added_to_itself) {
+  Records records;
+  records.add(record_of("a", adding("payee", hour)));
+  const auto slice = [](Micros at, std::uint64_t asker = 0) {
+    return RiskPayment{.at = at,
+                       .payee = PhoneNumber(1),
+                       .amount = {300, xof},
+                       .asker = asker,
+                       .id = {make_uuid_v7(1, 1, 1)},
+                       .ordered_at = monday};
+  };
+  RiskBook book({slice(monday), slice(monday + 2 * hour), slice(monday, asker_of("shop"))});
+  const auto seen_by_another = [&](Micros at) {
+    const RiskPayment other{.at = at, .payee = PhoneNumber(1), .amount = {1, xof}, .asker = asker_of("mule")};
+    return judged(book, other, records).fired.at(0).value;
+  };
+  BOOST_TEST(seen_by_another(monday + 2 * hour) == 301);
+  for (const Micros at : {monday + 150 * minute, monday + 5 * hour, monday + 3 * day}) {
+    BOOST_TEST(book.judge_again(slice(at), 0).fired.at(0).value == 300);
+    book.note_again(slice(at));
+    BOOST_TEST(seen_by_another(at) == 301);
+    BOOST_TEST(book.judge_again(slice(at), 0).fired.at(0).value == 300);
+    BOOST_TEST(seen_by_another(at) == 301);
+  }
+  BOOST_TEST(seen_by_another(monday + 3 * day + hour) == 1);
+}
+
 BOOST_AUTO_TEST_CASE(nothing_is_remembered_without_rules) {
   Records records;
   RiskBook book;
@@ -283,6 +310,23 @@ BOOST_AUTO_TEST_CASE(windows_move_on_and_a_restart_forgets_nothing) {
   now += 40 * minute;  // an hour after the first one
   BOOST_TEST(status(transfer(10)) == "COMPLETED");
   BOOST_TEST(status(transfer(10)) == "FAILED");
+}
+
+BOOST_AUTO_TEST_CASE(at_level_2_a_payment_that_has_waited_counts_from_when_it_left_also_after_a_restart) {
+  set_rule(large);
+  set_rule(R"("check":"total","by":"payee","currency":"XOF","window_s":60,"above":"600","action":"refuse")");
+  for (const int level : {1, 2}) {
+    settings.controls = level;
+    restart();
+    const auto held = transfer(501);
+    now += hour;
+    decided(ActionKind::decide, held, "release");
+    release();
+    BOOST_TEST(status(held) == "COMPLETED");
+    restart();
+    BOOST_TEST(status(transfer(100)) == (level == 2 ? "FAILED" : "COMPLETED"));
+    now += hour;
+  }
 }
 
 BOOST_AUTO_TEST_CASE(only_the_first_payment_between_two_numbers_is_new) {

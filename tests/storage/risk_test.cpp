@@ -112,5 +112,21 @@ BOOST_FIXTURE_TEST_CASE(payments_over_operators_count_with_the_numbers_of_their_
   BOOST_TEST(found[0].payer.text() == payee.text());
 }
 
+BOOST_FIXTURE_TEST_CASE(a_start_reads_an_order_of_last_week_that_has_left_today, Guarded) {
+  set_rule("any", R"("check":"number","numbers":["+233241234567"],"action":"hold")");
+  const auto left_today = transfer("a", 10), left_then = transfer("b", 20);
+  transfer("c", 30);
+  stop();
+  for (const Settlement* s : {&left_today, &left_then})
+    execute("update settlement_transactions set id = '" + to_string(make_uuid_v7(1, 0, s == &left_then)) +
+            "', created_at = created_at - interval '7 days', locked_at = locked_at - interval '" +
+            (s == &left_then ? "6 days" : "23 hours") + "' where id = '" + to_string(s->id.uuid) + "'");
+  const auto store = make_pg_ledger_store({.database_url = url, .owner = "test", .lease_patience = 2s});
+  const auto recent = store->take_over().recent_payments;
+  BOOST_REQUIRE(recent.size() == 2U);
+  BOOST_TEST(recent[1].amount.minor == 10);
+  BOOST_TEST(recent[1].at == left_today.locked_at - micros(23h));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled

@@ -126,6 +126,19 @@ class ByEffect(Case):
         self.house.release(held["settlement"])
         eventually(lambda: self.house.balance(shops[1].wallet) == 0)
 
+    def test_a_restart_counts_an_order_that_has_waited_from_when_it_left(self):
+        first, second = (self.house.merchant(f"late-{number}", 3_002) for number in range(2))
+        self.house.agree("risk_rule/late-payee", check="total", by="payee", window_s=30, above="5000", currency="XOF",
+                         action="refuse", text="one payee", **{"from": "3002", "to": "3002"})
+        self.house.open_on([(TODAY + datetime.timedelta(3)).isoweekday()])
+        first.payout(first.wallet, 3_002).ok()
+        time.sleep(31)  # the rule's window passes
+        self.assertEqual(self.house.balance(first.wallet), 3_002)
+        self.house.open_on(range(1, 8))
+        eventually(lambda: self.house.balance(first.wallet) == 0)
+        self.house.start()
+        self.refused(second.payout(second.wallet, 3_002), 422, "risk_refused")
+
     def test_each_role_of_the_trade_changes_only_its_own(self):
         routes = {"payroll": "bulk/blk_01m7z0ved7fa29z9vrpd70s9f6/pause", "accounting": "reconciliations",
                   "compliance": "settlements/set_01m7z0ved7fa29z9vrpd70s9f6/decide", "operator": "transfers"}
