@@ -193,6 +193,7 @@ caf::result<BulkFound> change(BulkSupervisorSelf self, const ChangeBulk& request
             }
             ChangeBulk approval = request;
             approval.alone_max = self->state.settings.alone_max(found.found->job.currency);
+            approval.doubts_lost_files = self->state.settings.doubts_lost_files;
             approve_if_whole(self, promise, approval, found.found->job);
           },
           [=](caf::error& why) mutable { promise.deliver(std::move(why)); });

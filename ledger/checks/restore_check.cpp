@@ -22,12 +22,10 @@ namespace {
 using Trace = HandBookings::Trace;
 
 constexpr int later_tries_max = 6;  // next banks and replays
-/// After the hold's end. A later file is taken for the next payday's.
+/// After the hold's end. For a later file its approver's word counts: ChangeBulk::checked_unpaid.
 constexpr Micros late_upload_max = 7 * one_day;
 /// Before the restore: the age of a backup, and of a draft in it.
 constexpr Micros earlier_upload_max = 90 * one_day;
-
-Micros made_at(const Uuid& id) { return unix_ms_of(id) * 1'000; }
 
 // Any other stop says itself that the money may have been paid, or must not be.
 bool looks_unpaid(const Settlement& s) {
@@ -247,18 +245,16 @@ Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& ori
 bool RestoreCheck::is_row_that_a_rail_may_have_paid(const Settlement& s) const {
   if (!s.order.job) return false;
   return pays_out(s) || (stays_inside(s.order) && known.was_restored &&
-                         made_at(s.credit_account.uuid) > known.restored_at - earlier_upload_max);
+                         time_of_id(s.credit_account.uuid) > known.restored_at - earlier_upload_max);
 }
 
 Text RestoreCheck::may_repeat_a_row(const Settlement& s) const {
-  if (!is_row_that_a_rail_may_have_paid(s) || paid_before(s)) return {};
-  const Micros uploaded_at = made_at(s.order.job.uuid);
+  if (!is_row_that_a_rail_may_have_paid(s) || !booked->has_debited(s.debit_account) || paid_before(s))
+    return {};
+  const Micros uploaded_at = time_of_id(s.order.job.uuid);
   if (merchant_hold(records_).empty() && uploaded_at > end_of_last_merchant_hold(records_) + late_upload_max)
     return {};
-  // Amounts prove nothing: a debit may be a slice, a total or a corrected row, and may include fees.
-  const bool was_debited = !booked->traces(s.debit_account, Trace::paid_out).empty() ||
-                           !booked->traces(s.debit_account, Trace::debit).empty();
-  return was_debited ? and_also(say_merchant("row_may_have_other_reference"), may_be_in_a_debit(s)) : Text();
+  return and_also(say_merchant("row_may_have_other_reference"), may_be_in_a_debit(s));
 }
 
 bool RestoreCheck::pays_out(const Settlement& s) const {

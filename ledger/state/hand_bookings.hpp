@@ -51,6 +51,11 @@ class HandBookings {
   bool has_funded(const Settlement& s) const;
   /// If they say so of its fee, too: true if no entry has booked that, so the funding was net of it.
   bool has_funded_the_net(const Settlement& s) const;
+  /// True if a lost payment may have taken money from this customer. Amounts prove no more: a debit may be a
+  /// slice, a total or a corrected row, and may include fees.
+  bool has_debited(AccountId account) const {
+    return !traces(account, Trace::paid_out).empty() || !traces(account, Trace::debit).empty();
+  }
   /// The sizes of the bookings with this trace.
   const std::map<JournalId, std::int64_t>& traces(AccountId account, Trace trace) const;
 

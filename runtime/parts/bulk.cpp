@@ -94,6 +94,7 @@ void start_bulk(PartContext& context) {
             return bulk_alone_max(*context.records.get(), currency, context.clock())
                 .value_or(production ? 0 : largest_balance);
           },
+      .doubts_lost_files = controls_by_effect(context.config),
       .quarantined = [&context] { return context.books.quarantined(); },
       .drafts_before =
           [&context] { return context.believed.now() - micros(context.config.jobs.keep_drafts); },

@@ -7,6 +7,7 @@
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "storage/statements/pg_hand_bookings.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/time.hpp"
@@ -47,6 +48,14 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
   return std::nullopt;
 }
 
+/// A restore loses the approved files with their payments, so `refuse_repeat` can never know them.
+std::optional<Refusal> refuse_lost_repeat(pqxx::transaction_base& tx, const BulkJob& job,
+                                          const ChangeBulk& q) {
+  if (!q.doubts_lost_files || q.checked_unpaid || !has_lost_debits(tx, job.account)) return std::nullopt;
+  return Refusal{Errc::obligation_exists, "/checked_unpaid", say_bulk("bulk_lost_debits", job.account.text()),
+                 say_bulk("bulk_checked_unpaid")};
+}
+
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
@@ -68,6 +77,7 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
   if (!job.first_person.empty() && needed.minor > q.alone_max)
     if (auto refusal = cannot_be_second(q.caller, job.first_person, job.uploaded_at)) return refusal;
   if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
+  if (auto refusal = refuse_lost_repeat(tx, job, q)) return refusal;
   const auto payer = read_paying_account(tx, job);
   const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
   if (has < needed.minor)

@@ -172,6 +172,10 @@ HandBookings read_hand_bookings(pqxx::transaction_base& tx) {
   return all;
 }
 
+bool has_lost_debits(pqxx::transaction_base& tx, AccountId account) {
+  return !tx.exec("table restored_accounts limit 1").empty() && read_hand_bookings(tx).has_debited(account);
+}
+
 Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, BreakId to_book) {
   if (tx.exec("table restored_accounts limit 1").empty()) return {};
   const auto query = fmt::format(R"(

@@ -9,6 +9,8 @@ namespace settled {
 
 /// The closed breaks of lines that no payment explains; and the fundings and entries around the last restore.
 HandBookings read_hand_bookings(pqxx::transaction_base& tx);
+/// True if people have booked a debit of this account whose payment a restore has lost.
+bool has_lost_debits(pqxx::transaction_base& tx, AccountId account);
 SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& reference,
                                 const Posting& made);
 SettlementId read_found_since(pqxx::transaction_base& tx, AccountId account, Micros since);

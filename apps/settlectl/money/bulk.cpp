@@ -36,7 +36,7 @@ struct BulkFlags {
   std::vector<int> drop;
   std::vector<std::tuple<int, std::string, std::string>> set;  // row, field, text
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
-       rerun = false, no_wait = false;
+       rerun = false, no_wait = false, checked_unpaid = false;
   ReadingFlags reading;
 };
 
@@ -195,6 +195,7 @@ int bulk(const Context& context, const BulkFlags& o) {
       approval["repeat_of"] = json::array();
       for (const auto& twin : job.at("pays_again")) approval["repeat_of"].push_back(text(twin, "job"));
     }
+    if (o.checked_unpaid) approval["checked_unpaid"] = true;
     job = change(client, job, "approve", approval);
     if (!context.json && text(job, "state") == "CHECKED") std::puts(text(job, "note").c_str());
   }
@@ -238,6 +239,7 @@ void add_correction_flags(CLI::App& c, BulkFlags& o) {
 void add_approval_flags(CLI::App& c, BulkFlags& o) {
   c.add_flag("--no-wait", o.no_wait, "End when it is approved");
   c.add_flag("--allow-repeat", o.allow_repeat, "Although approved files pay the same");
+  c.add_flag("--checked-unpaid", o.checked_unpaid, "No payment that a restore has lost has paid it");
 }
 
 void add_result_flags(CLI::App& c, BulkFlags& o) {

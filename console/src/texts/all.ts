@@ -1135,6 +1135,11 @@ export const all = {
     "Le fichier approuvé {job} paie aussi {count} de ces lignes.",
   ],
   file_due_missing: ["Confirm that these payments are due once more.", "Confirmez que ces paiements sont dus une fois de plus."],
+  file_unpaid: [
+    "The statements of the lost time do not show these payments",
+    "Les relevés de la période perdue ne montrent pas ces paiements",
+  ],
+  file_unpaid_missing: ["Confirm that you have compared the statements.", "Confirmez que vous avez comparé les relevés."],
   file_holds: [
     "{count} {count|payment|payments} will wait for a review by two people.",
     "{count} {count|paiement attendra|paiements attendront} l'examen de deux personnes.",

@@ -344,6 +344,9 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
   const [seen, setSeen] = useState<string[] | null>(null);
   // Only the refusal tells of the same file that was paid long ago.
   const [refused, setRefused] = useState(false);
+  // The same holds for payments that a restore has lost.
+  const [mayBeLost, setMayBeLost] = useState(false);
+  const [unpaid, setUnpaid] = useState(false);
   const repeats = refused || job.pays_again.length > 0;
   const due = !!seen && job.pays_again.every((twin) => seen.includes(twin.job));
   const sum = money(job.needed, job.currency);
@@ -352,7 +355,7 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
       title={t("file_approve_title", { name: job.file_name })}
       verb={t("file_approve", { sum })}
       close={close}
-      missing={repeats && !due ? t("file_due_missing") : undefined}
+      missing={repeats && !due ? t("file_due_missing") : mayBeLost && !unpaid ? t("file_unpaid_missing") : undefined}
       effects={[
         t("file_pays", { count: job.payments, sum }),
         t("file_payer", { payer }),
@@ -367,9 +370,15 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
       ].filter(Boolean)}
       act={async () => {
         try {
-          await post(`${path}/${job.id}/approve`, { digest: job.digest, ...(due ? { allow_repeat: true, repeat_of: seen } : {}) });
+          await post(`${path}/${job.id}/approve`, {
+            digest: job.digest,
+            ...(due ? { allow_repeat: true, repeat_of: seen } : {}),
+            ...(unpaid ? { checked_unpaid: true } : {}),
+          });
         } catch (error) {
-          if ((error as Refusal).code === "obligation_exists") setRefused(true);
+          const { code, pointer } = error as Refusal;
+          if (pointer === "/checked_unpaid") setMayBeLost(true);
+          else if (code === "obligation_exists") setRefused(true);
           throw error;
         } finally {
           again();
@@ -384,6 +393,12 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
             onChange={(event) => setSeen(event.currentTarget.checked ? job.pays_again.map((twin) => twin.job) : null)}
           />
           {t("file_due_again")}
+        </label>
+      )}
+      {mayBeLost && (
+        <label class="check">
+          <input type="checkbox" checked={unpaid} onChange={(event) => setUnpaid(event.currentTarget.checked)} />
+          {t("file_unpaid")}
         </label>
       )}
     </Dialog>

@@ -103,6 +103,9 @@ ChangeBulk bulk_approval_body(Body& in) {
   request.digest = read_digest(in, say_bulk("bulk_digest_form"));
   request.allow_repeat = in.flag("allow_repeat", {"What approved files pay, too, is due once more."});
   request.repeat_of = read_repeat_of(in);
+  request.checked_unpaid =
+      in.flag("checked_unpaid",
+              {"The statements show that the debits which a restore has lost did not pay this file."});
   return request;
 }
 

@@ -13,9 +13,9 @@ class Payroll(RestoreCase):
         file = "msisdn,amount\n" + "".join(f"{wallet['msisdn']},{amount}\n" for wallet, amount in rows)
         return self.sign(self.draft(file, policy), self.awa, self.kofi)
 
-    def sign(self, job, *people):
+    def sign(self, job, *people, **more):
         for person in people:
-            person.post(f"bulk/{job['id']}/approve", digest=job["digest"]).ok()
+            person.post(f"bulk/{job['id']}/approve", digest=job["digest"], **more).ok()
         return job["id"]
 
     def wait_for(self, job, **counts):
@@ -127,6 +127,34 @@ class WithAWalletSince(ApprovedAgain):
 
     def awaits_two_people(self):
         self.hold_stands(self.reason)
+
+
+class AfterTheHold(Payroll):
+    def test_each_approver_of_a_later_file_says_that_no_lost_debit_has_paid_it(self):
+        wallet, other = self.shop.wallet, self.house.wallet(5_000)
+        self.house.fund(wallet, 20_000, "takings")
+        draft = self.draft(ApprovedAgain.file)
+        self.house.back_up()
+        self.wait_for(self.sign(draft, self.awa, self.kofi), state="DONE", paid=1)
+        reference = self.in_books("select reference from settlement_transactions where job is not null")
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        self.import_later_statement()
+        self.operator_shows((-4_000, reference))
+        (found,) = self.breaks_of(self.operator)
+        self.close(found, book_to=wallet["id"])
+        self.house.end_hold("merchant_hold").ok()
+
+        corrected = self.house.enrol("payroll-system").post(f"bulk/{draft['id']}/correct", rows=[{"row": 2, "amount": "3999"}]).ok()
+        for job in (corrected, self.draft(ApprovedAgain.file)):
+            self.refused(self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"], allow_repeat=True), 409, "a restore has lost payments")
+        self.sign(job, self.awa, checked_unpaid=True)
+        self.refused(self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]), 409, "a restore has lost payments")
+        self.kofi.ctl("bulk", "approve", job["id"], "--checked-unpaid", "--no-wait", code=2)
+        self.wait_for(job["id"], state="RUNNING")
+
+        unharmed = self.awa.call("POST", "bulk?account=" + other["id"], "msisdn,amount\n+221773000002,100\n", Content_Type="text/csv").ok()
+        self.sign(unharmed, self.kofi)
 
 
 unittest.main()

@@ -270,6 +270,10 @@ test_a_lost_payroll_that_is_uploaded_again_pays_no_row_twice() {
   cases lost_payrolls UploadedAgain
 }
 
+test_a_file_after_the_hold_is_refused_until_its_approvers_rule_out_the_lost_debits() {
+  cases lost_payrolls AfterTheHold
+}
+
 test_a_lost_row_is_not_paid_again_to_its_payees_new_wallet() {
   cases lost_payrolls WithAWalletSince
 }
