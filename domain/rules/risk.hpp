@@ -33,7 +33,7 @@ struct RiskPayment {
   std::uint64_t asker = 0;
   /// These two name it. The slices that were cut together are one payment, with the id of their payout.
   SettlementId id = {};
-  Micros ordered_at = 0;
+  Micros ordered_at = 0;  // 0: it is the next bank's try of a slice, and stands for that slice's payment
 };
 /// A hash of the participant, or of the house; never 0.
 std::uint64_t asker_of(std::string_view owner);
@@ -44,10 +44,8 @@ RiskPayment as_counted(RiskPayment payment, const Settlement& s);
 inline bool has_risk(const SettlementOrder& order) {
   return is_slice(order) || (!order.parent && !among_banks(order) && !is_own_transfer(order));
 }
-/// The next bank's try was counted with the first one. A replay counts by itself.
-inline bool is_counted(const SettlementOrder& order) {
-  return has_risk(order) && (!order.parent || order.tried.empty());
-}
+/// Of a slice that a bank has refused. A replay is none: it counts by itself.
+inline bool is_next_banks_try(const SettlementOrder& order) { return order.parent && !order.tried.empty(); }
 /// `owner`: the phone number of the payer's account, if that is a wallet. Then the money that it pays is its
 /// owner's. REQUIRES: has_risk(order), or it was opened after such an order.
 RiskPayment risk_payment(const SettlementOrder& order, Micros at, PhoneNumber owner);

@@ -45,7 +45,7 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
 }
 
 bool RiskCheck::is_added_up_at_its_turn(const Settlement& s) {
-  return is_counted(s.order) && settings_.controls >= 2 && !needs_approval(s.order) &&
+  return has_risk(s.order) && settings_.controls >= 2 && !needs_approval(s.order) &&
          !settings_.quarantined() && risk_.has_rules(records_.records(), settings_.clock());
 }
 
@@ -57,16 +57,17 @@ RiskPayment RiskCheck::payment_at_its_turn(const Settlement& s) const {
   return payment;
 }
 
-Text RiskCheck::held_at_its_turn(const Settlement& s, std::string_view approved) {
+std::optional<RiskCheck::Held> RiskCheck::held_at_its_turn(const Settlement& s, std::string_view approved) {
   // Such an order has a turn only at the hold's end, which pays all of them. It has counted for everybody.
-  if (!is_added_up_at_its_turn(s) || awaits_only_the_hold(s)) return {};
+  if (!is_added_up_at_its_turn(s) || awaits_only_the_hold(s)) return std::nullopt;
   const auto payment = payment_at_its_turn(s);
   auto verdict = risk_.judge_again(payment, tier_of_payer(payment));
   std::erase_if(verdict.fired, [&](const auto& fired) {
     const RiskRule& rule = *fired.rule;
     return !rule.looks_back() || was_shown(say_risk("risk_rule", Text(), rule.name, rule.text), approved);
   });
-  return verdict.fired.empty() ? Text() : why(verdict);
+  if (verdict.fired.empty()) return std::nullopt;
+  return Held{why(verdict), payment.at + decide_within(verdict)};
 }
 
 void RiskCheck::count_at_its_turn(const Settlement& s) {

@@ -30,9 +30,13 @@ class RiskCheck {
   };
   /// Nothing: no rule applies to this order. Notes in the settlement until when people can decide.
   std::optional<Assessed> assess_risk(Settlement& s, const Admission& admission);
+  struct Held {
+    Text why;
+    Micros until = 0;  // it fails if nobody decides
+  };
   /// Waiting orders of different participants are not added up. So at level 2 each is added to the others'
   /// payments at its turn. Says why two people must review it, unless they have read that in `approved`.
-  Text held_at_its_turn(const Settlement& s, std::string_view approved);
+  std::optional<Held> held_at_its_turn(const Settlement& s, std::string_view approved);
   /// An order that has waited counts for everybody from now on. At level 2 it is dated now, as a whole.
   void count_at_its_turn(const Settlement& s);
   /// The payer and the payee of this order, if a rule asks whether it would be the first payment between

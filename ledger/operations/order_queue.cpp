@@ -131,7 +131,7 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
         wait_on(std::move(s), turn, now, batch);
         break;
       case Turn::Next::review:
-        hold_for_review(std::move(s), turn.why, batch);
+        hold_for_review(std::move(s), turn.why, batch, turn.decide_by);
         break;
       case Turn::Next::fail:
         if (!doubt.empty())
@@ -191,8 +191,8 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
     return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
-  if (auto why = risk_.held_at_its_turn(s, open_.approved_of(s.id)); !why.empty())
-    return {.next = Next::review, .why = std::move(why)};
+  if (auto held = risk_.held_at_its_turn(s, open_.approved_of(s.id)))
+    return {.next = Next::review, .why = std::move(held->why), .decide_by = held->until};
   // A quarantine only asks its bank. If that has not paid, `screen_again` stops it afterwards.
   // An order that is in review for the hold has a turn only at the hold's end.
   if (auto why = screener_.funds_may_be_spent(s, open_.approved_of(s.id));
@@ -263,10 +263,10 @@ void OrderQueue::wait_on(Settlement s, const Turn& turn, Micros now, LedgerBatch
   open_.keep(row);
 }
 
-void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& batch) {
+void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& batch, Micros decide_by) {
   s.status = *next(s.status, Event::validate);
   s.waiting = Waiting::compliance;
-  if (review_outlasts_window(s.order)) s.next_cut_off = 0;  // see held_by_rule
+  if (review_outlasts_window(s.order) || decide_by != 0) s.next_cut_off = decide_by;  // see held_by_rule
   set_waiting_detail(s, why);
   if (awaits_only_the_hold(s)) risk_.count_at_its_turn(s);  // see as_counted
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));

@@ -61,6 +61,7 @@ class OrderQueue {
     Text why;                           // wait and review: for people
     const AccountRow* lacks = nullptr;  // wait: for funds of this account
     Refusal refusal;                    // fail
+    Micros decide_by = 0;               // review: for a rule against fraud
   };
   Turn turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
                const AwaitedAccounts& awaited);
@@ -69,7 +70,7 @@ class OrderQueue {
   bool held(const std::string& connector) const;
   SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);
   void wait_on(Settlement s, const Turn& turn, Micros at, LedgerBatch& batch);
-  void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch);
+  void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch, Micros decide_by = 0);
   SettlementPtr end_review(Settlement s, LedgerBatch& batch);
   /// Those that waited only for the statements or the hold after a restore need no people.
   void end_reviews_after_restore(LedgerBatch& batch);

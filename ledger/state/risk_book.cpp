@@ -3,7 +3,6 @@
 #include "domain/settlements/tries.hpp"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 namespace settled {
@@ -12,6 +11,13 @@ constexpr Micros rules_valid = 1'000'000;
 
 std::pair<SettlementId, Micros> name_in_book(const RiskPayment& payment) {
   return {payment.id, payment.ordered_at};
+}
+
+/// A next bank's try has only its own amount, but moves the whole payment.
+RiskPayment in_place_of(RiskPayment counted, const RiskPayment& again) {
+  counted.at = again.at;
+  counted.asker = again.asker;
+  return counted;
 }
 
 /// It keeps the place of another one, and counts for nobody.
@@ -23,12 +29,8 @@ RiskPayment gap_at(Micros at) {
 }  // namespace
 
 RiskBook::RiskBook(std::vector<RiskPayment> recent, std::size_t most) : most_(most) {
-  std::ranges::sort(recent, {},
-                    [](const RiskPayment& one) { return std::tuple(name_in_book(one), one.asker, -one.at); });
-  const auto other_slices = std::ranges::unique(recent, {}, name_in_book);
-  recent.erase(other_slices.begin(), other_slices.end());
-  std::ranges::sort(recent, {}, &RiskPayment::at);
-  for (const RiskPayment& payment : recent) keep(payment);
+  std::ranges::sort(recent, {}, [](const RiskPayment& one) { return std::pair(one.at, one.asker == 0); });
+  for (const RiskPayment& payment : recent) keep_again(payment);
 }
 
 bool RiskBook::has_rules(const Records& records, Micros now) {
@@ -82,27 +84,40 @@ RiskVerdict RiskBook::try_after(RiskBook& tried, const RiskPayment& payment, std
   return found;
 }
 
-void RiskBook::note(RiskPayment payment) {
-  if (rules_.empty()) return;
-  // The clock may have been set back.
-  if (!payments_.empty()) payment.at = std::max(payment.at, payments_.back().at);
-  keep(payment);
+void RiskBook::note(const RiskPayment& payment) {
+  if (!rules_.empty()) keep(payment);
 }
 
-void RiskBook::keep(const RiskPayment& payment) {
+void RiskBook::note_again(const RiskPayment& payment) {
+  if (!rules_.empty()) keep_again(payment);
+}
+
+void RiskBook::keep(RiskPayment payment) {
   if (payments_.size() >= most_) forget_oldest();
-  if (payment.id && payment.at != payment.ordered_at)
-    late_[name_in_book(payment)] = first_ + payments_.size();
+  // The clock may have been set back.
+  if (!payments_.empty()) payment.at = std::max(payment.at, payments_.back().at);
+  if (payment.ordered_at != 0) numbers_[name_in_book(payment)] = first_ + payments_.size();
   payments_.push_back(payment);
   for (Window& window : windows_) window.add(payment);
 }
 
-std::optional<std::size_t> RiskBook::place_of(const Name& name) const {
-  if (const auto late = late_.find(name); late != late_.end()) return late->second - first_;
-  const auto of_its_time = std::ranges::equal_range(payments_, name.second, {}, &RiskPayment::at);
-  const auto at = std::ranges::find(of_its_time, name, name_in_book);
-  if (at == of_its_time.end()) return std::nullopt;
-  return static_cast<std::size_t>(at - payments_.begin());
+void RiskBook::keep_again(const RiskPayment& payment) {
+  const auto place = place_of(payment);
+  if (!place) return keep(payment);
+  const RiskPayment again = in_place_of(payments_[*place], payment);
+  replace(*place, gap_at(payments_[*place].at));
+  keep(again);
+}
+
+std::optional<std::size_t> RiskBook::place_of(const RiskPayment& payment) const {
+  for (auto at = numbers_.lower_bound(name_in_book(payment));
+       at != numbers_.end() && at->first.first == payment.id; ++at) {
+    const RiskPayment& counted = payments_[at->second - first_];
+    const bool has_the_slice = counted.payee == payment.payee && counted.amount.minor >= payment.amount.minor;
+    if (payment.ordered_at == 0 ? has_the_slice : counted.ordered_at == payment.ordered_at)
+      return at->second - first_;
+  }
+  return std::nullopt;
 }
 
 void RiskBook::replace(std::size_t place, const RiskPayment& other) {
@@ -115,28 +130,23 @@ void RiskBook::replace(std::size_t place, const RiskPayment& other) {
 }
 
 void RiskBook::agreed(const Settlement& s) {
-  const auto place = place_of({id_of_whole(s), s.created_at});
-  if (!place) return;
-  RiskPayment for_all = payments_[*place];
+  const auto at = numbers_.find({id_of_whole(s), s.created_at});
+  if (at == numbers_.end()) return;
+  const std::size_t place = at->second - first_;
+  RiskPayment for_all = payments_[place];
   for_all.asker = 0;
-  replace(*place, for_all);
+  replace(place, for_all);
 }
 
 RiskVerdict RiskBook::judge_again(const RiskPayment& payment, std::int64_t tier) {
   move_windows(payment.at);
-  const auto place = place_of(name_in_book(payment));
+  const auto place = place_of(payment);
   if (!place) return judge(payment, tier);
   const RiskPayment counted = payments_[*place];
   replace(*place, gap_at(counted.at));
-  auto found = judge(payment, tier);
+  auto found = judge(in_place_of(counted, payment), tier);
   replace(*place, counted);
   return found;
-}
-
-void RiskBook::note_again(const RiskPayment& payment) {
-  if (const auto place = place_of(name_in_book(payment))) replace(*place, gap_at(payments_[*place].at));
-  late_.erase(name_in_book(payment));
-  note(payment);
 }
 
 bool RiskBook::asks_for_new_payee(const Money& amount) const {
@@ -174,7 +184,7 @@ void RiskBook::make_windows() {
   if (!rules_.empty()) return;
   first_ += payments_.size();
   payments_.clear();
-  late_.clear();
+  numbers_.clear();
 }
 
 void RiskBook::move_windows(Micros now) {
@@ -193,7 +203,7 @@ void RiskBook::forget_oldest() {
       window.take_out(payments_.front());
       ++window.oldest;
     }
-  late_.erase(name_in_book(payments_.front()));
+  numbers_.erase(name_in_book(payments_.front()));
   payments_.pop_front();
   ++first_;
 }

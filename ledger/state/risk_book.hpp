@@ -18,13 +18,13 @@ namespace settled {
 
 class RiskBook {
  public:
-  /// About 80 bytes each, and about 80 in each window. Of more payments in 24 hours, the oldest are
+  /// About 150 bytes each, and about 80 in each window. Of more payments in 24 hours, the oldest are
   /// forgotten.
   static constexpr std::size_t payments_max = 1'000'000;
   /// In a book of orders that are only tried: what those that would pass add up to.
   std::int64_t tried_sum = 0;
 
-  /// `recent` may have a payment once for each slice. The latest dates it.
+  /// `recent` may have a payment once for each slice and try. The latest dates it.
   explicit RiskBook(std::vector<RiskPayment> recent = {}, std::size_t most = payments_max);
 
   /// True if there are rules now. Reads the records once a second, and parses a rule only if one has changed.
@@ -38,7 +38,7 @@ class RiskBook {
   /// REQUIRES: both books have read the same rules.
   RiskVerdict try_after(RiskBook& tried, const RiskPayment& payment, std::int64_t tier);
   /// Counts a payment that was accepted. It also counts if nothing is paid in the end.
-  void note(RiskPayment payment);
+  void note(const RiskPayment& payment);
 
   /// Its payer has agreed, or its money is reserved: from now on it counts for everybody.
   void agreed(const Settlement& s);
@@ -80,9 +80,10 @@ class RiskBook {
 
   using Name = std::pair<SettlementId, Micros>;  // RiskPayment::id and ordered_at
 
-  void keep(const RiskPayment& payment);
+  void keep(RiskPayment payment);
+  void keep_again(const RiskPayment& payment);
   /// In `payments_`. Nothing: it was never counted, or is forgotten.
-  std::optional<std::size_t> place_of(const Name& name) const;
+  std::optional<std::size_t> place_of(const RiskPayment& payment) const;
   void replace(std::size_t place, const RiskPayment& other);
   /// Leaves in `before_` what each rule's window has.
   void sum_up(const RiskPayment& payment);
@@ -94,9 +95,9 @@ class RiskBook {
   void forget_oldest();
 
   std::size_t most_;
-  std::deque<RiskPayment> payments_;    // the oldest first
-  std::uint64_t first_ = 0;             // the number of the first of them; they are numbered as they come
-  std::map<Name, std::uint64_t> late_;  // the numbers of those that are dated after their order
+  std::deque<RiskPayment> payments_;  // the oldest first
+  std::uint64_t first_ = 0;           // the number of the first of them; they are numbered as they come
+  std::map<Name, std::uint64_t> numbers_;
   std::vector<RiskRule> rules_;
   Micros rules_read_at_ = 0;
   std::vector<Window> windows_;

@@ -12,7 +12,7 @@
 namespace settled {
 
 /// The query for the payments that rules count, and that were ordered or have left in the last 24 hours.
-/// risk_payment_from reads its rows, of which each slice has one.
+/// risk_payment_from reads its rows, of which each slice has one, and each next bank's try that has waited.
 std::string recent_payments_query(pqxx::transaction_base& tx);
 RiskPayment risk_payment_from(std::span<const PgText> row);
 

@@ -405,7 +405,8 @@ class MemoryLedgerStore final : public LedgerStore {
       if (incident.closed_at == 0) snapshot.open_incidents.push_back(incident);
     if (!snapshot.records.names(risk_rule_type.name).empty())
       for (const auto& [id, row] : books_.settlements)
-        if (const Settlement& s = row.settlement; is_counted(s.order) && s.opened_as != Status::FAILED)
+        if (const Settlement& s = row.settlement; has_risk(s.order) && s.opened_as != Status::FAILED &&
+                                                  (!is_next_banks_try(s.order) || s.locked_at > s.created_at))
           snapshot.recent_payments.push_back(books_.risk_payment_of(s));
     snapshot.after_restore = {.was_restored = books_.restored_at != 0, .restored_at = books_.restored_at};
     settings_.on_proved(settings_.steady());

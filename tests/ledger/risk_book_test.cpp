@@ -146,6 +146,15 @@ BOOST_AUTO_TEST_CASE(a_payout_counts_once_from_its_latest_slice_and_is_not_added
     BOOST_TEST(seen_by_another(at) == 301);
   }
   BOOST_TEST(seen_by_another(monday + 3 * day + hour) == 1);
+
+  auto at_next_bank = slice(monday + 3 * day + 2 * hour);
+  at_next_bank.ordered_at = 0;
+  at_next_bank.amount.minor = 100;
+  for (int tries = 0; tries < 2; ++tries) {
+    BOOST_TEST(book.judge_again(at_next_bank, 0).fired.at(0).value == 300);
+    book.note_again(at_next_bank);
+    BOOST_TEST(seen_by_another(at_next_bank.at) == 301);
+  }
 }
 
 BOOST_AUTO_TEST_CASE(nothing_is_remembered_without_rules) {

@@ -123,6 +123,7 @@ class ByEffect(Case):
         (held,) = eventually(lambda: [one for one in self.house.held() if "6 002 XOF to this payee" in str(one)])
         eventually(lambda: self.house.balance(shops[0].wallet) == 0)
         self.assertEqual(self.house.balance(shops[1].wallet), 3_001)
+        self.assertTrue(held["expires_at"])
         self.house.release(held["settlement"])
         eventually(lambda: self.house.balance(shops[1].wallet) == 0)
 
