@@ -51,9 +51,11 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
 /// A restore loses the approved files with their payments, so `refuse_repeat` can never know them.
 std::optional<Refusal> refuse_lost_repeat(pqxx::transaction_base& tx, const BulkJob& job,
                                           const ChangeBulk& q) {
-  if (!q.doubts_lost_files || q.checked_unpaid || !has_lost_debits(tx, job.account)) return std::nullopt;
-  return Refusal{Errc::obligation_exists, "/checked_unpaid", say_bulk("bulk_lost_debits", job.account.text()),
-                 say_bulk("bulk_checked_unpaid")};
+  if (!q.doubts_lost_files || q.checked_unpaid) return std::nullopt;
+  const auto day = day_of_lost_debits(tx, job.account, twins_within);
+  if (day.empty()) return std::nullopt;
+  return Refusal{Errc::obligation_exists, "/checked_unpaid",
+                 say_bulk("bulk_lost_debits", day, job.account.text()), say_bulk("bulk_checked_unpaid")};
 }
 
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {

@@ -172,8 +172,25 @@ HandBookings read_hand_bookings(pqxx::transaction_base& tx) {
   return all;
 }
 
-bool has_lost_debits(pqxx::transaction_base& tx, AccountId account) {
-  return !tx.exec("table restored_accounts limit 1").empty() && read_hand_bookings(tx).has_debited(account);
+std::string day_of_lost_debits(pqxx::transaction_base& tx, AccountId account, const char* any_payer_within) {
+  const auto restored = tx.exec1("select (max(since) at time zone 'UTC')::date from restored_accounts")[0];
+  if (restored.is_null()) return "";
+  const auto query = fmt::format(R"(
+      with restore as (select min(began) as at from {} recovery),
+      debit as (
+        select {} as bearer, coalesce(b.closed_at, now()) as booked_at,
+               {} or exists (select from bank_statement_lines where id = substring(b.item from '^line (\d+)')::bigint and ours) as is_lost
+        from breaks b, restore
+        where (b.kind = 'unknown_to_us' or b.item ~ '^(gap|opening)') and b.posting < 0 and b.settlement_id is null
+          and b.closed_by is distinct from 'settled' and coalesce(b.closed_at, now()) > restore.at)
+      select from debit, restore
+      where bearer = type_id('acc', $1::uuid) or is_lost and (
+        booked_at > now() - $2::interval or exists (select from manual_lines made where account_id = $1::uuid and amount > 0 and made.at > restore.at))
+      limit 1)",
+                                 recoveries_sql(), bearer_sql(), is_of_lost_time());
+  const bool may_have_lost = !tx.exec_params(query, to_string(account.uuid), any_payer_within).empty() ||
+                             read_hand_bookings(tx).has_debited(account);
+  return may_have_lost ? restored.c_str() : "";
 }
 
 Text lost_payment_without_line(pqxx::transaction_base& tx, AccountId ours, BreakId to_book) {

@@ -80,10 +80,10 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
     {"bulk_allow_repeat", "\"allow_repeat\": true, if these payments are due once more",
      "« allow_repeat » : true, si ces paiements sont dus une fois de plus"},
     {"bulk_lost_debits",
-     "a restore has lost payments from {account}, and with them their files. So this file may be paid "
-     "already",
-     "une restauration a perdu des paiements de {account}, et avec eux leurs fichiers. Ce fichier est donc "
-     "peut-être déjà payé"},
+     "the restore of {day} may have lost payments from {account}, and with them their files. So this file "
+     "may be paid already",
+     "la restauration du {day} a pu perdre des paiements de {account}, et avec eux leurs fichiers. Ce "
+     "fichier est donc peut-être déjà payé"},
     {"bulk_checked_unpaid",
      "\"checked_unpaid\": true or --checked-unpaid, if the statements of the lost time do not show its "
      "payments",

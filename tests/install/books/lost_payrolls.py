@@ -130,31 +130,38 @@ class WithAWalletSince(ApprovedAgain):
 
 
 class AfterTheHold(Payroll):
+    """Its operator dates the lost debit twelve days after the restore."""
+
+    def is_refused(self, job, person):
+        self.refused(person.post(f"bulk/{job['id']}/approve", digest=job["digest"], allow_repeat=True), 409, "may have lost payments")
+
     def test_each_approver_of_a_later_file_says_that_no_lost_debit_has_paid_it(self):
         wallet, other = self.shop.wallet, self.house.wallet(5_000)
         self.house.fund(wallet, 20_000, "takings")
         draft = self.draft(ApprovedAgain.file)
+        of_other = self.awa.call("POST", "bulk?account=" + other["id"], ApprovedAgain.file, Content_Type="text/csv").ok()
         self.house.back_up()
         self.wait_for(self.sign(draft, self.awa, self.kofi), state="DONE", paid=1)
         reference = self.in_books("select reference from settlement_transactions where job is not null")
         self.house.restore_and_lift_quarantine()
         self.house.end_hold("netting_hold").ok()
+        self.days_pass(11)
         self.import_later_statement()
         self.operator_shows((-4_000, reference))
         (found,) = self.breaks_of(self.operator)
+        self.is_refused(of_other, self.kofi)  # nobody knows yet whose debit it is
         self.close(found, book_to=wallet["id"])
         self.house.end_hold("merchant_hold").ok()
+        self.in_books("update breaks set closed_at = closed_at - interval '11 days'")
+        self.sign(of_other, self.kofi)
 
-        corrected = self.house.enrol("payroll-system").post(f"bulk/{draft['id']}/correct", rows=[{"row": 2, "amount": "3999"}]).ok()
-        for job in (corrected, self.draft(ApprovedAgain.file)):
-            self.refused(self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"], allow_repeat=True), 409, "a restore has lost payments")
+        self.is_refused(self.house.enrol("payroll-system").post(f"bulk/{draft['id']}/correct", rows=[{"row": 2, "amount": "3999"}]).ok(), self.awa)
+        job = self.draft(ApprovedAgain.file)
+        self.is_refused(job, self.awa)
         self.sign(job, self.awa, checked_unpaid=True)
-        self.refused(self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]), 409, "a restore has lost payments")
+        self.is_refused(job, self.kofi)
         self.kofi.ctl("bulk", "approve", job["id"], "--checked-unpaid", "--no-wait", code=2)
-        self.wait_for(job["id"], state="RUNNING")
-
-        unharmed = self.awa.call("POST", "bulk?account=" + other["id"], "msisdn,amount\n+221773000002,100\n", Content_Type="text/csv").ok()
-        self.sign(unharmed, self.kofi)
+        self.assertEqual(self.awa.get("bulk/" + job["id"])["approved_by"], "kofi")
 
 
 unittest.main()
