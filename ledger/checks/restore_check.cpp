@@ -14,6 +14,7 @@
 #include "ledger/bank_reference.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
+#include "text/time.hpp"
 
 #include <algorithm>
 
@@ -249,12 +250,24 @@ bool RestoreCheck::is_row_that_a_rail_may_have_paid(const Settlement& s) const {
 }
 
 Text RestoreCheck::may_repeat_a_row(const Settlement& s) const {
-  if (!is_row_that_a_rail_may_have_paid(s) || !booked->has_debited(s.debit_account) || paid_before(s))
-    return {};
-  const Micros uploaded_at = time_of_id(s.order.job.uuid);
-  if (merchant_hold(records_).empty() && uploaded_at > end_of_last_merchant_hold(records_) + late_upload_max)
-    return {};
-  return and_also(say_merchant("row_may_have_other_reference"), may_be_in_a_debit(s));
+  if (!is_row_that_a_rail_may_have_paid(s) || paid_before(s)) return {};
+  const bool is_early =
+      booked->has_debited(s.debit_account) &&
+      (!merchant_hold(records_).empty() ||
+       time_of_id(s.order.job.uuid) <= end_of_last_merchant_hold(records_) + late_upload_max);
+  return is_early ? and_also(say_merchant("row_may_have_other_reference"), may_be_in_a_debit(s))
+                  : debit_shown_since_upload(s);
+}
+
+// Under the hold a debit without a payer needs no review: the hold outlasts it.
+Text RestoreCheck::debit_shown_since_upload(const Settlement& s) const {
+  for (const ShownDebit& debit : known.debits) {
+    if (debit.shown_at < time_of_id(s.order.job.uuid)) break;
+    if (debit.payer ? debit.payer == s.debit_account
+                    : merchant_hold(records_).empty() && debit.shown_at > end_of_last_merchant_hold(records_))
+      return say_merchant("debit_shown_since_upload", rfc3339(debit.shown_at));
+  }
+  return {};
 }
 
 bool RestoreCheck::pays_out(const Settlement& s) const {
@@ -333,6 +346,7 @@ bool RestoreCheck::leaves_with_the_hold(const Settlement& s) const {
 
 bool RestoreCheck::has_waited_enough(const Settlement& s) const {
   if (is_held_only_for(s, "awaits_statements")) return !awaits_statements(s);
+  if (is_held_only_for(s, "debit_shown_since_upload")) return booked && may_repeat_a_row(s).empty();
   return leaves_with_the_hold(s) && booked && merchant_hold(records_).empty();
 }
 

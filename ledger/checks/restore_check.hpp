@@ -34,7 +34,8 @@ class RestoreCheck {
   std::optional<Refusal> cannot_cancel(const Settlement& s, LedgerStore& store);
   /// `why` is the hold, and the order's only reason for a review. Adds that it goes by itself, if it can.
   Text until_hold_ends(const Settlement& s, Text why) const;
-  /// True if it is in review only for statements that have come, or for a hold that has ended.
+  /// True if it is in review only for statements that have come, for a debit that has proved to be
+  /// another's, or for a hold that has ended.
   bool has_waited_enough(const Settlement& s) const;
   /// True if it is in review, and needs no people once the hold has ended.
   bool leaves_with_the_hold(const Settlement& s) const;
@@ -80,6 +81,8 @@ class RestoreCheck {
   std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
   /// A payroll's references come of its id and its last approver. So no rail knows a row that comes again.
   Text may_repeat_a_row(const Settlement& s) const;
+  /// Its approvers could not have compared the file with this debit.
+  Text debit_shown_since_upload(const Settlement& s) const;
   bool is_row_that_a_rail_may_have_paid(const Settlement& s) const;
   bool needs_no_people_after_hold(const Settlement& s) const;
   /// True if it takes a customer's money out of the house.

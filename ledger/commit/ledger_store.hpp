@@ -39,6 +39,12 @@ struct SuspenseItem {
   std::int64_t credited = 0;  // by lines that name its payment and have breaks of their own
 };
 
+/// A debit that a statement has shown since a restore, and that no payment explains.
+struct ShownDebit {
+  Micros shown_at = 0;
+  AccountId payer;  // the customer to whom people have booked it, if any
+};
+
 /// What a restored backup leaves open after its quarantine.
 struct AfterRestore {
   bool was_restored = false;
@@ -48,6 +54,9 @@ struct AfterRestore {
   /// References of ours that banks have shown while the books had no payment with them. Some formats keep
   /// only their first 16 characters, and so does this. None is ever taken out.
   std::set<std::string> lost_references = {};
+  /// Those that may be lost payments, the latest first. They are read again when `debits_as_of` changes.
+  std::vector<ShownDebit> debits = {};
+  std::string debits_as_of = {};
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {

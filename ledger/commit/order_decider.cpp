@@ -143,8 +143,9 @@ std::optional<Submissions> OrderDecider::open_settlements(const OpenSettlements&
   }
   if (!may_open_tries(request) || !may_open_own(request)) return std::nullopt;
   if (book_.restore.known.was_restored &&
-      (book_.restore.lacks_statements() ||
-       std::ranges::any_of(request.items, [](const auto& item) { return from_treasury(item.order.order); })))
+      (book_.restore.lacks_statements() || std::ranges::any_of(request.items, [](const auto& item) {
+         return from_treasury(item.order.order) || item.order.order.job;
+       })))
     store_.bring_up_to_date(book_.restore.known);
 
   Submissions answer;

@@ -274,8 +274,9 @@ void OrderOpener::count(const Caller& caller, const Settlement& s, const Money& 
   if (risk && has_risk(s.order)) risk_.note(as_counted(risk->payment, s));
   if (found.own_limit) on_behalf_.count(*found.own_limit, amount, batch);
   // What two people have to release is not the work of one.
-  if (!found.whose.empty() && (s.waiting != Waiting::compliance || awaits_only_the_hold(s)))
-    on_behalf_.count_on_behalf(caller, found.taken, batch);
+  const bool needs_people = s.waiting == Waiting::compliance && !awaits_only_the_hold(s) &&
+                            !is_held_only_for(s, "debit_shown_since_upload");
+  if (!found.whose.empty() && !needs_people) on_behalf_.count_on_behalf(caller, found.taken, batch);
 }
 
 Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,

@@ -9,8 +9,9 @@ namespace settled {
 
 /// The closed breaks of lines that no payment explains; and the fundings and entries around the last restore.
 HandBookings read_hand_bookings(pqxx::transaction_base& tx);
+void read_shown_debits(pqxx::transaction_base& tx, AfterRestore& known);
 /// The day of the restore that may have lost a debit of this account, however late its bank has shown it.
-/// A lost debit is any account's until `any_payer_within` after its booking. Empty: there is none.
+/// A lost debit is any account's while it has no owner, and for `any_payer_within`. Empty: there is none.
 std::string day_of_lost_debits(pqxx::transaction_base& tx, AccountId account, const char* any_payer_within);
 SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& reference,
                                 const Posting& made);

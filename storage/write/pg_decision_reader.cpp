@@ -12,6 +12,7 @@
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_incidents.hpp"
+#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/write/pg_decision_writer.hpp"
 
 #include <algorithm>
@@ -205,6 +206,7 @@ void read_after_restore(pqxx::transaction_base& tx, AfterRestore& known) {
            "select reference from unknown_references where (select count(*) from unknown_references) <> $1",
            known.lost_references.size()))
     known.lost_references.emplace(row[0].c_str());
+  read_shown_debits(tx, known);
   known.without_statement = std::move(waiting);
 }
 

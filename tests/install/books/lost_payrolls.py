@@ -1,13 +1,14 @@
 """A payroll that a backup has lost comes again. Its rows keep their money, and none is paid twice."""
+import datetime
 import unittest
 
-from house import eventually
+from house import eventually, statement
 from restore_case import RestoreCase
 
 
 class Payroll(RestoreCase):
-    def draft(self, file, policy="continue"):
-        return self.shop.call("POST", f"bulk?account={self.shop.wallet['id']}&policy={policy}", file, Content_Type="text/csv").ok()
+    def draft(self, file, policy="continue", more=""):
+        return self.shop.call("POST", f"bulk?account={self.shop.wallet['id']}&policy={policy}{more}", file, Content_Type="text/csv").ok()
 
     def approve(self, rows, policy="continue"):
         file = "msisdn,amount\n" + "".join(f"{wallet['msisdn']},{amount}\n" for wallet, amount in rows)
@@ -17,6 +18,9 @@ class Payroll(RestoreCase):
         for person in people:
             person.post(f"bulk/{job['id']}/approve", digest=job["digest"], **more).ok()
         return job["id"]
+
+    def is_refused(self, job, person):
+        self.refused(person.post(f"bulk/{job['id']}/approve", digest=job["digest"], allow_repeat=True), 409, "may have lost payments")
 
     def wait_for(self, job, **counts):
         eventually(lambda: counts.items() <= self.awa.get("bulk/" + job).items())
@@ -130,11 +134,6 @@ class WithAWalletSince(ApprovedAgain):
 
 
 class AfterTheHold(Payroll):
-    """Its operator dates the lost debit twelve days after the restore."""
-
-    def is_refused(self, job, person):
-        self.refused(person.post(f"bulk/{job['id']}/approve", digest=job["digest"], allow_repeat=True), 409, "may have lost payments")
-
     def test_each_approver_of_a_later_file_says_that_no_lost_debit_has_paid_it(self):
         wallet, other = self.shop.wallet, self.house.wallet(5_000)
         self.house.fund(wallet, 20_000, "takings")
@@ -145,13 +144,13 @@ class AfterTheHold(Payroll):
         reference = self.in_books("select reference from settlement_transactions where job is not null")
         self.house.restore_and_lift_quarantine()
         self.house.end_hold("netting_hold").ok()
-        self.days_pass(11)
         self.import_later_statement()
         self.operator_shows((-4_000, reference))
         (found,) = self.breaks_of(self.operator)
         self.is_refused(of_other, self.kofi)  # nobody knows yet whose debit it is
         self.close(found, book_to=wallet["id"])
         self.house.end_hold("merchant_hold").ok()
+        self.days_pass(11)
         self.in_books("update breaks set closed_at = closed_at - interval '11 days'")
         self.sign(of_other, self.kofi)
 
@@ -162,6 +161,43 @@ class AfterTheHold(Payroll):
         self.is_refused(job, self.kofi)
         self.kofi.ctl("bulk", "approve", job["id"], "--checked-unpaid", "--no-wait", code=2)
         self.assertEqual(self.awa.get("bulk/" + job["id"])["approved_by"], "kofi")
+
+
+class DebitAfterTheHold(Payroll):
+    def restore_and_end_the_holds(self):
+        self.house.fund(self.shop.wallet, 20_000, "takings")
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        self.import_later_statement()
+        self.operator_shows()
+        self.house.end_hold("merchant_hold").ok()
+
+
+class DebitAfterTheApproval(DebitAfterTheHold):
+    def test_rows_wait_until_it_proves_to_be_that_of_another_account(self):
+        other = self.house.wallet(5_000)
+        self.restore_and_end_the_holds()
+        soon = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=10)
+        job = self.sign(self.draft(ApprovedAgain.file, more=f"&pay_at={soon:%FT%TZ}"), self.awa, self.kofi)
+        self.awa.post(f"bulk/{job}/pause").ok()
+        self.bank_shows(self.operator, (-4_000, "a salary"))
+        (found,) = self.breaks_of(self.operator)
+        self.is_refused(self.draft("msisdn,amount\n+221773000002,100\n"), self.awa)
+        self.awa.post(f"bulk/{job}/resume").ok()
+        eventually(lambda: "a statement has shown a debit" in str(self.house.held()))
+        self.close(found, book_to=other["id"])
+        self.wait_for(job, state="DONE", paid=1)
+
+
+class PendingDebit(DebitAfterTheHold):
+    def test_it_may_have_paid_any_file(self):
+        self.restore_and_end_the_holds()
+        self.sign(self.draft("msisdn,amount\n+221773000002,100\n"), self.awa)
+        pending = statement(self.operator["external_id"], 1_000_000, [(-4_000, "a salary")]).replace("BOOK", "PDNG").replace("996000", "1000000")
+        self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.operator["id"], pending).ok())
+        self.is_refused(self.draft(ApprovedAgain.file), self.awa)
 
 
 unittest.main()

@@ -274,6 +274,14 @@ test_a_file_after_the_hold_is_refused_until_its_approvers_rule_out_the_lost_debi
   cases lost_payrolls AfterTheHold
 }
 
+test_a_debit_that_a_statement_shows_after_the_approval_stops_the_rows_that_it_may_have_paid() {
+  cases lost_payrolls DebitAfterTheApproval
+}
+
+test_a_debit_that_is_only_pending_stops_a_later_file() {
+  cases lost_payrolls PendingDebit
+}
+
 test_a_lost_row_is_not_paid_again_to_its_payees_new_wallet() {
   cases lost_payrolls WithAWalletSince
 }
