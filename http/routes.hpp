@@ -103,8 +103,8 @@ struct Route {
   AnsweredBy answered_by = AnsweredBy::owner;
 
   static constexpr std::string_view no_body = "{}";
-  /// The one body that a client may leave out.
-  static constexpr std::string_view cancellation = "Cancellation";
+  /// The two bodies that a client may leave out.
+  static constexpr std::string_view cancellation = "Cancellation", resumption = "BulkResumption";
 
   bool needs_key() const { return needs.scope != Scope::open; }
   bool is_probe() const { return about_health && !needs_key(); }
@@ -116,6 +116,7 @@ struct Route {
   }
   /// Needs a body: JSON, or a file.
   bool takes_body() const { return !body.empty() && body != no_body; }
+  bool may_omit_body() const { return body == cancellation || body == resumption; }
   /// `read` reads the query. For all others the gate refuses any parameter.
   bool reads_query() const { return read && !about_health && (!changes() || !parameters.empty()); }
   /// Also by the method HEAD: as GET, without the body. A stream has no end, so its body cannot be left out.

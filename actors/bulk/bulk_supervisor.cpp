@@ -178,7 +178,8 @@ void approve_if_whole(BulkSupervisorSelf self, Promise promise, const ChangeBulk
           [=](caf::error& why) mutable { promise.deliver(std::move(why)); });
 }
 
-caf::result<BulkFound> change(BulkSupervisorSelf self, const ChangeBulk& request) {
+caf::result<BulkFound> change(BulkSupervisorSelf self, ChangeBulk request) {
+  request.doubts_lost_files = self->state.settings.doubts_lost_files;
   auto promise = self->make_response_promise<BulkFound>();
   if (request.step != BulkStep::approve) {
     store_change(self, promise, request);
@@ -193,7 +194,6 @@ caf::result<BulkFound> change(BulkSupervisorSelf self, const ChangeBulk& request
             }
             ChangeBulk approval = request;
             approval.alone_max = self->state.settings.alone_max(found.found->job.currency);
-            approval.doubts_lost_files = self->state.settings.doubts_lost_files;
             approve_if_whole(self, promise, approval, found.found->job);
           },
           [=](caf::error& why) mutable { promise.deliver(std::move(why)); });

@@ -34,7 +34,7 @@ struct BulkSupervisorSettings {
   BulkJobSettings job;
   /// The largest sum, in minor units, that the person who has uploaded a file may approve alone.
   std::function<std::int64_t(Currency)> alone_max;
-  /// True if an approval from an account whose debits a restore has lost needs `checked_unpaid`.
+  /// True if rows that a restore may have lost leave only with `checked_unpaid`.
   bool doubts_lost_files = false;
   /// True if the database may be older than what the operators have seen.
   std::function<bool()> quarantined = [] { return false; };

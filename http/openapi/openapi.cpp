@@ -387,8 +387,7 @@ Json operation(const Route& route) {
   if (route.file_body)
     op["requestBody"] = {{"required", true}, {"content", file_content(route.body)}};
   else if (route.takes_body())
-    op["requestBody"] = {{"required", route.body != Route::cancellation},
-                         {"content", json_content(ref(route.body))}};
+    op["requestBody"] = {{"required", !route.may_omit_body()}, {"content", json_content(ref(route.body))}};
   else if (!route.body.empty())
     op["requestBody"] = {{"required", false},
                          {"description", "Nothing, or an empty object"},

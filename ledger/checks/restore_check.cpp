@@ -14,7 +14,6 @@
 #include "ledger/bank_reference.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
-#include "text/time.hpp"
 
 #include <algorithm>
 
@@ -265,7 +264,7 @@ Text RestoreCheck::debit_shown_since_upload(const Settlement& s) const {
     if (debit.shown_at < time_of_id(s.order.job.uuid)) break;
     if (debit.payer ? debit.payer == s.debit_account
                     : merchant_hold(records_).empty() && debit.shown_at > end_of_last_merchant_hold(records_))
-      return say_merchant("debit_shown_since_upload", rfc3339(debit.shown_at));
+      return say_merchant("debit_shown_since_upload", debit.id.text());
   }
   return {};
 }

@@ -41,6 +41,7 @@ struct SuspenseItem {
 
 /// A debit that a statement has shown since a restore, and that no payment explains.
 struct ShownDebit {
+  BreakId id;
   Micros shown_at = 0;
   AccountId payer;  // the customer to whom people have booked it, if any
 };

@@ -52,10 +52,17 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
 std::optional<Refusal> refuse_lost_repeat(pqxx::transaction_base& tx, const BulkJob& job,
                                           const ChangeBulk& q) {
   if (!q.doubts_lost_files || q.checked_unpaid) return std::nullopt;
-  const auto day = day_of_lost_debits(tx, job.account, twins_within);
+  const auto day = day_of_lost_payments(tx, job.account);
   if (day.empty()) return std::nullopt;
   return Refusal{Errc::obligation_exists, "/checked_unpaid",
-                 say_bulk("bulk_lost_debits", day, job.account.text()), say_bulk("bulk_checked_unpaid")};
+                 say_bulk("bulk_lost_payments", day, job.account.text()), say_bulk("bulk_checked_unpaid")};
+}
+
+/// Since the backup, people may have stopped it, and approved another file in its place.
+bool is_from_a_backup(pqxx::transaction_base& tx, const BulkJob& job) {
+  return !tx.exec_params("select from bulk_portions where job = $1::uuid and last_row is null",
+                         to_string(job.id.uuid))
+              .empty();
 }
 
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
@@ -164,7 +171,11 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
       return shown();
     }
   }
-  if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
+  if (q.step == BulkStep::resume) {
+    if (auto refusal = is_from_a_backup(tx, *job) ? refuse_lost_repeat(tx, *job, q) : std::nullopt)
+      return bulk_refused(std::move(*refusal));
+    job->failures_seen = view_bulk_job(tx, *job).counts.failed;
+  }
   if (q.step == BulkStep::stop) stop_job(tx, *job, q.caller);
   job->state = *to;
   job->note = q.note;

@@ -9,6 +9,9 @@
 
 namespace settled {
 namespace {
+/// Salaries are the same each month, so older files say nothing.
+constexpr const char* twins_within = "10 days";
+
 /// The file itself, or the file whose rows this re-run sends again.
 BulkJob original_of(pqxx::transaction_base& tx, BulkJob job) {
   while (auto earlier = job.rerun_of ? read_bulk_job(tx, job.rerun_of) : std::nullopt)

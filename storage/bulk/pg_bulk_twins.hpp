@@ -8,9 +8,6 @@
 
 namespace settled {
 
-/// Salaries are the same each month, so older files say nothing.
-inline constexpr const char* twins_within = "10 days";
-
 /// The approved files that have paid rows of this one since ten days before its upload, or still may pay
 /// them. Two rows pay the same if number and amount are equal, and also the paying account or else the
 /// reference. A row that has provably paid nothing does not count.

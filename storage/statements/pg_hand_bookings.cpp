@@ -40,31 +40,20 @@ std::string is_of_lost_time() {
                      recoveries_sql());
 }
 
-/// The breaks of debits without a payment since the first restore, and the debits that are only pending.
+/// The breaks of debits without a payment since the first restore.
 /// `is_lost`: our reference or its time says that the restore may have lost it.
 std::string shown_debits_sql() {
-  const auto pending = fmt::format(R"(
-      from bank_statement_lines l join bank_statements s on s.id = l.statement_id join bank_statements_raw f on f.id = s.file_id
-      where l.status = 'pending' and l.amount < 0 and f.standing = 'evidence' and exists (
-        select from {} recovery where f.imported_at > greatest(began, now() - interval '{} days')
-          and (l.ours or coalesce(l.booking_date, l.value_date, s.first_day) <= began::date + 1 and f.imported_at < ended)))",
-                                   recoveries_sql(), recovery_days);
   return fmt::format(
       R"((
-      select b.opened_at as shown_at, coalesce(b.closed_at, now()) as booked_at, b.lacks_owner, payer.id as payer,
+      select b.id, b.opened_at, b.lacks_owner, payer.id as payer,
              {lost_time} or exists (select from bank_statement_lines where id = substring(b.item from '^line (\d+)')::bigint and ours)
                or (b.lacks_owner or payer.id is not null) and exists (select from {recoveries} recovery where b.opened_at between began and ended) as is_lost
       from (select *, state = 'open' or in_suspense <> 0 as lacks_owner from breaks
             where (kind = 'unknown_to_us' or item ~ '^(gap|opening)') and posting < 0 and settlement_id is null and closed_by is distinct from 'settled'
               and coalesce(closed_at, now()) > (select min(began) from {recoveries} recovery)) b
-      left join lateral (select {bearer} as id offset 0) payer on payer.id like 'acc\_%'
-      union all
-      select f.imported_at, f.imported_at, false, null, true {pending}
-        and (not l.ours or left(l.keys, 16) not in (select left(reference, 16) from {known} known))))",
+      left join lateral (select {bearer} as id offset 0) payer on payer.id like 'acc\_%'))",
       fmt::arg("lost_time", is_of_lost_time()), fmt::arg("recoveries", recoveries_sql()),
-      fmt::arg("bearer", bearer_sql()), fmt::arg("pending", pending),
-      fmt::arg("known", settlements_that_may_have(Searched::reference,
-                                                  "select left(l.keys, 16)" + pending + " and l.ours")));
+      fmt::arg("bearer", bearer_sql()));
 }
 
 /// A condition: the settlement `s` has ended since `restore.at`, and its rail had it before.
@@ -202,30 +191,34 @@ HandBookings read_hand_bookings(pqxx::transaction_base& tx) {
 void read_shown_debits(pqxx::transaction_base& tx, AfterRestore& known) {
   constexpr const char* changes_with_them = R"(
       select concat_ws(' ', (select id from breaks order by id desc limit 1), (select count(*) from breaks where state = 'open'),
-                       (select count(*) from breaks where in_suspense < 0), (select id from bank_statements_raw order by id desc limit 1),
-                       (select count(*) from bank_statements_raw where standing in ('unconfirmed','faulty'))))";
+                       (select count(*) from breaks where in_suspense < 0)))";
   auto as_of = tx.exec1(changes_with_them)[0].as<std::string>();
   if (as_of == known.debits_as_of) return;
   std::vector<ShownDebit> debits;
   for (const auto& row : tx.exec(fmt::format(
-           "select shown_at, payer from {} debit where is_lost or payer is not null order by shown_at desc",
+           "select id, opened_at, payer from {} debit where is_lost or payer is not null order by 2 desc, 1",
            shown_debits_sql())))
-    debits.push_back({micros_from(row[0].c_str()), AccountId::from(row[1].c_str()).value_or(AccountId{})});
+    debits.push_back({.id = {uuid_in(row[0])},
+                      .shown_at = micros_from(row[1].c_str()),
+                      .payer = AccountId::from(row[2].c_str()).value_or(AccountId{})});
   known.debits = std::move(debits);
   known.debits_as_of = std::move(as_of);
 }
 
-std::string day_of_lost_debits(pqxx::transaction_base& tx, AccountId account, const char* any_payer_within) {
+std::string day_of_lost_payments(pqxx::transaction_base& tx, AccountId account) {
   const auto restored = tx.exec1("select (max(since) at time zone 'UTC')::date from restored_accounts")[0];
   if (restored.is_null()) return "";
-  const auto query = fmt::format(R"(
-      select from {} debit
-      where payer = type_id('acc', $1::uuid) or is_lost and (lacks_owner or booked_at > now() - $2::interval or exists (
-        select from manual_lines made, {} recovery where account_id = $1::uuid and amount > 0 and made.at > began))
+  const auto query =
+      fmt::format(R"(
+      select from {recoveries} recovery where now() < ended
+      union all
+      select from {debits} debit
+      where payer = type_id('acc', $1::uuid) or is_lost and (lacks_owner or exists (
+        select from manual_lines made, {recoveries} recovery where account_id = $1::uuid and amount > 0 and made.at > began))
       limit 1)",
-                                 shown_debits_sql(), recoveries_sql());
-  const bool may_have_lost = !tx.exec_params(query, to_string(account.uuid), any_payer_within).empty() ||
-                             read_hand_bookings(tx).has_debited(account);
+                  fmt::arg("debits", shown_debits_sql()), fmt::arg("recoveries", recoveries_sql()));
+  const bool may_have_lost =
+      !tx.exec_params(query, to_string(account.uuid)).empty() || read_hand_bookings(tx).has_debited(account);
   return may_have_lost ? restored.c_str() : "";
 }
 

@@ -10,9 +10,9 @@ namespace settled {
 /// The closed breaks of lines that no payment explains; and the fundings and entries around the last restore.
 HandBookings read_hand_bookings(pqxx::transaction_base& tx);
 void read_shown_debits(pqxx::transaction_base& tx, AfterRestore& known);
-/// The day of the restore that may have lost a debit of this account, however late its bank has shown it.
-/// A lost debit is any account's while it has no owner, and for `any_payer_within`. Empty: there is none.
-std::string day_of_lost_debits(pqxx::transaction_base& tx, AccountId account, const char* any_payer_within);
+/// The day of the restore that may have lost a payment of this account. Empty: there is none.
+/// Statements come late, so for `recovery_days` that is any account. Afterwards it needs a debit.
+std::string day_of_lost_payments(pqxx::transaction_base& tx, AccountId account);
 SettlementId read_found_payment(pqxx::transaction_base& tx, const std::string& reference,
                                 const Posting& made);
 SettlementId read_found_since(pqxx::transaction_base& tx, AccountId account, Micros since);

@@ -182,7 +182,8 @@ int bulk(const Context& context, const BulkFlags& o) {
     job = change(client, job, "correct", correction_of(o));
   if (o.rerun) job = change(client, job, "rerun");
   if (o.pause) job = change(client, job, "pause");
-  if (o.resume) job = change(client, job, "resume");
+  if (o.resume)
+    job = change(client, job, "resume", o.checked_unpaid ? json{{"checked_unpaid", true}} : json::object());
   if (o.stop) job = change(client, job, "stop");
   if (!context.json) {
     print_job(job);
@@ -236,10 +237,14 @@ void add_correction_flags(CLI::App& c, BulkFlags& o) {
   c.add_option("--drop", o.drop, "Leave this row of a draft out")->allow_extra_args(false);
 }
 
+void add_restore_flags(CLI::App& c, BulkFlags& o) {
+  c.add_flag("--checked-unpaid", o.checked_unpaid, "No approval that a restore has lost pays its rows");
+}
+
 void add_approval_flags(CLI::App& c, BulkFlags& o) {
   c.add_flag("--no-wait", o.no_wait, "End when it is approved");
   c.add_flag("--allow-repeat", o.allow_repeat, "Although approved files pay the same");
-  c.add_flag("--checked-unpaid", o.checked_unpaid, "No payment that a restore has lost has paid it");
+  add_restore_flags(c, o);
 }
 
 void add_result_flags(CLI::App& c, BulkFlags& o) {
@@ -258,7 +263,7 @@ void add_verbs_of_a_job(CLI::App& noun, Line& line, const std::shared_ptr<BulkFl
       {"approve", "Have exactly the file that is shown paid, and wait for the end", "", &BulkFlags::approve,
        add_approval_flags},
       {"pause", "Send no further row until it is resumed", "", &BulkFlags::pause},
-      {"resume", "Go on after a pause", "", &BulkFlags::resume},
+      {"resume", "Go on after a pause", "", &BulkFlags::resume, add_restore_flags},
       {"stop", "Send no further row, for good, and cancel those that have not left", "", &BulkFlags::stop},
       {"rerun", "Make a new job of the rows that have provably paid nothing", "", &BulkFlags::rerun}};
   const auto is_job = [](const std::string& id) {

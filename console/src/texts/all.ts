@@ -1136,10 +1136,10 @@ export const all = {
   ],
   file_due_missing: ["Confirm that these payments are due once more.", "Confirmez que ces paiements sont dus une fois de plus."],
   file_unpaid: [
-    "The statements of the lost time do not show these payments",
-    "Les relevés de la période perdue ne montrent pas ces paiements",
+    "No approval that the restore has lost has paid these rows, or still may",
+    "Aucune approbation perdue à la restauration n'a payé ces lignes, ni ne peut encore le faire",
   ],
-  file_unpaid_missing: ["Confirm that you have compared the statements.", "Confirmez que vous avez comparé les relevés."],
+  file_unpaid_missing: ["Confirm that these rows are unpaid.", "Confirmez que ces lignes sont impayées."],
   file_holds: [
     "{count} {count|payment|payments} will wait for a review by two people.",
     "{count} {count|paiement attendra|paiements attendront} l'examen de deux personnes.",

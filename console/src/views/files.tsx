@@ -255,17 +255,29 @@ function Detail({ row }: { row: Row }) {
   ) : null;
 }
 
+function Unpaid({ checked, set }: { checked: boolean; set: (checked: boolean) => void }) {
+  return (
+    <label class="check">
+      <input type="checkbox" checked={checked} onChange={(event) => set(event.currentTarget.checked)} />
+      {t("file_unpaid")}
+    </label>
+  );
+}
+
 function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => void }) {
-  const [open, setOpen] = useState<"approve" | "stop" | "replace" | null>(null);
+  const [open, setOpen] = useState<"approve" | "resume" | "stop" | "replace" | null>(null);
   const [said, setSaid] = useState("");
-  const act = async (verb: string) => {
+  const [unpaid, setUnpaid] = useState(false);
+  const act = async (verb: string, body = {}) => {
     try {
-      const changed = await post<Job>(`${path}/${job.id}/${verb}`, {});
+      const changed = await post<Job>(`${path}/${job.id}/${verb}`, body);
       setSaid("");
       if (changed.id !== job.id) go(to("files", changed.id));
       else again();
     } catch (error) {
-      setSaid((error as Refusal).message || t("no_answer_to_change"));
+      const { message, pointer } = error as Refusal;
+      setSaid(message || t("no_answer_to_change"));
+      if (pointer === "/checked_unpaid") setOpen("resume");
     }
   };
   const own = job.needs_second_person && job.uploaded_by === session.value?.client;
@@ -325,6 +337,18 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
       {open === "replace" && job.edits.length > 0 && <p class="trouble">{t("file_edits_lost")}</p>}
       {draft && open === "replace" && <Upload draft={job} />}
       {open === "approve" && <Approve job={job} payer={payer} close={() => setOpen(null)} again={again} />}
+      {open === "resume" && (
+        <Dialog
+          title={job.file_name}
+          verb={t("file_resume")}
+          close={() => setOpen(null)}
+          effects={[said]}
+          missing={unpaid ? undefined : t("file_unpaid_missing")}
+          act={() => act("resume", { checked_unpaid: true })}
+        >
+          <Unpaid checked={unpaid} set={setUnpaid} />
+        </Dialog>
+      )}
       {open === "stop" && (
         <Dialog
           title={t("file_stop_title", { name: job.file_name })}
@@ -395,12 +419,7 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
           {t("file_due_again")}
         </label>
       )}
-      {mayBeLost && (
-        <label class="check">
-          <input type="checkbox" checked={unpaid} onChange={(event) => setUnpaid(event.currentTarget.checked)} />
-          {t("file_unpaid")}
-        </label>
-      )}
+      {mayBeLost && <Unpaid checked={unpaid} set={setUnpaid} />}
     </Dialog>
   );
 }

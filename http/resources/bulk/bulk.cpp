@@ -97,16 +97,24 @@ std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
   return ids;
 }
 
+bool read_checked_unpaid(Body& in) {
+  return in.flag("checked_unpaid",
+                 {"No approval that a restore has lost has paid these rows, or still may."});
+}
+
 ChangeBulk bulk_approval_body(Body& in) {
   in.named("BulkApproval");
   ChangeBulk request{.step = BulkStep::approve};
   request.digest = read_digest(in, say_bulk("bulk_digest_form"));
   request.allow_repeat = in.flag("allow_repeat", {"What approved files pay, too, is due once more."});
   request.repeat_of = read_repeat_of(in);
-  request.checked_unpaid =
-      in.flag("checked_unpaid",
-              {"The statements show that the debits which a restore has lost did not pay this file."});
+  request.checked_unpaid = read_checked_unpaid(in);
   return request;
+}
+
+ChangeBulk bulk_resumption_body(Body& in) {
+  in.named("BulkResumption");
+  return {.step = BulkStep::resume, .checked_unpaid = read_checked_unpaid(in)};
 }
 
 Task approve_file(Call& call) {
@@ -126,6 +134,17 @@ Task change(Call& call) {
   if (!id) return {};
   return ask<BulkFound>(&FrontActors::bulk, ChangeBulk{.job = *id, .step = step, .caller = call.acting()},
                         show_now, &FrontLimits::job_max);
+}
+
+Task resume(Call& call) {
+  if (auto refusal = cannot_send_files(call.client())) call.errors.push_back(std::move(*refusal));
+  if (call.request.body.empty()) call.request.body = Route::no_body;
+  auto request = read_body<bulk_resumption_body>(call);
+  const auto id = id_in_path<BulkId>(call);
+  if (!id || !request) return {};
+  request->job = *id;
+  request->caller = call.acting();
+  return ask<BulkFound>(&FrontActors::bulk, std::move(*request), show_now, &FrontLimits::job_max);
 }
 
 Task rerun(Call& call) {
@@ -230,6 +249,13 @@ Route change_route(std::string_view pattern, std::string_view summary, Task (*re
           .read = read};
 }
 
+Route resume_route() {
+  Route route = change_route("/api/v1/bulk/{id}/resume", "Go on after a pause", resume);
+  route.body = Route::resumption;
+  route.refusals.push_back(Errc::obligation_exists);
+  return route;
+}
+
 Route question(std::string_view pattern, std::string_view summary, std::string_view answer,
                Task (*read)(Call&), std::vector<std::string_view> parameters = {}) {
   return {.method = "GET",
@@ -250,7 +276,8 @@ Resource bulk_resource() {
   return {
       .schemas = schemas,
       .shapes = {described<bulk_correction_body>, described<bulk_approval_body>,
-                 described<bulk_summary_shape>, described<bulk_shape>, described<bulk_item_shape>},
+                 described<bulk_resumption_body>, described<bulk_summary_shape>, described<bulk_shape>,
+                 described<bulk_item_shape>},
       .routes = {
           upload_route("/api/v1/bulk"),
           upload_route("/bulk/upload/"),
@@ -279,7 +306,7 @@ Resource bulk_resource() {
            .by_person = true},
           change_route("/api/v1/bulk/{id}/pause", "Send no further row until it is resumed",
                        change<BulkStep::pause>),
-          change_route("/api/v1/bulk/{id}/resume", "Go on after a pause", change<BulkStep::resume>),
+          resume_route(),
           change_route("/api/v1/bulk/{id}/stop",
                        "Send no further row, for good, and cancel those that have not left",
                        change<BulkStep::stop>),

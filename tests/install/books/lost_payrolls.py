@@ -2,7 +2,7 @@
 import datetime
 import unittest
 
-from house import eventually, statement
+from house import eventually
 from restore_case import RestoreCase
 
 
@@ -14,9 +14,9 @@ class Payroll(RestoreCase):
         file = "msisdn,amount\n" + "".join(f"{wallet['msisdn']},{amount}\n" for wallet, amount in rows)
         return self.sign(self.draft(file, policy), self.awa, self.kofi)
 
-    def sign(self, job, *people, **more):
+    def sign(self, job, *people, checked_unpaid=True):
         for person in people:
-            person.post(f"bulk/{job['id']}/approve", digest=job["digest"], **more).ok()
+            person.post(f"bulk/{job['id']}/approve", digest=job["digest"], checked_unpaid=checked_unpaid).ok()
         return job["id"]
 
     def is_refused(self, job, person):
@@ -147,25 +147,31 @@ class AfterTheHold(Payroll):
         self.import_later_statement()
         self.operator_shows((-4_000, reference))
         (found,) = self.breaks_of(self.operator)
-        self.is_refused(of_other, self.kofi)  # nobody knows yet whose debit it is
         self.close(found, book_to=wallet["id"])
         self.house.end_hold("merchant_hold").ok()
-        self.days_pass(11)
-        self.in_books("update breaks set closed_at = closed_at - interval '11 days'")
-        self.sign(of_other, self.kofi)
+        self.is_refused(of_other, self.kofi)  # a later statement may show its debit
+        self.days_pass(32)
+        self.in_books("alter table records disable trigger append_only; update records set at = at - interval '32 days' where kind = 'merchant_hold';"
+                      "alter table records enable trigger append_only")
+        self.sign(of_other, self.kofi, checked_unpaid=False)
 
         self.is_refused(self.house.enrol("payroll-system").post(f"bulk/{draft['id']}/correct", rows=[{"row": 2, "amount": "3999"}]).ok(), self.awa)
         job = self.draft(ApprovedAgain.file)
         self.is_refused(job, self.awa)
-        self.sign(job, self.awa, checked_unpaid=True)
+        self.sign(job, self.awa)
         self.is_refused(job, self.kofi)
         self.kofi.ctl("bulk", "approve", job["id"], "--checked-unpaid", "--no-wait", code=2)
         self.assertEqual(self.awa.get("bulk/" + job["id"])["approved_by"], "kofi")
 
 
-class DebitAfterTheHold(Payroll):
-    def restore_and_end_the_holds(self):
+class WithoutItsDebit(Payroll):
+    """The hold ends, and no statement has shown a lost payment."""
+
+    def setUp(self):
+        super().setUp()
         self.house.fund(self.shop.wallet, 20_000, "takings")
+
+    def restore_and_end_the_holds(self):
         self.house.back_up()
         self.house.wallet(1)
         self.house.restore_and_lift_quarantine()
@@ -174,30 +180,35 @@ class DebitAfterTheHold(Payroll):
         self.operator_shows()
         self.house.end_hold("merchant_hold").ok()
 
-
-class DebitAfterTheApproval(DebitAfterTheHold):
-    def test_rows_wait_until_it_proves_to_be_that_of_another_account(self):
-        other = self.house.wallet(5_000)
-        self.restore_and_end_the_holds()
+    def paused_job(self):
         soon = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=10)
         job = self.sign(self.draft(ApprovedAgain.file, more=f"&pay_at={soon:%FT%TZ}"), self.awa, self.kofi)
         self.awa.post(f"bulk/{job}/pause").ok()
+        return job
+
+
+class DebitAfterTheApproval(WithoutItsDebit):
+    def test_rows_wait_until_it_proves_to_be_that_of_another_account(self):
+        other = self.house.wallet(5_000)
+        self.restore_and_end_the_holds()
+        job = self.paused_job()
         self.bank_shows(self.operator, (-4_000, "a salary"))
         (found,) = self.breaks_of(self.operator)
-        self.is_refused(self.draft("msisdn,amount\n+221773000002,100\n"), self.awa)
         self.awa.post(f"bulk/{job}/resume").ok()
-        eventually(lambda: "a statement has shown a debit" in str(self.house.held()))
+        eventually(lambda: found["id"] in str(self.house.held()))
         self.close(found, book_to=other["id"])
         self.wait_for(job, state="DONE", paid=1)
 
 
-class PendingDebit(DebitAfterTheHold):
-    def test_it_may_have_paid_any_file(self):
+class BeforeAnyDebit(WithoutItsDebit):
+    def test_no_file_is_approved_and_no_older_job_resumed_without_the_word_that_it_is_unpaid(self):
+        job = self.paused_job()
         self.restore_and_end_the_holds()
-        self.sign(self.draft("msisdn,amount\n+221773000002,100\n"), self.awa)
-        pending = statement(self.operator["external_id"], 1_000_000, [(-4_000, "a salary")]).replace("BOOK", "PDNG").replace("996000", "1000000")
-        self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.operator["id"], pending).ok())
-        self.is_refused(self.draft(ApprovedAgain.file), self.awa)
+        self.is_refused(self.draft("msisdn,amount\n+221773000002,100\n"), self.awa)
+        self.refused(self.awa.call("POST", f"bulk/{job}/resume", "{}", Content_Type="text/plain"), 409, "may have lost payments")
+        self.assertEqual(self.awa.get("bulk/" + job)["state"], "PAUSED")
+        self.awa.ctl("bulk", "resume", job, "--checked-unpaid", code=2)
+        self.wait_for(job, state="DONE", paid=1)
 
 
 unittest.main()

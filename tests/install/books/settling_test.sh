@@ -278,8 +278,8 @@ test_a_debit_that_a_statement_shows_after_the_approval_stops_the_rows_that_it_ma
   cases lost_payrolls DebitAfterTheApproval
 }
 
-test_a_debit_that_is_only_pending_stops_a_later_file() {
-  cases lost_payrolls PendingDebit
+test_a_payroll_after_a_restore_needs_the_word_that_it_is_unpaid_before_any_statement_shows_a_debit() {
+  cases lost_payrolls BeforeAnyDebit
 }
 
 test_a_lost_row_is_not_paid_again_to_its_payees_new_wallet() {

@@ -280,10 +280,10 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "une paie téléversée ou approuvée de nouveau a d'autres références : rejetez cette ligne si un relevé "
      "montre son paiement sous une autre, sinon elle est payée deux fois"},
     {"debit_shown_since_upload",
-     "since this payroll's upload, at {time}, a statement has shown a debit that a restore may have lost: "
-     "reject this row if that has paid it",
-     "depuis le téléversement de cette paie, à {time}, un relevé a montré un débit qu'une restauration a pu "
-     "perdre : rejetez cette ligne s'il l'a payée"},
+     "since this payroll's upload, a statement has shown a debit that a restore may have lost, {break}: "
+     "reject this row if that has paid it, or else release it",
+     "depuis le téléversement de cette paie, un relevé a montré un débit qu'une restauration a pu perdre, "
+     "{break} : rejetez cette ligne s'il l'a payée, sinon libérez-la"},
     {"until_hold_ends", "{why}. It goes on by itself when that hold ends",
      "{why}. Il repart de lui-même à la fin de ce blocage"},
     {"settlement_not_sent_after_restore", "a backup was restored, so its money waits for the next settlement",
