@@ -266,6 +266,8 @@ class House:
         self.open_on(range(1, 8))
 
     def open_on(self, weekdays):
+        if self.awa.call("GET", "records/window/STAR-UEMOA").get("current"):  # it is open in business hours
+            self.awa.call("DELETE", "windows/STAR-UEMOA").ok()
         self.awa.call("PUT", "windows/always", {"zone": "UTC", "weekdays": list(weekdays), "currency": "XOF",
                                                 "sessions": [{"opens": "00:00", "cut_off": "23:59", "closes": "23:59"}]}).ok()
         for name in self.proposed("window"):
