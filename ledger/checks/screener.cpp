@@ -214,15 +214,27 @@ std::optional<Refusal> Screener::claimed(const Obligation& owed) const {
                  say_netting("claimed_by_run", run.text(), owed.id, owed.from, owed.to)};
 }
 
-bool Screener::doubts_balance_of(AccountId id) const {
-  if (merchant_hold(records_).empty()) return false;
+bool Screener::is_of_a_customer(AccountId id) const {
   const AccountRow* account = core_.accounts().find(id);
   return account && of_a_customer(account->kind);
 }
 
+bool Screener::doubts_balance_of(AccountId id) const {
+  return !merchant_hold(records_).empty() && is_of_a_customer(id);
+}
+
 Text Screener::funds_may_be_spent(const Settlement& s, std::string_view approved) const {
-  if (!doubts_balance_of(s.debit_account)) return {};
-  const Text why = say_merchant("wallet_may_be_paid_out", id_in_review(s), merchant_hold(records_));
+  return doubts_balance_of(s.debit_account) ? kept_by(merchant_hold(records_), s, approved) : Text();
+}
+
+Text Screener::has_outlasted_its_hold(const Settlement& s, std::string_view approved) const {
+  const std::string hold = hold_of_restore_since(records_, s.created_at);
+  if (hold.empty() || !merchant_hold(records_).empty() || !is_of_a_customer(s.debit_account)) return {};
+  return kept_by(hold, s, approved);
+}
+
+Text Screener::kept_by(const std::string& hold, const Settlement& s, std::string_view approved) const {
+  const Text why = say_merchant("wallet_may_be_paid_out", id_in_review(s), hold);
   return was_shown(why, approved) ? Text() : why;
 }
 

@@ -53,6 +53,9 @@ class Screener {
   /// Why it must not leave under that hold. Empty: it takes no customer's money, or two people have read this
   /// in `approved`.
   Text funds_may_be_spent(const Settlement& s, std::string_view approved = {}) const;
+  /// The same for an order from the backup that a review or its date has kept beyond the hold. People may
+  /// have ended and replaced it since the backup.
+  Text has_outlasted_its_hold(const Settlement& s, std::string_view approved) const;
   /// For a request that cannot wait for a review after a restore: two people must have recorded it as lost.
   /// They read `what`; `identity` tells it from each other request.
   std::optional<Refusal> unless_lost(const std::string& what, const std::string& identity) const;
@@ -88,6 +91,8 @@ class Screener {
   std::vector<PaymentSide> parties_of(const Settlement& s) const;
   void add_names(const PaymentSide& side, std::vector<ScreenedName>& names) const;
   std::vector<ListHit> look_up(const ScreenedName& name) const;
+  bool is_of_a_customer(AccountId id) const;
+  Text kept_by(const std::string& hold, const Settlement& s, std::string_view approved) const;
 
   const ScreeningLists& lists_;
   const LedgerCore& core_;

@@ -199,6 +199,11 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
       !why.empty() && !settings_.quarantined() && !awaits_only_the_hold(s))
     return {.next = Next::review,
             .why = restore_.until_hold_ends(s, restore_.and_its_statements(s, std::move(why)))};
+  if (auto why = restore_.known.was_restored && settings_.by_effect()
+                     ? screener_.has_outlasted_its_hold(s, open_.approved_of(s.id))
+                     : Text();
+      !why.empty())
+    return {.next = Next::review, .why = restore_.and_its_statements(s, std::move(why))};
   if (!open_.is_released(s.id) && restore_.awaits_statements(s))
     return {.next = Next::review, .why = say_try("awaits_statements")};
   if (!open_.is_released(s.id) && from_treasury(s.order) &&
