@@ -2,6 +2,7 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
+#include "ledger/state/record_book.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
@@ -51,9 +52,10 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
 /// A restore loses the approved files with their payments, so `refuse_repeat` can never know them.
 std::optional<Refusal> refuse_lost_repeat(pqxx::transaction_base& tx, const BulkJob& job,
                                           const ChangeBulk& q) {
-  if (!q.doubts_lost_files || q.checked_unpaid) return std::nullopt;
+  if (!q.doubts_lost_files || (q.checked_unpaid && q.caller.person)) return std::nullopt;
   const auto day = day_of_lost_payments(tx, job.account);
   if (day.empty()) return std::nullopt;
+  if (q.checked_unpaid) return not_a_person(q.caller);
   return Refusal{Errc::obligation_exists, "/checked_unpaid",
                  say_bulk("bulk_lost_payments", day, job.account.text()), say_bulk("bulk_checked_unpaid")};
 }
@@ -148,9 +150,9 @@ void stop_job(pqxx::transaction_base& tx, BulkJob& job, const Caller& caller) {
 }
 
 void record_change(pqxx::transaction_base& tx, const BulkJob& job, std::string_view event,
-                   const Caller& caller) {
+                   const Caller& caller, bool checked_unpaid = false) {
   write_bulk_job(tx, job);
-  if (!event.empty()) keep_bulk_event(tx, event, job, caller);
+  if (!event.empty()) keep_bulk_event(tx, event, job, caller, checked_unpaid);
 }
 }  // namespace
 
@@ -167,7 +169,7 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
     job->twins = twins_of(tx, *job);
     if (auto refusal = refuse_approval(tx, *job, q)) return bulk_refused(std::move(*refusal));
     if (!sign(*job, q)) {
-      record_change(tx, *job, "bulk.signed", q.caller);
+      record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
       return shown();
     }
   }
@@ -181,7 +183,7 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   job->note = q.note;
   if (*to == BulkState::RUNNING && job->started_at == 0) job->started_at = wall_time();
   if (*to == BulkState::STOPPED || *to == BulkState::DONE) job->ended_at = wall_time();
-  record_change(tx, *job, event_kind(q.step), q.caller);
+  record_change(tx, *job, event_kind(q.step), q.caller, q.checked_unpaid);
   if (q.step == BulkStep::approve)
     for (BulkJob& draft : drafts_corrected_by(tx, *job))
       replace_draft(tx, std::move(draft), job->id, q.caller);

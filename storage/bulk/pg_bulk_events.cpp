@@ -10,7 +10,7 @@ namespace {
 constexpr int bulk_events_at_once = 100;
 
 /// Events are never erased. So it has nothing that the file says about people, and not the file's name.
-std::string bulk_event_payload(std::int64_t number, const BulkJob& job) {
+std::string bulk_event_payload(std::int64_t number, const BulkJob& job, bool checked_unpaid) {
   JsonObject payload;
   payload.number("change", number)
       .text("job", job.id.text())
@@ -33,17 +33,19 @@ std::string bulk_event_payload(std::int64_t number, const BulkJob& job) {
     payload.raw("pays_again", json_array(job.twins, [](const BulkJob::Twin& twin) {
                   return JsonObject{}.text("job", twin.job.text()).number("rows", twin.rows).done();
                 }));
+  if (checked_unpaid) payload.raw("checked_unpaid", "true");
   return payload.done();
 }
 }  // namespace
 
 void keep_bulk_event(pqxx::transaction_base& tx, std::string_view kind, const BulkJob& job,
-                     const Caller& caller) {
+                     const Caller& caller, bool checked_unpaid) {
   const auto number = tx.exec1("select nextval('bulk_events_id_seq')")[0].as<std::int64_t>();
   tx.exec_params0(R"(
       insert into bulk_events(id, kind, payload, client, key, after_seq) overriding system value
       select $1, $2, $3, $4, $5, coalesce(min(last_seq), 0) from ledger_writers)",
-                  number, std::string(kind), bulk_event_payload(number, job), caller.client, caller.key);
+                  number, std::string(kind), bulk_event_payload(number, job, checked_unpaid), caller.client,
+                  caller.key);
 }
 
 BulkEvents read_bulk_events(pqxx::transaction_base& tx) {

@@ -1135,9 +1135,13 @@ export const all = {
     "Le fichier approuvé {job} paie aussi {count} de ces lignes.",
   ],
   file_due_missing: ["Confirm that these payments are due once more.", "Confirmez que ces paiements sont dus une fois de plus."],
+  file_from_backup: [
+    "This file comes from a restored backup. Since then, another file may have paid its rows.",
+    "Ce fichier vient d'une sauvegarde restaurée. Depuis, un autre fichier a pu payer ses lignes.",
+  ],
   file_unpaid: [
-    "No approval that the restore has lost has paid these rows, or still may",
-    "Aucune approbation perdue à la restauration n'a payé ces lignes, ni ne peut encore le faire",
+    "I have asked the payer and its banks: no other approval since the backup pays these rows",
+    "J'ai interrogé le payeur et ses banques : aucune autre approbation depuis la sauvegarde ne paie ces lignes",
   ],
   file_unpaid_missing: ["Confirm that these rows are unpaid.", "Confirmez que ces lignes sont impayées."],
   file_holds: [

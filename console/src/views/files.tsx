@@ -264,20 +264,38 @@ function Unpaid({ checked, set }: { checked: boolean; set: (checked: boolean) =>
   );
 }
 
+function Resume({ job, payer, close, again }: { job: Job; payer: string; close: () => void; again: () => void }) {
+  const [unpaid, setUnpaid] = useState(false);
+  return (
+    <Dialog
+      title={job.file_name || job.id}
+      verb={t("file_resume")}
+      close={close}
+      effects={[t("file_from_backup"), t("file_payer", { payer })]}
+      missing={unpaid ? undefined : t("file_unpaid_missing")}
+      act={async () => {
+        await post(`${path}/${job.id}/resume`, { checked_unpaid: true });
+        again();
+      }}
+    >
+      <Unpaid checked={unpaid} set={setUnpaid} />
+    </Dialog>
+  );
+}
+
 function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => void }) {
   const [open, setOpen] = useState<"approve" | "resume" | "stop" | "replace" | null>(null);
   const [said, setSaid] = useState("");
-  const [unpaid, setUnpaid] = useState(false);
-  const act = async (verb: string, body = {}) => {
+  const act = async (verb: string) => {
     try {
-      const changed = await post<Job>(`${path}/${job.id}/${verb}`, body);
+      const changed = await post<Job>(`${path}/${job.id}/${verb}`, {});
       setSaid("");
       if (changed.id !== job.id) go(to("files", changed.id));
       else again();
     } catch (error) {
       const { message, pointer } = error as Refusal;
-      setSaid(message || t("no_answer_to_change"));
       if (pointer === "/checked_unpaid") setOpen("resume");
+      else setSaid(message || t("no_answer_to_change"));
     }
   };
   const own = job.needs_second_person && job.uploaded_by === session.value?.client;
@@ -337,18 +355,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
       {open === "replace" && job.edits.length > 0 && <p class="trouble">{t("file_edits_lost")}</p>}
       {draft && open === "replace" && <Upload draft={job} />}
       {open === "approve" && <Approve job={job} payer={payer} close={() => setOpen(null)} again={again} />}
-      {open === "resume" && (
-        <Dialog
-          title={job.file_name}
-          verb={t("file_resume")}
-          close={() => setOpen(null)}
-          effects={[said]}
-          missing={unpaid ? undefined : t("file_unpaid_missing")}
-          act={() => act("resume", { checked_unpaid: true })}
-        >
-          <Unpaid checked={unpaid} set={setUnpaid} />
-        </Dialog>
-      )}
+      {open === "resume" && <Resume job={job} payer={payer} close={() => setOpen(null)} again={again} />}
       {open === "stop" && (
         <Dialog
           title={t("file_stop_title", { name: job.file_name })}

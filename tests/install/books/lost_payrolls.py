@@ -206,9 +206,39 @@ class BeforeAnyDebit(WithoutItsDebit):
         self.restore_and_end_the_holds()
         self.is_refused(self.draft("msisdn,amount\n+221773000002,100\n"), self.awa)
         self.refused(self.awa.call("POST", f"bulk/{job}/resume", "{}", Content_Type="text/plain"), 409, "may have lost payments")
+        self.refused(self.house.enrol("scheduler").post(f"bulk/{job}/resume", checked_unpaid=True), 403, "person")
         self.assertEqual(self.awa.get("bulk/" + job)["state"], "PAUSED")
         self.awa.ctl("bulk", "resume", job, "--checked-unpaid", code=2)
         self.wait_for(job, state="DONE", paid=1)
+        self.assertIn('"checked_unpaid":true', self.in_books("select payload from events where kind = 'bulk.resumed'"))
+
+
+class InReviewAtTheBackup(WithoutItsDebit):
+    def test_its_release_after_the_hold_must_know_of_the_restore(self):
+        self.house.agree("risk_rule/large", check="amount", above="3000", currency="XOF", action="hold", text="large")
+        job = self.sign(self.draft(ApprovedAgain.file), self.awa, self.kofi)
+        (row,) = eventually(self.in_review)
+        self.restore_and_end_the_holds()
+        self.house.release(row)
+        eventually(lambda: "a backup was restored" in str(self.house.held()))
+        self.assertEqual(self.house.balance(self.shop.wallet), 20_000)
+        self.house.release(row)
+        self.wait_for(job, paid=1)
+
+
+class StoppedUnderTheHold(WithoutItsDebit):
+    def test_no_row_leaves_at_its_end(self):
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        job = self.sign(self.draft(ApprovedAgain.file), self.awa, self.kofi)
+        eventually(self.in_review)
+        self.awa.post(f"bulk/{job}/stop").ok()
+        self.import_later_statement()
+        self.hold_stands(f"the stopped payroll {job}")
+        self.operator_shows()
+        eventually(lambda: self.house.end_hold("merchant_hold").status == 200)
+        self.wait_for(job, state="STOPPED", failed=1, paid=0)
 
 
 unittest.main()

@@ -282,6 +282,14 @@ test_a_payroll_after_a_restore_needs_the_word_that_it_is_unpaid_before_any_state
   cases lost_payrolls BeforeAnyDebit
 }
 
+test_a_row_that_the_backup_has_in_review_leaves_only_after_people_have_read_of_the_restore() {
+  cases lost_payrolls InReviewAtTheBackup
+}
+
+test_no_row_of_a_stopped_payroll_leaves_at_the_end_of_the_hold() {
+  cases lost_payrolls StoppedUnderTheHold
+}
+
 test_a_lost_row_is_not_paid_again_to_its_payees_new_wallet() {
   cases lost_payrolls WithAWalletSince
 }
