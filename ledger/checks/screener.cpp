@@ -229,8 +229,7 @@ Text Screener::funds_may_be_spent(const Settlement& s, std::string_view approved
 
 Text Screener::has_outlasted_its_hold(const Settlement& s, std::string_view approved) const {
   const std::string hold = hold_of_restore_since(records_, s.created_at);
-  if (hold.empty() || !merchant_hold(records_).empty() || !is_of_a_customer(s.debit_account)) return {};
-  return kept_by(hold, s, approved);
+  return hold.empty() || !is_of_a_customer(s.debit_account) ? Text() : kept_by(hold, s, approved);
 }
 
 Text Screener::kept_by(const std::string& hold, const Settlement& s, std::string_view approved) const {

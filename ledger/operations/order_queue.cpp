@@ -199,7 +199,8 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
       !why.empty() && !settings_.quarantined() && !awaits_only_the_hold(s))
     return {.next = Next::review,
             .why = restore_.until_hold_ends(s, restore_.and_its_statements(s, std::move(why)))};
-  if (auto why = restore_.known.was_restored && settings_.by_effect()
+  if (auto why = restore_.known.was_restored && settings_.by_effect() && !settings_.quarantined() &&
+                         !awaits_only_the_hold(s)
                      ? screener_.has_outlasted_its_hold(s, open_.approved_of(s.id))
                      : Text();
       !why.empty())
@@ -366,7 +367,11 @@ ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& 
     return {.refusal = {Errc::already_resolved, input::subject,
                         say_decision("settlement_ended", request.id.text())}};
   const SettlementPtr s = *found;
-  if (auto refusal = steps_.client_ends_blindly(s)) return {.settlement = s, .refusal = std::move(*refusal)};
+  auto blind = steps_.client_ends_blindly(s);
+  // Only a statement or its rail can say that it is unpaid. Meanwhile a stopped file's row must not leave.
+  if (request.with_its_file && (awaits_first_answer(s) || (blind && !cannot_cancel(s))))
+    steps_.stop(s, Stop::recalled, batch);
+  if (blind) return {.settlement = s, .refusal = std::move(*blind)};
   if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};
   // Its sender could as well not have sent it again.
   const bool by_its_sender = s->order.job

@@ -193,15 +193,6 @@ Text payroll_with_unsent_transfers(pqxx::transaction_base& tx) {
                                     std::string(in_house));
   return found.empty() ? Text() : say_merchant("hold_awaits_payroll", BulkId{uuid_in(found[0][0])}.text());
 }
-
-/// A stop cancels no row before its account's statement, and tries again only every few seconds.
-Text stopped_payroll_with_waiting_rows(pqxx::transaction_base& tx) {
-  const auto found = tx.exec(R"(
-      select id from bulk_jobs where state = 'STOPPED'
-        and id in (select job from settlement_transactions where status in ('PENDING','VALIDATING'))
-      order by id limit 1)");
-  return found.empty() ? Text() : say_merchant("hold_awaits_stop", BulkId{uuid_in(found[0][0])}.text());
-}
 }  // namespace
 
 Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
@@ -220,7 +211,6 @@ Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
     note(AccountAfterRestore(tx, account_from_row(row), first_restore, last_restore).next_step());
   note(loss_in_suspense(tx, first_restore));
   note(payroll_with_unsent_transfers(tx));
-  note(stopped_payroll_with_waiting_rows(tx));
   return all;
 }
 

@@ -2,7 +2,7 @@
 import datetime
 import unittest
 
-from house import eventually
+from house import TODAY, eventually
 from restore_case import RestoreCase
 
 
@@ -226,19 +226,36 @@ class InReviewAtTheBackup(WithoutItsDebit):
         self.wait_for(job, paid=1)
 
 
-class StoppedUnderTheHold(WithoutItsDebit):
-    def test_no_row_leaves_at_its_end(self):
+class AfterTwoRestores(WithoutItsDebit):
+    def test_a_release_under_the_older_hold_does_not_cover_the_newer_one(self):
         self.house.back_up()
         self.house.wallet(1)
         self.house.restore_and_lift_quarantine()
-        job = self.sign(self.draft(ApprovedAgain.file), self.awa, self.kofi)
-        eventually(self.in_review)
+        self.house.open_on(range(1, 8))
+        self.shop.payout(self.shop.wallet, 4_000).ok()
+        (order,) = eventually(self.in_review)
+        self.house.open_on([(TODAY + datetime.timedelta(3)).isoweekday()])
+        self.house.release(order)
+        self.restore_and_end_the_holds()
+        newer = self.in_books("select max(name) from records where kind = 'merchant_hold'")
+        self.house.open_on(range(1, 8))
+        eventually(lambda: newer in str(self.house.held()))
+        self.assertEqual(self.house.balance(self.shop.wallet), 20_000)
+
+
+class StoppedUnderTheHold(WithoutItsDebit):
+    def test_no_row_leaves_although_only_a_statement_can_end_it(self):
+        self.house.back_up()
+        self.house.wallet(1)
+        self.house.restore_and_lift_quarantine()
+        job = self.sign(self.draft(ApprovedAgain.file + "+221773000002,100\n"), self.awa, self.kofi)
+        eventually(lambda: len(self.in_review()) == 2)
         self.awa.post(f"bulk/{job}/stop").ok()
+        self.house.release(min(self.in_review()))
         self.import_later_statement()
-        self.hold_stands(f"the stopped payroll {job}")
         self.operator_shows()
-        eventually(lambda: self.house.end_hold("merchant_hold").status == 200)
-        self.wait_for(job, state="STOPPED", failed=1, paid=0)
+        self.house.end_hold("merchant_hold").ok()
+        self.wait_for(job, state="STOPPED", failed=2, paid=0)
 
 
 unittest.main()

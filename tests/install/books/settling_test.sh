@@ -286,7 +286,11 @@ test_a_row_that_the_backup_has_in_review_leaves_only_after_people_have_read_of_t
   cases lost_payrolls InReviewAtTheBackup
 }
 
-test_no_row_of_a_stopped_payroll_leaves_at_the_end_of_the_hold() {
+test_a_second_restore_needs_its_own_release_while_the_first_hold_stands() {
+  cases lost_payrolls AfterTwoRestores
+}
+
+test_no_row_of_a_stopped_payroll_leaves_after_a_restore() {
   cases lost_payrolls StoppedUnderTheHold
 }
 

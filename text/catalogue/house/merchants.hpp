@@ -178,11 +178,6 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"what_stops_it", "What stops {id}: {why}", "Ce qui arrête {id} : {why}"},
     {"awaits_its_review", "it needs its own review", "il exige son propre examen"},
     {"awaits_its_window", "its window has not opened", "sa fenêtre n'est pas encore ouverte"},
-    {"hold_awaits_stop",
-     "Rows of the stopped payroll {job} would leave. They are cancelled some seconds after the last "
-     "statement. Reject those that stay.",
-     "Des lignes de la paie arrêtée {job} partiraient. Elles sont annulées quelques secondes après le "
-     "dernier relevé. Rejetez celles qui restent."},
     {"hold_awaits_both", "{first} Also: {second}", "{first} De plus : {second}"},
     {"paid_before_restore",
      "a statement shows that it was paid before a backup was restored: do not order it again",
