@@ -294,18 +294,17 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
     gates.emplace(Kind{one.currency, one.method, one.settlement_date}, &one);
   for (const SettlementId id : waiting) {
     Settlement s = open_.at(id);
-    if (!has_window(s.order) || (review_outlasts_window(s.order) && s.waiting == Waiting::compliance))
-      continue;
+    if (!has_window(s.order)) continue;
     if (s.release_at <= now) continue;  // release_waiting tries it each time, with the windows of that moment
     const auto at = gates.find(Kind{s.order.amount.currency, s.order.method, s.order.settlement_date});
     if (at == gates.end()) continue;
     const auto* gate = at->second;
     const auto release_at = gate->open ? now : gate->opens_at;
-    if (release_at == s.release_at && gate->next_cut_off == s.next_cut_off &&
-        gate->value_date == s.value_date)
-      continue;
+    const bool has_own_end = review_outlasts_window(s.order) && s.waiting == Waiting::compliance;
+    const auto cut_off = has_own_end ? s.next_cut_off : gate->next_cut_off;  // see held_by_rule
+    if (release_at == s.release_at && cut_off == s.next_cut_off && gate->value_date == s.value_date) continue;
     s.release_at = release_at;
-    s.next_cut_off = gate->next_cut_off;
+    s.next_cut_off = cut_off;
     s.value_date = gate->value_date;
     if (s.waiting == Waiting::window)
       set_waiting_detail(
