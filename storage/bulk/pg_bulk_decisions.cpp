@@ -60,13 +60,6 @@ std::optional<Refusal> refuse_lost_repeat(pqxx::transaction_base& tx, const Bulk
                  say_bulk("bulk_lost_payments", day, job.account.text()), say_bulk("bulk_checked_unpaid")};
 }
 
-/// Since the backup, people may have stopped it, and approved another file in its place.
-bool is_from_a_backup(pqxx::transaction_base& tx, const BulkJob& job) {
-  return !tx.exec_params("select from bulk_portions where job = $1::uuid and last_row is null",
-                         to_string(job.id.uuid))
-              .empty();
-}
-
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };

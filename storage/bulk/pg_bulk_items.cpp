@@ -49,6 +49,12 @@ std::vector<Text> remarks_on_payees(pqxx::transaction_base& tx, const BulkJob& j
     remarks.push_back(say_bulk("bulk_more_payees", more));
   return remarks;
 }
+
+/// The books cannot know what a restore has lost, so no count of theirs says that a row is unpaid.
+void warn_of_lost_rows(pqxx::transaction_base& tx, BulkJob& job) {
+  if (job.ended_at != 0 && !job.replaced_by && is_from_a_backup(tx, job))
+    job.note = say_bulk("bulk_rows_may_be_paid");
+}
 }  // namespace
 
 BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
@@ -57,7 +63,10 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   if (const auto payer = read_paying_account(tx, view.job))
     view.available.minor = funds_for_a_file(tx, *payer);
   if (view.job.state == BulkState::CHECKED) view.remarks = remarks_on_payees(tx, view.job);
-  if (view.job.approved_by.empty()) return view;
+  if (view.job.approved_by.empty()) {
+    warn_of_lost_rows(tx, view.job);
+    return view;
+  }
   // A payment that goes on over another operator has a parent, which was rolled back and does not count.
   const auto row = tx.exec_params1(R"(
       select count(*) filter (where status not in ('COMPLETED','FAILED','ROLLED_BACK')),
@@ -83,6 +92,7 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
                  .fee = row[5].as<std::int64_t>(),
                  .at_banks = row[8].as<std::int64_t>(),
                  .with_the_hold = row[9].as<std::int64_t>()};
+  if (view.counts.paid < view.job.payments()) warn_of_lost_rows(tx, view.job);
   return view;
 }
 
@@ -219,6 +229,7 @@ BulkItemPage read_bulk_items(pqxx::transaction_base& tx, const ReadBulkItems& q)
   BulkItemPage page;
   page.job = read_bulk_job(tx, q.job);
   if (!page.job) return page;
+  warn_of_lost_rows(tx, *page.job);
   auto rows = rows_of_page(tx, q, page.next);
   const auto payments = payments_of(tx, *page.job, rows.rows);
   for (BulkRow& row : rows.rows) {

@@ -255,6 +255,12 @@ std::vector<BulkJob> read_bulk_jobs(pqxx::transaction_base& tx, const std::strin
   return jobs;
 }
 
+bool is_from_a_backup(pqxx::transaction_base& tx, const BulkJob& job) {
+  return !tx.exec_params("select from bulk_portions where job = $1::uuid and last_row is null",
+                         to_string(job.id.uuid))
+              .empty();
+}
+
 std::optional<BulkJob> read_bulk_job(pqxx::transaction_base& tx, BulkId id, bool to_change) {
   auto jobs = read_bulk_jobs(tx, "id = '" + to_string(id.uuid) + "'" + (to_change ? " for update" : ""));
   return jobs.empty() ? std::nullopt : std::optional(std::move(jobs.front()));

@@ -20,6 +20,8 @@ void write_bulk_job(pqxx::transaction_base& tx, const BulkJob& job);
 std::optional<BulkJob> read_bulk_job(pqxx::transaction_base& tx, BulkId id, bool to_change = false);
 /// The jobs that match a condition in SQL, such as "state = 'CHECKED' order by id".
 std::vector<BulkJob> read_bulk_jobs(pqxx::transaction_base& tx, const std::string& which);
+/// Since the backup, it may have paid any row, or have been stopped and replaced.
+bool is_from_a_backup(pqxx::transaction_base& tx, const BulkJob& job);
 
 BulkFound bulk_refused(Refusal why);
 BulkFound no_bulk_job(pqxx::transaction_base& tx, BulkId id);

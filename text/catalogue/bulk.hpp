@@ -19,6 +19,13 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
     {"bulk_never_approved",
      "It was not approved in time, and nothing was paid. If it is still due, upload it again.",
      "Il n'a pas été approuvé à temps, et rien n'a été payé. S'il est encore dû, envoyez-le à nouveau."},
+    {"bulk_rows_may_be_paid",
+     "A backup was restored, so a row that does not show as paid here may have been paid. Check the "
+     "statements before you upload it again. If it went to one of our own wallets, the restore has taken it "
+     "back.",
+     "Une sauvegarde a été restaurée : une ligne qui ne figure pas ici comme payée a pu l'être. Vérifiez les "
+     "relevés avant de l'envoyer à nouveau. Si elle visait l'un de nos portefeuilles, la restauration l'a "
+     "annulée."},
     {"bulk_restored",
      "The database was restored from a backup, so rows may have been paid that it does not know. Compare "
      "with the operators before you resume.",

@@ -128,7 +128,8 @@ void bulk_shape(Shape out, const BulkView& view, Lang lang) {
   out.number("expected_seconds", job.expected_seconds);
   out.flag("needs_second_person", needed.minor > view.alone_max);
   progress_rows(out, view);
-  out.text_or_null("note", job.note.in(lang), {"Why it is paused or refused."});
+  out.text_or_null("note", job.note.in(lang),
+                   {"Why it is paused or refused, or why its counts may be too low."});
   out.id_or_null("rerun_of", job.rerun_of);
   out.id_or_null("replaces", job.replaces);
   out.id_or_null("replaced_by", job.replaced_by);

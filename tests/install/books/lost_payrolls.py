@@ -2,7 +2,7 @@
 import datetime
 import unittest
 
-from house import TODAY, eventually
+from house import IBAN, TODAY, eventually
 from restore_case import RestoreCase
 
 
@@ -256,6 +256,34 @@ class StoppedUnderTheHold(WithoutItsDebit):
         self.operator_shows()
         self.house.end_hold("merchant_hold").ok()
         self.wait_for(job, state="STOPPED", failed=2, paid=0)
+
+
+class PaidAndThenStopped(WithoutItsDebit):
+    def test_its_result_warns_of_each_row_and_a_new_upload_is_a_repeat(self):
+        worker = self.house.wallet()
+        self.house.open_on([(TODAY + datetime.timedelta(3)).isoweekday()])
+        self.house.agree("risk_rule/large", check="amount", above="3500", currency="XOF", action="hold", text="large")
+        file = f"name,msisdn,iban,bic,amount\nAissatou Ndiaye,,{IBAN},DAKRSNDA,3000\nAli Kone,{worker['msisdn']},,,4000\n"
+        job = self.sign(self.draft(file), self.awa, self.kofi)
+        self.wait_for(job, in_progress=2)
+        self.house.back_up()
+        self.house.open_on(range(1, 8))
+        self.wait_for(job, paid=1)
+        self.house.restore()
+        eventually(lambda: len(self.in_review()) == 2)
+        self.house.lift_quarantine()
+        self.awa.post(f"bulk/{job}/stop").ok()
+        self.wait_for(job, failed=1)
+        self.house.open_on(range(1, 8))  # while the row is in review
+        self.import_later_statement()
+        self.house.release(*self.in_review())
+        self.wait_for(job, failed=2)
+        self.awa.post("reconciliations").ok()
+        (found,) = self.house.open_breaks()
+        self.close(found, book_to=self.shop.wallet["id"])
+        self.assertIn("may have been paid", self.awa.get("bulk/" + job)["note"])
+        self.assertEqual(self.awa.download(f"bulk/{job}/result").decode().count("may have been paid"), 2)
+        self.assertEqual([twin["job"] for twin in self.awa.get("bulk/" + self.draft(file)["id"])["pays_again"]], [job])
 
 
 unittest.main()

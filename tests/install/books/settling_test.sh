@@ -294,6 +294,10 @@ test_no_row_of_a_stopped_payroll_leaves_after_a_restore() {
   cases lost_payrolls StoppedUnderTheHold
 }
 
+test_a_row_that_was_paid_after_the_backup_is_never_plainly_reported_as_unpaid() {
+  cases lost_payrolls PaidAndThenStopped
+}
+
 test_a_lost_row_is_not_paid_again_to_its_payees_new_wallet() {
   cases lost_payrolls WithAWalletSince
 }

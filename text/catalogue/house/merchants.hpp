@@ -180,9 +180,10 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"awaits_its_window", "its window has not opened", "sa fenêtre n'est pas encore ouverte"},
     {"hold_awaits_both", "{first} Also: {second}", "{first} De plus : {second}"},
     {"paid_before_restore",
-     "a statement shows that it was paid before a backup was restored: do not order it again",
+     "a statement shows that it was paid before a backup was restored: do not order it again, unless it "
+     "also shows its return",
      "un relevé montre qu'il a été payé avant la restauration d'une sauvegarde : ne l'ordonnez pas de "
-     "nouveau"},
+     "nouveau, sauf s'il montre aussi son retour"},
     {"lost_order_is_booked", "{id} has booked this line since the last comparison",
      "{id} a comptabilisé cette ligne depuis le dernier rapprochement"},
     {"rail_must_answer_first",
