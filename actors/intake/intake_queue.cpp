@@ -78,7 +78,7 @@ std::vector<Refusal> wrong_with(const IntakeState& state, const ChangeRules& req
 }
 
 /// `then` follows the first try, whatever comes of it.
-void load_rules_and(IntakeSelf self, std::function<void()> then) {
+void load_rules_and(IntakeSelf self, const std::function<void()>& then) {
   self->request(self->state.settings.ledger, caf::infinite, ReadRules{})
       .then(
           [=](RulesFound& found) {
