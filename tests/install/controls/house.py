@@ -1,4 +1,5 @@
 """An installation in the current folder, and its clients."""
+import copy
 import datetime
 import http.client
 import itertools
@@ -255,11 +256,20 @@ class House:
         lines = self.kofi.get(f"accounts/{nostro['id']}/proof")["lines"]
         return {"number": number, "account": nostro["id"], "file": file["id"], "lines": [one["id"] for one in lines]}
 
+    def start_bank(self, folder):
+        self.bank = self.run([PROGRAM.with_name("settled-sandbox"), "--tls", "--data-dir", folder, "--key-id", "settled", "--key", "key-of-the-bank", "--port", "0"])
+        eventually(Path(folder, "sandbox.json").exists)
+        self.bank_url = json.loads(Path(folder, "sandbox.json").read_text())["url"]
+        self.bank_certificate = str(Path(folder, "certificate.pem").resolve())
+        return self
+
+    def at_another_bank(self):
+        """Connectors that share a bank take each other's reports."""
+        return copy.copy(self).start_bank("other-bank")
+
     def add_file_bank(self, amount):
         """FILASNDA takes payouts in files."""
-        self.bank = self.run([PROGRAM.with_name("settled-sandbox"), "--tls", "--data-dir", "bank", "--key-id", "settled", "--key", "key-of-the-bank", "--port", "0"])
-        eventually(Path("bank/sandbox.json").exists)
-        self.bank_url = json.loads(Path("bank/sandbox.json").read_text())["url"]
+        self.start_bank("bank")
         self.treasury = self.account(amount, kind="treasury", bank="FILASNDA", external_id="SBX-FILASNDA-XOF")
         self.awa.post("connectors", name="files", type="iso20022", settings=self.bank_settings()).ok()
         self.kofi.approve("connector/files").ok()
@@ -285,7 +295,7 @@ class House:
             "secret": "env:CONNECTOR_KEY", "not_found_final_after_ms": 1000} | settings)
 
     def bank_settings(self, **changed):
-        return {"url": self.bank_url + "/files", "ca_file": str(Path("bank/certificate.pem").resolve()),
+        return {"url": self.bank_url + "/files", "ca_file": self.bank_certificate,
                 "bearer_token": "env:CONNECTOR_KEY", "paying_bank": "FILASNDA", "holder_name": "The House", "holder_town": "Dakar",
                 "holder_country": "SN", "holder_bic": "SETLSNDA", "gather_ms": 100, "banks": ["*"], "poll_every_s": 1} | changed
 
@@ -296,7 +306,7 @@ class House:
         self.ask_bank("POST", "/sandbox/faults", json.dumps({"kind": fault, "op": "FILE", "count": 1} | terms))
 
     def ask_bank(self, method, path, body=None):
-        bank = http.client.HTTPSConnection(self.bank_url.removeprefix("https://"), context=ssl.create_default_context(cafile="bank/certificate.pem"))
+        bank = http.client.HTTPSConnection(self.bank_url.removeprefix("https://"), context=ssl.create_default_context(cafile=self.bank_certificate))
         bank.request(method, path, body, {"Authorization": "Bearer key-of-the-bank"})
         reply = bank.getresponse()
         text = reply.read().decode()

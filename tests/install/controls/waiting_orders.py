@@ -10,12 +10,12 @@ class NextBank(Case):
         house = self.house
         house.start().add_file_bank(1_000_000)
         house.account(1_000_000, kind="treasury", bank="FILBSNDA", external_id="SBX-FILBSNDA-XOF")
-        house.connect("second", "iso20022", house.bank_settings(paying_bank="FILBSNDA", priority=200, slices_in_flight_max=1))
+        second = house.at_another_bank()
+        house.connect("second", "iso20022", second.bank_settings(paying_bank="FILBSNDA", priority=200, slices_in_flight_max=1))
         house.agree("risk_rule/same-payee", check="total", by="payee", window_s=8, above="5000", currency="XOF", action="refuse", text="one payee")
         shops = [house.merchant(f"mule-{number}", 3_000) for number in range(3)]
-        house.bank_does_next("refuse", code="AM04")
-        house.bank_does_next("pending", ms=30_000)  # the first payout fills the second bank
-        house.bank_does_next("refuse", code="AM04", count=2)
+        house.bank_does_next("refuse", code="AM04", count=3)
+        second.bank_does_next("pending", ms=30_000)  # the first payout fills it
         for shop in shops:
             shop.payout(shop.wallet, 3_000).ok()
             time.sleep(9)  # the rule's window passes
