@@ -1,5 +1,6 @@
 // What has become of the rows of a file: their settlements.
 #include "domain/account.hpp"
+#include "domain/settlements/holds.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -51,9 +52,8 @@ std::vector<Text> remarks_on_payees(pqxx::transaction_base& tx, const BulkJob& j
 }
 
 /// The books cannot know what a restore has lost, so no count of theirs says that a row is unpaid.
-void warn_of_lost_rows(pqxx::transaction_base& tx, BulkJob& job) {
-  if (job.ended_at != 0 && !job.replaced_by && is_from_a_backup(tx, job))
-    job.note = say_bulk("bulk_rows_may_be_paid");
+Text warning_of_lost_rows(pqxx::transaction_base& tx, const BulkJob& job) {
+  return job.ended_at != 0 && is_from_a_backup(tx, job) ? say_bulk("bulk_rows_may_be_paid") : Text();
 }
 }  // namespace
 
@@ -63,8 +63,9 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   if (const auto payer = read_paying_account(tx, view.job))
     view.available.minor = funds_for_a_file(tx, *payer);
   if (view.job.state == BulkState::CHECKED) view.remarks = remarks_on_payees(tx, view.job);
+  const auto warn = [&] { view.job.note = and_also(view.job.note, warning_of_lost_rows(tx, view.job)); };
   if (view.job.approved_by.empty()) {
-    warn_of_lost_rows(tx, view.job);
+    warn();
     return view;
   }
   // A payment that goes on over another operator has a parent, which was rolled back and does not count.
@@ -92,7 +93,7 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
                  .fee = row[5].as<std::int64_t>(),
                  .at_banks = row[8].as<std::int64_t>(),
                  .with_the_hold = row[9].as<std::int64_t>()};
-  if (view.counts.paid < view.job.payments()) warn_of_lost_rows(tx, view.job);
+  if (view.counts.paid < view.job.rows) warn();
   return view;
 }
 
@@ -229,7 +230,7 @@ BulkItemPage read_bulk_items(pqxx::transaction_base& tx, const ReadBulkItems& q)
   BulkItemPage page;
   page.job = read_bulk_job(tx, q.job);
   if (!page.job) return page;
-  warn_of_lost_rows(tx, *page.job);
+  page.job->note = warning_of_lost_rows(tx, *page.job);  // no other note concerns each row
   auto rows = rows_of_page(tx, q, page.next);
   const auto payments = payments_of(tx, *page.job, rows.rows);
   for (BulkRow& row : rows.rows) {

@@ -106,8 +106,7 @@ void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const
   std::string why = failed ? detail_in(lang, *payment, payment->failure_detail) : "";
   if (payment && payment->returned != 0) why = return_in_words(*payment).in(lang);
   for (const BulkError& error : row.errors) why += (why.empty() ? "" : " ") + message_of(error, job, lang);
-  if (job.ended_at != 0 && !job.replaced_by && !job.note.empty() &&
-      item.status() != BulkItemStatus::COMPLETED)
+  if (!job.note.empty() && item.status() != BulkItemStatus::COMPLETED)
     why = job.note.in(lang) + (why.empty() ? "" : " ") + why;
   csv.text(why);
   if (to_bank)

@@ -259,6 +259,13 @@ class StoppedUnderTheHold(WithoutItsDebit):
 
 
 class PaidAndThenStopped(WithoutItsDebit):
+    def test_a_replaced_draft_warns_too(self):
+        draft = self.draft(ApprovedAgain.file)["id"]
+        self.restore_and_end_the_holds()
+        newer = self.draft(ApprovedAgain.file, more="&replaces=" + draft)["id"]
+        self.assertRegex(self.awa.get("bulk/" + draft)["note"], f"{newer}.*may have been paid")
+        self.assertIn("may have been paid", self.awa.download(f"bulk/{draft}/result").decode())
+
     def test_its_result_warns_of_each_row_and_a_new_upload_is_a_repeat(self):
         worker = self.house.wallet()
         self.house.open_on([(TODAY + datetime.timedelta(3)).isoweekday()])
