@@ -232,9 +232,9 @@ test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
   ends_with 0 settlectl breaks close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
   ends_with 0 approve break_closing "$debit"
   ends_with 0 payout 100 --key lost
-  eventually slices_are unknown
+  eventually slices_are failed
+  [[ $(last_slice failure_code) == already_resolved ]]
   ends_with 65 settlectl unknowns resolve "$(last_slice)" --verdict executed --reason 'the statement has it'
-  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'it is charged already'
   ends_with 65 settlectl payout replay "$(last_slice)"
   payer_has 999900
   paid_once_each 1 FILASNDA
