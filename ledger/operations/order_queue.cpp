@@ -195,16 +195,14 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
     return {.next = Next::review, .why = std::move(held->why), .decide_by = held->until};
   // A quarantine only asks its bank. If that has not paid, `screen_again` stops it afterwards.
   // An order that is in review for the hold has a turn only at the hold's end.
-  if (auto why = screener_.funds_may_be_spent(s, open_.approved_of(s.id));
-      !why.empty() && !settings_.quarantined() && !awaits_only_the_hold(s))
-    return {.next = Next::review,
-            .why = restore_.until_hold_ends(s, restore_.and_its_statements(s, std::move(why)))};
-  if (auto why = restore_.known.was_restored && settings_.by_effect() && !settings_.quarantined() &&
-                         !awaits_only_the_hold(s)
-                     ? screener_.has_outlasted_its_hold(s, open_.approved_of(s.id))
-                     : Text();
-      !why.empty())
-    return {.next = Next::review, .why = restore_.and_its_statements(s, std::move(why))};
+  if (!settings_.quarantined() && !awaits_only_the_hold(s)) {
+    if (auto why = screener_.funds_may_be_spent(s, open_.approved_of(s.id)); !why.empty())
+      return {.next = Next::review,
+              .why = restore_.until_hold_ends(s, restore_.and_its_statements(s, std::move(why)))};
+    if (restore_.known.was_restored && settings_.by_effect())
+      if (auto why = screener_.has_outlasted_its_hold(s, open_.approved_of(s.id)); !why.empty())
+        return {.next = Next::review, .why = restore_.and_its_statements(s, std::move(why))};
+  }
   if (!open_.is_released(s.id) && restore_.awaits_statements(s))
     return {.next = Next::review, .why = say_try("awaits_statements")};
   if (!open_.is_released(s.id) && from_treasury(s.order) &&
