@@ -22,6 +22,16 @@ inline constexpr auto level_catalogue = std::to_array<Phrase>({
      "un virement identique est payé à nouveau sans avertissement"},
     {"hole_refunds", "a refund obeys only the lists of numbers among the rules against fraud",
      "parmi les règles antifraude, un remboursement n'obéit qu'aux listes de numéros"},
+    {"hole_waiting_orders",
+     "the rules against fraud count an order when it comes, so orders that have waited can leave together "
+     "above a total",
+     "les règles antifraude comptent un ordre à son arrivée : des ordres en attente peuvent partir ensemble "
+     "au-delà d'un total"},
+    {"hole_restore",
+     "after a restore, customers can spend money that lost payments have spent, and with a new data folder a "
+     "lost payroll can pay again",
+     "après une restauration, les clients peuvent dépenser ce que des paiements perdus ont dépensé, et avec "
+     "un dossier de données neuf une paie perdue peut payer de nouveau"},
     {"hole_treasury", "one merchant can use up the treasury accounts",
      "un seul marchand peut épuiser les comptes de trésorerie"},
     {"hole_sdk",

@@ -70,6 +70,8 @@ class ControlsReview {
         {"equal_payout", say_level("hole_equal_payout")},
         {"sdk", say_level("hole_sdk")},
         {"refunds", say_level("hole_refunds")},
+        {"waiting_orders", say_level("hole_waiting_orders")},
+        {"restore", say_level("hole_restore")},
         {"treasury", say_level("hole_treasury")},
         {"test_keys", say_level("hole_test_keys")},
         {"sign_in", say_level("hole_sign_in")},
