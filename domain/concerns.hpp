@@ -37,6 +37,7 @@ enum class ConcernKind : std::uint8_t {
   signatures,
   screening,
   restore_hold,
+  lost_transfers,
   netting,
   hub,
   clock,

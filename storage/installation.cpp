@@ -78,17 +78,21 @@ bool note_quarantine(const std::string& database_url, const Installation& before
                                      next.why, next.number, next.number_was_set, after.era, before.era,
                                      before.quarantine.has_value())
                           .empty();
-  if (noted && after.era != before.era) tx.exec0("delete from browser_sessions");  // some were closed since
-  if (noted && after.era != before.era)
+  if (noted && after.era != before.era) {
+    tx.exec0("delete from browser_sessions");  // some were closed since
+    tx.exec_params0("update installation set lost_after = $1", before.last_event_at);
     tx.exec0(
         "insert into restored_accounts select id, now() from accounts where kind in ('nostro','treasury') "
         "on conflict (account_id) do update set since = excluded.since, shown = false");
-  // The backup may have lost an account too, which people have opened again during the quarantine.
-  if (noted && before.quarantine && !after.quarantine)
+  }
+  if (noted && before.quarantine && !after.quarantine) {
+    tx.exec_params0("update lost_payments set resumed_at = $1 where resumed_at is null", wall_time());
+    // The backup may have lost an account too, which people have opened again during the quarantine.
     tx.exec_params0(
         "insert into restored_accounts select id, to_timestamp($1::bigint / 1e6) from accounts "
         "where kind in ('nostro','treasury') on conflict do nothing",
         after.era);
+  }
   tx.commit();
   return noted;
 }

@@ -150,6 +150,7 @@ struct BulkJob {
   struct Twin {
     BulkId job;
     std::int64_t rows = 0;
+    bool is_lost = false;  // in a restore, after these rows had left
   };
   std::vector<Twin> twins;       // of a draft: as they are now. Later: as they were at its approval
   BulkId rerun_of;               // it sends again what failed in that job

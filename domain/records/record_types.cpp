@@ -25,6 +25,7 @@
 #include "domain/rules/rule_records.hpp"
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/lost_payment.hpp"
+#include "domain/settlements/seen_payment.hpp"
 #include "domain/wallets/fees.hpp"
 #include "domain/wallets/operators.hpp"
 #include "domain/wallets/payment_route.hpp"
@@ -81,7 +82,8 @@ std::span<const RecordType> record_types() {
                               netting_decision_type,
                               netting_hold_type,
                               merchant_hold_type,
-                              lost_payment_type};
+                              lost_payment_type,
+                              lost_transfers_type};
   return all;
 }
 

@@ -15,8 +15,10 @@
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/lost_payment.hpp"
+#include "domain/settlements/seen_payment.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 
@@ -225,6 +227,12 @@ InWords lost_payment_in_words(const Record& proposal) {
   return {{say_merchant("lost_payment_completes", proposal.name, effect(booked.amount), effect(booked.fee))}};
 }
 
+InWords lost_transfers_in_words(const JsonValue& ids) {
+  std::string all;
+  for (const JsonValue& id : ids.below) all.append(all.empty() ? "" : ", ").append(id.text);
+  return {{say_lost("transfers_are_waived", ids.below.size(), all)}};
+}
+
 InWords setting_in_words(const Record& proposal, const Records& records) {
   const std::string& kind = proposal.kind;
   if (kind == netting_hold_type.name && proposal.removed()) return {{say_netting("end_netting_hold")}};
@@ -234,6 +242,7 @@ InWords setting_in_words(const Record& proposal, const Records& records) {
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
   if (kind == netting_decision_type.name) return netting_decision_in_words(proposal);
   if (kind == lost_payment_type.name) return lost_payment_in_words(proposal);
+  if (kind == lost_transfers_type.name) return lost_transfers_in_words(*value.member("ids"));
   if (kind == client_type.name)
     return {{say_approval("client_becomes", client_in_words(proposal.name, value))}};
   if (kind == key_type.name) return {{say_approval("key_for", holder_in_words(value, records))}};

@@ -28,6 +28,7 @@ Resource bank_profile_resource();
 Resource bank_directory_resource();
 Resource incident_resource();
 Resource job_resource();
+Resource lost_payment_resource();
 Resource actor_resource();
 Resource cluster_resource();
 Resource activity_resource();
@@ -99,6 +100,7 @@ inline constexpr std::array resource_files{order_resource,
                                            bank_directory_resource,
                                            incident_resource,
                                            job_resource,
+                                           lost_payment_resource,
                                            actor_resource,
                                            cluster_resource,
                                            record_resource,

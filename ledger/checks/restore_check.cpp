@@ -12,6 +12,8 @@
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/bank_reference.hpp"
+#include "ledger/seen_payments.hpp"
+#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -227,6 +229,21 @@ std::optional<Refusal> RestoreCheck::cannot_reverse(EntryId id, LedgerStore& sto
 }
 
 Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
+  return and_also(repeats_a_lost_row(s), may_repeat_a_booking(s, original));
+}
+
+Text RestoreCheck::repeats_a_lost_row(const Settlement& s) const {
+  if (known.lost_rows.empty() || !s.order.job || s.order.parent) return {};
+  for (auto [at, end] = known.lost_rows.equal_range(mark_of_row(s.order)); at != end; ++at) {
+    const LostRow& lost = at->second;
+    const bool has_its_reference = lost.job == s.order.job && lost.approved_by == s.caller;
+    if (lost.payer == s.debit_account && time_of_id(s.order.job.uuid) < lost.lost_in && !has_its_reference)
+      return say_lost("lost_row_has_paid", lost.number, lost.job.text(), lost.approved_by);
+  }
+  return {};
+}
+
+Text RestoreCheck::may_repeat_a_booking(const Settlement& s, const Settlement& original) const {
   if (!booked || !settings_.by_effect()) return {};
   // A refund that was booked by hand does not count on its sale.
   if (s.order.flow == Flow::repayment && was_paid_before(original) && !booked->with_reference_of(s))

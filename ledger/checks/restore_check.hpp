@@ -79,6 +79,10 @@ class RestoreCheck {
  private:
   /// Refuses the reversal of an entry that a lost order has taken back, or may count as its booking.
   std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
+  /// For a job of the backup. A later one was compared with the lost rows at its approval.
+  Text repeats_a_lost_row(const Settlement& s) const;
+  /// `may_repeat_a_debit`, as far as statements and bookings tell.
+  Text may_repeat_a_booking(const Settlement& s, const Settlement& original) const;
   /// A payroll's references come of its id and its last approver. So no rail knows a row that comes again.
   Text may_repeat_a_row(const Settlement& s) const;
   /// Its approvers could not have compared the file with this debit.

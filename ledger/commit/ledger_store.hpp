@@ -13,6 +13,7 @@
 #include "ledger/state/transit.hpp"
 #include "text/encoding/plain_text.hpp"
 
+#include <map>
 #include <memory>
 #include <optional>
 #include <set>
@@ -46,6 +47,15 @@ struct ShownDebit {
   AccountId payer;  // the customer to whom people have booked it, if any
 };
 
+/// A payroll's row that has left, and that a restore has lost.
+struct LostRow {
+  BulkId job;
+  std::int64_t number = 0;
+  std::string approved_by;
+  AccountId payer;
+  Micros lost_in = 0;
+};
+
 /// What a restored backup leaves open after its quarantine.
 struct AfterRestore {
   bool was_restored = false;
@@ -58,6 +68,7 @@ struct AfterRestore {
   /// Those that may be lost payments, the latest first. They are read again when `debits_as_of` changes.
   std::vector<ShownDebit> debits = {};
   std::string debits_as_of = {};
+  std::multimap<std::string, LostRow> lost_rows = {};  // by `mark_of_row`
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {

@@ -126,7 +126,8 @@ void report(LedgerWriterState& state, const RequestBatch& batch) {
                             .settlements = batch.size(),
                             .seconds = took.count(),
                             .oldest_waited = waited.count(),
-                            .waiting = state.pending.size()});
+                            .waiting = state.pending.size(),
+                            .rows = &batch.rows});
 }
 
 /// REQUIRES: the batch is durable.

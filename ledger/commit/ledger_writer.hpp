@@ -47,6 +47,7 @@ struct LedgerWriterSettings {
     double seconds = 0;             // from the first decision until it was durable
     double oldest_waited = 0;       // seconds that its oldest request had waited before
     std::size_t waiting = 0;        // requests that wait for the next one
+    const LedgerBatch* rows = nullptr;
   };
   /// Called on the writer's thread when it has taken the ledger over, and after each commit that changes
   /// records, before the person who changed them gets an answer.
@@ -57,7 +58,7 @@ struct LedgerWriterSettings {
   std::function<void(Currency, std::int64_t)> on_slices = [](Currency, std::int64_t) {};
   /// Called for each request that cannot be recorded, with the reason.
   std::function<void(const std::string&)> on_refused = [](const std::string&) {};
-  /// Called on the writer's thread after each commit.
+  /// Called on the writer's thread after each commit, before its requests are answered.
   std::function<void(const Commit&)> on_commit = [](const Commit&) {};
 };
 

@@ -4,6 +4,7 @@
 #include "domain/books/closing.hpp"
 #include "domain/books/cover.hpp"
 #include "domain/books/journal_entry.hpp"
+#include "domain/settlements/seen_payment.hpp"
 #include "messages/history.hpp"
 #include "messages/local.hpp"
 #include "messages/page.hpp"
@@ -127,6 +128,11 @@ struct SuspenseFound {
   std::vector<Item> items;  // the oldest first
 };
 
+struct ReadLostPayments {};
+struct LostFound {
+  std::vector<LostPayment> all;
+};
+
 /// What a closing would fix now. REQUIRES: `period` is one.
 struct ReadClosing {
   std::string period;
@@ -139,7 +145,7 @@ using BookkeeperActor = caf::typed_actor<
     caf::replies_to<KeepBalance>::with<HistoryDone>,
     caf::replies_to<ReadTrialBalance>::with<TrialBalanceFound>,
     caf::replies_to<ReadJournal>::with<JournalPage>, caf::replies_to<ReadSuspense>::with<SuspenseFound>,
-    caf::replies_to<ReadClosing>::with<Closing>>;
+    caf::replies_to<ReadLostPayments>::with<LostFound>, caf::replies_to<ReadClosing>::with<Closing>>;
 
 /// actors/treasurer.
 struct LookAfterTreasury {};

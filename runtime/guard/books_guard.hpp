@@ -38,6 +38,8 @@ class BooksGuard {
   void took_over(const LedgerSnapshot& books);
   /// Call after each of our commits, with its last event.
   void saw(const SeenEvent& event) { seen_.saw({event.number, event.hash, era_}); }
+  /// Call with the payments of each commit, before one is answered or sent.
+  void keep(std::vector<SeenPayment> payments) { seen_.payments()->saw(std::move(payments), era_); }
   /// Call with the records of the ledger: after each takeover, and after each change.
   void saw(const Records& records);
   /// The freezes of all accounts that a restore calls for, once for each quarantine.

@@ -1,5 +1,6 @@
 #include "runtime/guard/books_seen.hpp"
 
+#include "storage/books/pg_lost_payments.hpp"
 #include "telemetry/log.hpp"
 #include "text/time.hpp"
 
@@ -30,6 +31,7 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
   const bool first = installation_ != found.id;
   if (first) {
     high_water_.set(std::make_shared<HighWater>(data_dir_, found.id));
+    payments_.set(std::make_shared<PaymentsSeen>(data_dir_, found.id));
     seen = last_event();
   }
   const auto mark = high_water_.get();
@@ -64,7 +66,17 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
   if (first || lifted || books.era != seen.era)
     records_.set(std::make_shared<RecordsSeen>(data_dir_, books.id, !why.empty()));
   installation_ = books.id;
+  // During the quarantine, people may bring the files of another node.
+  if (books.era != 0 && (!payments()->has_told(books.era) || (first && found.quarantine)))
+    tell_lost_payments(database_url, books.era);
   return books;
+}
+
+void BooksSeen::tell_lost_payments(const std::string& database_url, std::int64_t era) const {
+  const auto payments = payments_.get();
+  const auto lost = note_lost_payments(database_url, std::bind_front(&PaymentsSeen::each_since, payments));
+  if (lost > 0) log_warning("payments_lost_in_restore", {{"count", lost}});
+  payments->told(era);
 }
 
 std::string BooksSeen::sign_of_restore(const std::string& database_url, const Installation& books,

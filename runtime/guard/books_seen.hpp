@@ -2,6 +2,7 @@
 // the node begins a quarantine. It writes it into the database, so that it holds for all nodes.
 #pragma once
 #include "runtime/guard/high_water.hpp"
+#include "runtime/guard/payments_seen.hpp"
 #include "runtime/guard/records_seen.hpp"
 #include "runtime/shared_value.hpp"
 
@@ -41,6 +42,7 @@ class BooksSeen {
   std::string took_over(const SeenEvent& end);
   /// REQUIRES: there was a look.
   std::shared_ptr<RecordsSeen> records() const { return records_.get(); }
+  std::shared_ptr<PaymentsSeen> payments() const { return payments_.get(); }
 
  private:
   std::optional<Installation> try_to_look(const std::string& database_url);
@@ -48,6 +50,7 @@ class BooksSeen {
   std::string sign_of_restore(const std::string& database_url, const Installation& books,
                               const SeenEvent& seen) const;
   Quarantine quarantine_of(const std::string& sign, std::int64_t last_event, Micros last_event_at = 0) const;
+  void tell_lost_payments(const std::string& database_url, std::int64_t era) const;
   /// Returns true if it has changed the quarantine.
   bool apply_lift(std::optional<Quarantine>& stands, bool just_begun) const;
   /// A lift accepts the seals as they are. So the database alone does not say whether it was used before.
@@ -62,6 +65,7 @@ class BooksSeen {
   std::string installation_;  // guarded by it
   SharedValue<std::shared_ptr<HighWater>> high_water_;
   SharedValue<std::shared_ptr<RecordsSeen>> records_;
+  SharedValue<std::shared_ptr<PaymentsSeen>> payments_;
   SharedText quarantine_;
   std::atomic<bool> has_lifted_ = false;
 };

@@ -3,9 +3,11 @@
 #include "domain/access/identity.hpp"
 #include "domain/merchants/merchant_plan.hpp"
 #include "ledger/commit/ledger_writer.hpp"
+#include "ledger/seen_payments.hpp"
 #include "runtime/money_figures.hpp"
 #include "runtime/parts/connectors.hpp"
 #include "runtime/policy.hpp"
+#include "storage/books/pg_lost_payments.hpp"
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/installation.hpp"
 #include "storage/migrate.hpp"
@@ -159,6 +161,7 @@ void start_ledger(PartContext& context) {
             context.metrics.committed(commit.settlements, commit.seconds, commit.oldest_waited,
                                       commit.waiting);
             context.books.saw({commit.last_seq, commit.last_hash});
+            context.books.keep(payments_to_keep(*commit.rows));
             context.log_readers.log_ends_at(commit.last_seq);
             context.seal_gap->committed(commit.last_seq);
             caf::anon_send(listener, EventsCommitted{0, commit.last_seq, commit.only_settlements});
@@ -189,6 +192,7 @@ void wait_for_the_books(PartContext& context) {
   keep_level_of_plans_and_settlement_banks(context);
   context.database_url.fenced = true;  // for all actors that start from now on
   outlast_former_owners(context.database_url);
+  context.books.keep(read_last_transfers(context.database_url.text()));
   const auto end = read_installation(context.database_url.text());
   context.believed.go_on_from(last_believed_time(context.database_url.text()),
                               time_from(context.config.history.today_is).value_or(0));

@@ -2,12 +2,14 @@
 
 #include "domain/bulk/bulk.hpp"
 #include "domain/reconciliation/differences.hpp"
+#include "storage/books/pg_lost_payments.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/statements/pg_items.hpp"
 #include "storage/statements/pg_undecided.hpp"
+#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/merchants.hpp"
 
 #include <fmt/format.h>
@@ -193,6 +195,14 @@ Text payroll_with_unsent_transfers(pqxx::transaction_base& tx) {
                                     std::string(in_house));
   return found.empty() ? Text() : say_merchant("hold_awaits_payroll", BulkId{uuid_in(found[0][0])}.text());
 }
+
+Text transfers_still_lost(pqxx::transaction_base& tx) {
+  const auto missing = read_missing_transfers(tx);
+  if (missing.empty()) return {};
+  const SeenPayment& first = missing.front().seen;
+  return say_lost("hold_awaits_lost_transfers", missing.size(),
+                  format_for_people(first.amount.minor, first.amount.currency), first.client);
+}
 }  // namespace
 
 Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
@@ -211,6 +221,7 @@ Text read_unaccounted(pqxx::transaction_base& tx, Micros held_since) {
     note(AccountAfterRestore(tx, account_from_row(row), first_restore, last_restore).next_step());
   note(loss_in_suspense(tx, first_restore));
   note(payroll_with_unsent_transfers(tx));
+  note(transfers_still_lost(tx));
   return all;
 }
 

@@ -10,6 +10,7 @@
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_hand_bookings.hpp"
 #include "text/catalogue/bulk.hpp"
+#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/time.hpp"
 
@@ -40,7 +41,8 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
       return Refusal{Errc::obligation_exists, "/allow_repeat", say_bulk("bulk_paid_before", before->text()),
                      say_bulk("bulk_allow_repeat")};
   for (const BulkJob::Twin& twin : job.twins) {
-    const auto why = say_bulk("bulk_pays_again", twin.job.text(), twin.rows);
+    const auto why = twin.is_lost ? say_lost("lost_file_has_paid", twin.job.text(), twin.rows)
+                                  : say_bulk("bulk_pays_again", twin.job.text(), twin.rows);
     if (!q.allow_repeat)
       return Refusal{Errc::obligation_exists, "/allow_repeat", why, say_bulk("bulk_allow_repeat")};
     if (q.repeat_of && std::ranges::count(*q.repeat_of, twin.job) == 0)
@@ -49,7 +51,11 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
   return std::nullopt;
 }
 
-/// A restore loses the approved files with their payments, so `refuse_repeat` can never know them.
+bool needs_checked_unpaid(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+  return q.doubts_lost_files && !day_of_lost_payments(tx, job.account).empty();
+}
+
+/// `refuse_repeat` knows a lost file only if a node's data folder has outlasted the database.
 std::optional<Refusal> refuse_lost_repeat(pqxx::transaction_base& tx, const BulkJob& job,
                                           const ChangeBulk& q) {
   if (!q.doubts_lost_files || (q.checked_unpaid && q.caller.person)) return std::nullopt;
@@ -133,6 +139,20 @@ bool sign(BulkJob& job, const ChangeBulk& q) {
   return true;
 }
 
+struct FirstWord {
+  std::string client;
+  Micros at = 0;
+};
+/// The person who has said since the last restore that this job is unpaid. Nothing: the caller is the first.
+std::optional<FirstWord> add_word(pqxx::transaction_base& tx, const BulkJob& job, const Caller& caller) {
+  const auto earlier = tx.exec_params(R"(
+      with added as (insert into bulk_checks(job, era, client) select $1::uuid, era, $2 from installation on conflict do nothing)
+      select client, at from bulk_checks join installation using (era) where job = $1::uuid)",
+                                      to_string(job.id.uuid), caller.client);
+  if (earlier.empty()) return std::nullopt;
+  return FirstWord{earlier[0][0].c_str(), micros_from(earlier[0][1].c_str())};
+}
+
 void stop_job(pqxx::transaction_base& tx, BulkJob& job, const Caller& caller) {
   job.stopped_by = caller.client;
   job.stopped_with = caller.key;
@@ -149,7 +169,7 @@ void record_change(pqxx::transaction_base& tx, const BulkJob& job, std::string_v
 }
 }  // namespace
 
-BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
+BulkFound change_bulk_job(pqxx::transaction_base& tx, ChangeBulk q) {
   if (q.step == BulkStep::approve) wait_for_other_approvals(tx);
   auto job = read_bulk_job(tx, q.job, true);
   if (!job || !job->shown() || !job->is_seen_by(q.caller.participant)) return no_bulk_job(tx, q.job);
@@ -160,17 +180,25 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
                                 : bulk_refused(wrong_state(*job, input::subject, say_bulk("bulk_verbs")));
   if (q.step == BulkStep::approve) {
     job->twins = twins_of(tx, *job);
+    if (needs_checked_unpaid(tx, *job, q)) q.alone_max = 0;
     if (auto refusal = refuse_approval(tx, *job, q)) return bulk_refused(std::move(*refusal));
     if (!sign(*job, q)) {
       record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
       return shown();
     }
   }
-  if (q.step == BulkStep::resume) {
-    if (auto refusal = is_from_a_backup(tx, *job) ? refuse_lost_repeat(tx, *job, q) : std::nullopt)
+  if (q.step == BulkStep::resume && is_from_a_backup(tx, *job) && needs_checked_unpaid(tx, *job, q)) {
+    if (auto refusal = refuse_lost_repeat(tx, *job, q)) return bulk_refused(std::move(*refusal));
+    const auto first = add_word(tx, *job, q.caller);
+    if (!first) {
+      job->note = say_lost("one_has_checked", q.caller.client);
+      record_change(tx, *job, "bulk.signed", q.caller, true);
+      return shown();
+    }
+    if (auto refusal = cannot_be_second(q.caller, first->client, first->at))
       return bulk_refused(std::move(*refusal));
-    job->failures_seen = view_bulk_job(tx, *job).counts.failed;
   }
+  if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
   if (q.step == BulkStep::stop) stop_job(tx, *job, q.caller);
   job->state = *to;
   job->note = q.note;

@@ -93,13 +93,17 @@ const PgColumnOfJob twins_column{
     "twins", Of::text,
     [](PgArray& values, const J& j) {
       values.text(json_array(j.twins, [](const J::Twin& twin) {
-        return JsonObject{}.text("job", twin.job.text()).number("rows", twin.rows).done();
+        return JsonObject{}
+            .text("job", twin.job.text())
+            .number("rows", twin.rows)
+            .flag("lost", twin.is_lost)
+            .done();
       }));
     },
     [](J& j, PgText text) {
       for (const JsonValue& one : items_of(text))
         if (const auto id = BulkId::from(text_member(one, "job")))
-          j.twins.push_back({*id, number_member(one, "rows")});
+          j.twins.push_back({*id, number_member(one, "rows"), text_member(one, "lost") == "true"});
     }};
 const PgColumnOfJob note_column{
     "note", Of::text, [](PgArray& values, const J& j) { values.text(j.note.empty() ? "" : kept(j.note)); },

@@ -1,5 +1,6 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 
+#include "storage/books/pg_lost_payments.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "text/time.hpp"
 
@@ -57,7 +58,7 @@ std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& j
                     "::timestamptz - interval '" + twins_within + "')";
   if (!has_references(tx, job.id)) candidates += " and account = '" + to_string(job.account.uuid) + '\'';
   const auto also_references = same_amount + " and " + references_agree;
-  std::vector<BulkJob::Twin> twins;
+  auto twins = job.rerun_of ? std::vector<BulkJob::Twin>() : lost_twins_of(tx, job);
   for (const BulkJob& other : read_bulk_jobs(tx, candidates + " order by id")) {
     // The approval of the original has decided about its own rows, and about all files before it.
     if (job.rerun_of &&
@@ -68,7 +69,11 @@ std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& j
     if (rows == 0) continue;
     if (const auto unpaid = unpaid_bulk_rows(tx, other); !unpaid.empty())
       rows = rows_in_both(tx, job.id, other.id, same, unpaid);
-    if (rows > 0) twins.push_back({other.id, rows});
+    // The backup has this file, but not all that it has sent.
+    if (const auto lost = std::ranges::find(twins, other.id, &BulkJob::Twin::job); lost != twins.end())
+      *lost = {other.id, std::max(rows, lost->rows)};
+    else if (rows > 0)
+      twins.push_back({other.id, rows});
   }
   std::stable_sort(twins.begin(), twins.end(),
                    [](const BulkJob::Twin& a, const BulkJob::Twin& b) { return a.rows > b.rows; });

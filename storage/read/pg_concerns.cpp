@@ -2,6 +2,7 @@
 
 #include "domain/webhooks/webhook.hpp"
 #include "storage/books/pg_cover.hpp"
+#include "storage/books/pg_lost_payments.hpp"
 #include "storage/check/pg_seals.hpp"
 #include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_columns.hpp"
@@ -66,6 +67,20 @@ std::vector<Concern> concerning_work(pqxx::transaction_base& tx, const ConcernLi
 std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx) {
   return concerns_about(
       tx, "select 'dead_letters'::text, ''::text, finalized_at, currency, amount from payout_dead_letters");
+}
+
+std::vector<Concern> concerning_lost_transfers(pqxx::transaction_base& tx) {
+  const auto missing = read_missing_transfers(tx);
+  if (missing.empty()) return {};
+  std::map<Currency, std::int64_t> sums;
+  for (const LostPayment& one : missing) {
+    std::int64_t& sum = sums[one.seen.amount.currency];
+    sum = std::min(largest_balance, sum + one.seen.amount.minor);
+  }
+  Concern all{
+      .kind = ConcernKind::lost_transfers, .since = missing.front().lost_in, .count = std::ssize(missing)};
+  for (const auto& [currency, sum] : sums) all.sums.push_back({sum, currency});
+  return {all};
 }
 
 // Each funding by hand passes the clearing account. That of a customer is answered by a later credit that
@@ -164,6 +179,7 @@ class ConcernReader {
   StoredConcerns read(pqxx::work& tx) {
     if (const auto began = Steady::now(); began >= slow_ones_due_) {
       slow_ones_ = concerning_dead_letters(tx);
+      std::ranges::move(concerning_lost_transfers(tx), std::back_inserter(slow_ones_));
       const auto& [records, is_business_day, clock] = limits_.cover;
       std::ranges::move(CoverReader(tx, *records(), clock()).concerns(is_business_day, limits_.production),
                         std::back_inserter(slow_ones_));

@@ -4,6 +4,7 @@
 #include "domain/rules/rule_records.hpp"
 #include "domain/written/written_amount.hpp"
 #include "ledger/state/breaks.hpp"
+#include "storage/books/pg_lost_payments.hpp"
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/pg/pg_array.hpp"
@@ -207,6 +208,7 @@ void read_after_restore(pqxx::transaction_base& tx, AfterRestore& known) {
            known.lost_references.size()))
     known.lost_references.emplace(row[0].c_str());
   read_shown_debits(tx, known);
+  read_lost_rows(tx, known);
   known.without_statement = std::move(waiting);
 }
 

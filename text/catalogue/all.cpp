@@ -25,6 +25,7 @@
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/incoming.hpp"
+#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/install.hpp"
@@ -59,7 +60,8 @@ std::span<const std::span<const Phrase>> catalogues() {
        webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
        sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue,
        job_catalogue,     story_catalogue,     books_catalogue,       compliance_catalogue,
-       channel_catalogue, incoming_catalogue,  netting_catalogue,     merchant_catalogue});
+       channel_catalogue, incoming_catalogue,  netting_catalogue,     merchant_catalogue,
+       lost_catalogue});
   return all;
 }
 

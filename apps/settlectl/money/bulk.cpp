@@ -10,6 +10,7 @@
 #include "port/limits.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
+#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/encoding/hex.hpp"
@@ -90,7 +91,9 @@ void print_job(const json& job) {
   if (const auto count = number(job, "to_be_held"); count > 0)
     tell(say_bulk("bulk_ctl_held", grouped(count)));
   for (const auto& twin : job.value("pays_again", json::array()))
-    tell(say_bulk("bulk_ctl_twin", text(twin, "job"), grouped(number(twin, "rows"))));
+    tell(twin.value("lost", false)
+             ? say_lost("lost_file_has_paid", text(twin, "job"), grouped(number(twin, "rows")))
+             : say_bulk("bulk_ctl_twin", text(twin, "job"), grouped(number(twin, "rows"))));
   if (const auto note = text(job, "note"); !note.empty()) print_line(note);
 }
 

@@ -1134,6 +1134,10 @@ export const all = {
     "The approved file {job} pays {count} of these rows, too.",
     "Le fichier approuvé {job} paie aussi {count} de ces lignes.",
   ],
+  file_lost_has_paid: [
+    "The file {job} was lost in a restore, but has sent {count} of these rows.",
+    "Le fichier {job} a été perdu dans une restauration, mais a envoyé {count} de ces lignes.",
+  ],
   file_due_missing: ["Confirm that these payments are due once more.", "Confirmez que ces paiements sont dus une fois de plus."],
   file_from_backup: [
     "This file comes from a restored backup. Since then, another file may have paid its rows.",

@@ -23,6 +23,7 @@ export const settlingTexts = {
   lost_fee: ["Its fee and tax", "Ses frais et leur taxe"],
   lost_part_booked: ["Booked by hand already", "Écriture déjà passée à la main"],
   lost_part_not_booked: ["Not booked yet", "Écriture pas encore passée"],
+  record_lost_transfers: ["Lost transfers that need not come again", "Transferts perdus qui n’ont pas à revenir"],
   record_merchant_hold: ["Hold for lost payments", "Blocage pour paiements perdus"],
   record_netting_decision: ["Decision on the netting", "Décision sur la compensation"],
   job_merchants: ["Merchants' settlements", "Reversements aux marchands"],

@@ -126,7 +126,11 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
             job.to_be_held > 0 && !job.ended_at && [t("file_to_be_held"), count(job.to_be_held)],
             ...job.pays_again.map((twin): [string, ComponentChildren] => [
               t("file_paid_before"),
-              <Link href={to("files", twin.job)}>{t("file_same_rows", { count: twin.rows })}</Link>,
+              twin.lost ? (
+                <span class="act">{paysAgain(twin)}</span>
+              ) : (
+                <Link href={to("files", twin.job)}>{t("file_same_rows", { count: twin.rows })}</Link>
+              ),
             ]),
             [t("file_needs"), <Money amount={job.needed} currency={job.currency} />],
             [t("file_account"), payer],
@@ -264,6 +268,10 @@ function Unpaid({ checked, set }: { checked: boolean; set: (checked: boolean) =>
   );
 }
 
+function paysAgain(twin: Job["pays_again"][number]): string {
+  return t(twin.lost ? "file_lost_has_paid" : "file_pays_again", { job: twin.job, count: twin.rows });
+}
+
 function Resume({ job, payer, close, again }: { job: Job; payer: string; close: () => void; again: () => void }) {
   const [unpaid, setUnpaid] = useState(false);
   return (
@@ -396,7 +404,7 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
         job.repeated > 0 && t("file_pays_twice", { count: job.repeated }),
         ...[...job.names.words, ...job.remarks.slice(0, 3)].map(({ message }) => message),
         job.to_be_held > 0 && t("file_holds", { count: job.to_be_held }),
-        ...job.pays_again.map((twin) => <span class="act">{t("file_pays_again", { job: twin.job, count: twin.rows })}</span>),
+        ...job.pays_again.map((twin) => <span class="act">{paysAgain(twin)}</span>),
         t("file_seal", { code: `${job.digest.slice(0, 4)} ${job.digest.slice(4, 8)}` }),
       ].filter(Boolean)}
       act={async () => {

@@ -252,7 +252,7 @@ Route change_route(std::string_view pattern, std::string_view summary, Task (*re
 Route resume_route() {
   Route route = change_route("/api/v1/bulk/{id}/resume", "Go on after a pause", resume);
   route.body = Route::resumption;
-  route.refusals.push_back(Errc::obligation_exists);
+  route.refusals.insert(route.refusals.end(), {Errc::obligation_exists, Errc::same_person});
   return route;
 }
 

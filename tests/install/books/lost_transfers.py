@@ -1,4 +1,4 @@
-"""A payment between customers that a backup has lost comes again. Nothing that is new takes its place."""
+"""A payment between customers that a backup has lost comes again. Nothing that is new takes its place, even if no data folder knows it."""
 import datetime
 import unittest
 
@@ -22,7 +22,7 @@ class Contested(RestoreCase):
         self.set_limit()
         self.house.back_up()
         self.shop.transfer(wallet, customer, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         outward, new = self.disburse(wallet, 4_500, self.shop), self.new_transfer(customer)
         again = self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
         self.import_later_statement()
@@ -76,7 +76,7 @@ class Chain(RestoreCase):
 
         self.house.back_up()
         chain()
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         first, second = chain()
         self.import_later_statement()
         self.operator_shows()
@@ -96,7 +96,7 @@ class Alone(RestoreCase):
         self.house.agree("wallet_limits/XOF-0", balance_max="5000")
         self.house.back_up()
         payer.transfer(payer.wallet, self.shop.wallet, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         self.house.end_hold("netting_hold").ok()
         again = payer.transfer(payer.wallet, self.shop.wallet, 4_000).ok(202)["id"]
         self.operator_shows((3_000, self.awa.get("settlements/" + self.sell(3_000)["id"])["reference"]))
@@ -111,7 +111,7 @@ class BehindAFreeze(RestoreCase):
         self.house.fund(wallet, 5_000, "takings")
         self.house.back_up()
         self.shop.transfer(wallet, customer, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         again = self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
         self.awa.post("freezes", account=customer["id"], direction="both", reason="order 16").ok()
         self.house.release(again)
@@ -125,7 +125,7 @@ class InAnotherReview(RestoreCase):
         wallet, customer = self.house.wallet(5_000), self.house.wallet()
         self.house.back_up()
         self.house.wallet(1)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         above_the_daily_sum = self.awa.transfer(wallet, customer, 4_000).ok(202)["id"]
         self.import_later_statement()
         self.operator_shows()
@@ -138,7 +138,7 @@ class Overtaken(RestoreCase):
         self.house.fund(wallet, 5_000, "takings")
         self.house.back_up()
         self.shop.transfer(wallet, customer, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         again = self.shop.transfer(wallet, customer, 4_000).ok(202)["id"]
         self.house.end_merchant_holds(self.operator, self.house.treasury)
         self.shop.transfer(wallet, customer, 4_500)
@@ -152,7 +152,7 @@ class SecondPerson(RestoreCase):
         self.house.fund(self.shop.wallet, 5_000, "takings")
         self.house.back_up()
         self.house.wallet(1)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         order = self.shop.transfer(self.shop.wallet, self.house.wallet(), 3_000).ok(202)["id"]
         (asked,) = approver.get("approvals")["data"]
         approver.post(f"approvals/{asked['id']}/approve", digest=asked["digest"]).ok()
@@ -167,7 +167,7 @@ class UnderFraudRules(RestoreCase):
         self.house.fund(wallet, 5_000, "takings")
         self.house.back_up()
         self.shop.transfer(wallet, customer, 4_000).ok(201)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         self.house.agree("risk_rule/large", check="amount", above="3000", currency="XOF", action="refuse", text="large")
         self.house.agree("risk_rule/all", check="amount", above="1", currency="XOF", action="hold", text="any")
         again, other = self.shop.transfer(wallet, customer, 4_000).ok(202)["id"], self.disburse(wallet, 10, self.shop)
@@ -190,7 +190,7 @@ class ToOnePayee(RestoreCase):
         self.house.agree("risk_rule/mule", check="total", by="payee", window_s=86_400, above="5000", currency="XOF", action="refuse", text="mule")
         self.house.back_up()
         self.house.wallet(1)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         self.send_first(shops[0], payee)
         second = shops[1].transfer(shops[1].wallet, payee, 3_000).ok(202)["id"]
         self.house.start()
@@ -215,7 +215,7 @@ class Cancelled(RestoreCase):
         self.house.fund(self.shop.wallet, 5_000, "takings")
         self.house.back_up()
         self.house.wallet(1)
-        self.house.restore_and_lift_quarantine()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
         order = self.shop.transfer(self.shop.wallet, self.house.wallet(), 4_000).ok(202)["id"]
         self.refused(self.awa.post(f"settlements/{order}/cancel", reason="stuck"), 409, "two people can reject it")
         self.shop.post(f"transfers/{order}/cancel", reason="a mistake").ok()
@@ -231,7 +231,7 @@ class BetweenBanks(RestoreCase):
         self.system = self.house.enrol("system")
         self.house.back_up()
         self.assertEqual(self.end_of(self.order("lost", 400)["id"]), "COMPLETED")
-        self.house.restore()
+        self.house.restore(with_new_folder=True)
         self.house.end_hold("netting_hold").ok()
         self.in_quarantine()
         self.house.lift_quarantine()

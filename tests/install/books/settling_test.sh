@@ -301,3 +301,35 @@ test_a_row_that_was_paid_after_the_backup_is_never_plainly_reported_as_unpaid() 
 test_a_lost_row_is_not_paid_again_to_its_payees_new_wallet() {
   cases lost_payrolls WithAWalletSince
 }
+
+test_a_lost_payroll_is_a_repeat_whatever_its_approvers_say() {
+  cases seen_payments LostPayroll
+}
+
+test_a_lost_payroll_is_a_repeat_at_level_1_too() {
+  cases seen_payments LostPayrollAtLevel1
+}
+
+test_a_job_of_the_backup_pays_no_row_that_a_lost_job_has_sent() {
+  cases seen_payments OlderJobsAtLevel1
+}
+
+test_a_draft_of_the_backup_pays_no_row_again_for_another_signer() {
+  cases seen_payments OtherSignerAtLevel1
+}
+
+test_the_hold_stands_until_each_lost_transfer_has_come_again_or_is_waived() {
+  cases seen_payments LostTransfers
+}
+
+test_no_one_person_drops_a_lost_transfer_by_stopping_its_payroll() {
+  cases seen_payments StoppedPayroll
+}
+
+test_a_transfer_that_two_restores_have_lost_is_missing_once() {
+  cases seen_payments TwiceLostAtLevel1
+}
+
+test_a_start_keeps_the_transfers_that_a_killed_process_could_not() {
+  cases seen_payments KilledAfterItsCommit
+}

@@ -144,13 +144,15 @@ class House:
         subprocess.run(["cp", "-a", self.data / "postgres", "backup"], check=True)
         self.start()
 
-    def restore(self, with_new_folder=False):
+    def restore(self, with_new_folder=False, marked=False):
         self.stop()
         shutil.rmtree(self.data / "postgres")
         subprocess.run(["cp", "-a", "backup", self.data / "postgres"], check=True)
         if with_new_folder:
             for name in ("high_water", "records_seen", "last_seal", "last_lift"):
                 (self.data / name).unlink(missing_ok=True)
+            shutil.rmtree(self.data / "payments_seen", ignore_errors=True)
+        if with_new_folder or marked:
             self.awa.ctl("server", "quarantine")
         self.start()
 

@@ -1,0 +1,76 @@
+// The payments that a node keeps outside the database, because nothing else tells them after a restore. No
+// statement shows a payment inside the ledger, and no rail knows a payroll's row under a new reference.
+#pragma once
+#include "domain/records/record.hpp"
+#include "domain/settlements/settlement.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace settled {
+
+enum class SeenAs : std::uint8_t {
+  transfer,  // was paid inside the ledger, so a restore undoes it
+  ordered,   // a transfer that waits. Only then is its key at hand
+  row,       // of a file; it has left for a bank or an operator
+  file,      // was approved
+};
+std::string_view to_string(SeenAs kind);
+std::optional<SeenAs> seen_from(std::string_view text);
+
+/// It has no name and no whole phone number.
+struct SeenPayment {
+  SeenAs kind = SeenAs::transfer;
+  SettlementId id = {};
+  Micros at = 0;
+  std::int64_t era = 0;  // see Installation
+  BulkId job = {};
+  std::int64_t row = 0;
+  std::string mark = {};       // equal for rows that pay the same. Of a file: its digest
+  std::string reference = {};  // of a file: its job
+  std::string client = {}, key = {};
+  std::string name = {};  // what its client calls it: transfer_id, obligation_id or reference
+  AccountId debit = {}, credit = {};
+  std::string payer = {}, payee = {};  // masked
+  Money amount = {};
+};
+
+/// Appends one line, with its line feed.
+void write_line(std::string& out, const SeenPayment& payment);
+/// Nothing: the line is damaged.
+std::optional<SeenPayment> seen_payment_from(std::string_view line);
+
+enum class LostState : std::uint8_t {
+  missing,     // a transfer whose payee lacks its money
+  waiting,     // it has been sent again, and is not paid yet
+  made_again,  // and has been paid
+  waived,      // two people need it no more
+  left,        // a row that its rail may have paid
+};
+std::string_view to_string(LostState state);
+
+/// A payment that a node has seen, and the restored database has not.
+struct LostPayment {
+  SeenPayment seen;
+  Micros lost_in = 0;  // the time of the restore
+  LostState state = LostState::missing;
+  /// What has come in its place. Of a missing one: an equal payment that may have.
+  SettlementId again = {};
+};
+
+/// A payroll's row that is paid inside the ledger since a restore, or waits for that.
+struct NewRow {
+  SeenPayment seen;
+  bool is_paid = false;
+};
+/// A payroll that is uploaded again has new keys. So each of `since` stands for one missing row that pays the
+/// same. So does a row that a later restore has lost; the earlier one is then removed.
+void match_lost_rows(std::vector<LostPayment>& lost, const std::vector<NewRow>& since);
+
+/// Its value lists lost transfers that need not come again.
+extern const RecordType lost_transfers_type;
+
+}  // namespace settled

@@ -1,0 +1,63 @@
+// The payments that a restore has lost, as far as the nodes have seen them.
+#include "http/call.hpp"
+#include "http/resources/resources.hpp"
+#include "http/tasks.hpp"
+
+#include <algorithm>
+
+namespace settled {
+namespace {
+constexpr std::size_t lost_shown_max = 100'000;
+
+void lost_payment_shape(Shape out, const LostPayment& lost) {
+  const SeenPayment& seen = lost.seen;
+  out.named("LostPayment");
+  out.text("id", seen.id.text(), {"The id that it had."});
+  out.text("state", to_string(lost.state),
+           {.says = "left: a payroll's row that its rail may have paid. The others are of transfers.",
+            .one_of = "missing|waiting|made_again|waived|left"});
+  out.time("at", seen.at);
+  out.money(seen.amount);
+  out.text("client", seen.client);
+  out.text_or_null("idempotency_key", seen.job ? "" : seen.key);
+  out.text_or_null("name", seen.name, {"Its transfer_id, obligation_id or row's reference."});
+  out.text("reference", seen.reference, {"Ours, as a statement shows it."});
+  out.id_or_null("debit_account", seen.debit);
+  out.id_or_null("credit_account", seen.credit);
+  out.text_or_null("payer", seen.payer, {"Masked."});
+  out.text_or_null("payee", seen.payee, {"Masked."});
+  out.id_or_null("job", seen.job);
+  out.number_or_null("row", static_cast<bool>(seen.job), seen.row);
+  out.id_or_null("again", lost.again,
+                 {"What has come in its place. Of a missing one: an equal payment that may have."});
+}
+
+void lost_payments_shape(Shape out, const LostFound& found) {
+  const auto shown = std::span(found.all).first(std::min(found.all.size(), lost_shown_max));
+  out.named("LostPayments");
+  out.list("data", shown, [&](const LostPayment& one) { lost_payment_shape(out, one); });
+  out.json("next_cursor", "null", {.more = R"({"type":"null"})"});
+  out.number("missing", std::ranges::count(found.all, LostState::missing, &LostPayment::state));
+  out.number("not_shown", std::ssize(found.all) - std::ssize(shown), {"Those beyond the first 100,000."});
+}
+
+Task list_lost_payments(Call& call) {
+  query_of(call);
+  return ask_for_much<LostFound>(&FrontActors::bookkeeper, ReadLostPayments{},
+                                 [](PendingRequest& asker, const LostFound& found) {
+                                   answer_with(asker, 200, lost_payments_shape, found);
+                                 });
+}
+}  // namespace
+
+Resource lost_payment_resource() {
+  return {
+      .shapes = {described<lost_payments_shape>},
+      .routes = {{.method = "GET",
+                  .pattern = "/api/v1/lost-payments",
+                  .summary = "Transfers and payrolls' rows that a restore has lost, the missing ones first",
+                  .needs = Scope::operations_read,
+                  .answer = "LostPayments",
+                  .read = list_lost_payments}}};
+}
+}  // namespace settled

@@ -1,0 +1,35 @@
+// The table lost_payments: what the nodes have seen, and a restored database has not.
+#pragma once
+#include "domain/bulk/bulk.hpp"
+#include "domain/settlements/seen_payment.hpp"
+
+#include <pqxx/transaction_base>
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace settled {
+
+struct AfterRestore;
+
+/// Calls its second argument with each payment that a node has seen since that time.
+using EachSeenPayment = std::function<void(Micros, const std::function<void(const SeenPayment&)>&)>;
+/// Stores those that the last restore has lost. Each node adds its own. Returns how many were new.
+std::int64_t note_lost_payments(const std::string& database_url, const EachSeenPayment& each_since);
+/// The transfers of the last commits. Their process may have ended before it has kept them.
+std::vector<SeenPayment> read_last_transfers(const std::string& database_url);
+
+/// With what has become of each. The payments of an archived month are forgotten.
+std::vector<LostPayment> read_lost_transfers(pqxx::transaction_base& tx);
+/// Those that are missing, in their old order, each with an equal payment since if there is one.
+std::vector<LostPayment> read_missing_transfers(pqxx::transaction_base& tx);
+/// The missing transfers, then the rows that have left, then the other transfers.
+std::vector<LostPayment> read_lost_payments(pqxx::transaction_base& tx);
+
+/// The lost files whose rows have left, and paid the same as rows of this one. As in `twins_of`, they count
+/// for ten days, but from the end of the quarantine. The same file counts for good.
+std::vector<BulkJob::Twin> lost_twins_of(pqxx::transaction_base& tx, const BulkJob& job);
+void read_lost_rows(pqxx::transaction_base& tx, AfterRestore& known);
+
+}  // namespace settled

@@ -1,0 +1,180 @@
+"""The data folder has outlasted the database, and tells it which payments it has lost."""
+import datetime
+import json
+import unittest
+import uuid
+
+from house import IBAN, eventually
+from restore_case import RestoreCase
+
+SALARIES = "msisdn,amount\n+221773000001,4000\n+221773000002,3000\n"
+
+
+class Seen(RestoreCase):
+    def setUp(self):
+        super().setUp()
+        self.wallet = self.shop.wallet
+        self.house.fund(self.wallet, 20_000, "takings")
+
+    def draft(self, file, more=""):
+        return self.shop.call("POST", f"bulk?account={self.wallet['id']}{more}", file, Content_Type="text/csv").ok()
+
+    def approve(self, job, *people, **more):
+        for person in people or (self.awa, self.kofi):
+            answer = person.post(f"bulk/{job['id']}/approve", digest=job["digest"], checked_unpaid=True, **more)
+            if answer.status != 200:
+                break
+        return answer
+
+    def pay(self, file, **more):
+        job = self.approve(self.draft(file), **more).ok()
+        eventually(lambda: self.awa.get("bulk/" + job["id"])["state"] == "DONE")
+        return job["id"]
+
+    def transfer(self, to, amount, key, **more):
+        body = {"sender_msisdn": self.wallet["msisdn"], "receiver_msisdn": to["msisdn"], "amount": str(amount), "currency": "XOF"}
+        return self.shop.call("POST", "transfers", body | more, Idempotency_Key=key).ok()["id"]
+
+    def lost(self, *fields):
+        return [tuple(one[field] for field in fields) for one in self.awa.get("lost-payments")["data"]]
+
+    def concern(self):
+        return [(one["count"], one["sums"][0]["amount"]) for one in self.awa.get("concerns")["data"] if one["kind"] == "lost_transfers"]
+
+    def import_statements(self):
+        self.import_later_statement()
+        self.operator_shows()
+
+
+class LostPayroll(Seen):
+    def test_no_word_that_it_is_unpaid_sends_its_rows_again(self):
+        self.house.back_up()
+        lost = self.pay(SALARIES)
+        self.house.restore_and_lift_quarantine()
+        self.assertEqual(self.lost("state", "job", "row", "amount"), [("left", lost, 2, "4000"), ("left", lost, 3, "3000")])
+
+        saved_anew = self.draft("amount;msisdn\n100;+221773000003\n3000;+221773000002\n")
+        self.assertEqual(self.awa.get("bulk/" + saved_anew["id"])["pays_again"], [{"job": lost, "rows": 1, "lost": True}])
+        self.refused(self.approve(saved_anew), 409, "was lost in a restore")
+        self.refused(self.approve(saved_anew, allow_repeat=True, repeat_of=[]), 409, "was lost in a restore")
+        self.approve(self.draft("msisdn,amount\n+221773000003,200\n")).ok()
+        self.approve(saved_anew, allow_repeat=True, repeat_of=[lost]).ok()
+
+        self.in_books("update lost_payments set resumed_at = resumed_at - 11 * 86400e6")
+        self.assertEqual(self.awa.get("bulk/" + self.draft("amount,msisdn\n4000,+221773000001\n")["id"])["pays_again"], [])
+        self.assertIn({"job": lost, "rows": 2, "lost": True}, self.awa.get("bulk/" + self.draft(SALARIES)["id"])["pays_again"])
+
+
+class LostPayrollAtLevel1(LostPayroll):
+    init_flags = ("--controls", "1")
+
+
+class OlderJobsAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_a_job_of_the_backup_pays_no_row_that_a_lost_one_has_sent(self):
+        soon = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=10)
+        paused = self.approve(self.draft(SALARIES, f"&pay_at={soon:%FT%TZ}")).ok()["id"]
+        self.awa.post(f"bulk/{paused}/pause").ok()
+        self.house.back_up()
+        self.awa.post(f"bulk/{paused}/stop").ok()
+        lost = self.pay("msisdn,amount\n+221773000001,4000\n")
+        self.house.restore_and_lift_quarantine()
+        self.awa.post(f"bulk/{paused}/resume").ok()
+        eventually(lambda: self.awa.get("bulk/" + paused)["paid"] == 1)
+        self.assertIn(f"row 2 of {lost}", str(self.house.held()))
+        self.assertEqual(self.house.balance(self.wallet), 17_000)
+
+
+class OtherSignerAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_a_draft_of_the_backup_pays_no_row_again_under_other_references(self):
+        draft = self.draft(f"name,msisdn,iban,bic,amount\nAissatou Ndiaye,,{IBAN},DAKRSNDA,3000\nAli Kone,+221773000001,,,4000\n")
+        self.house.back_up()
+        self.approve(draft).ok()
+        eventually(lambda: self.awa.get("bulk/" + draft["id"])["paid"] == 2)
+        self.house.restore_and_lift_quarantine()
+        self.import_later_statement()
+        self.approve(draft, self.kofi, self.awa).ok()
+        eventually(lambda: len([one for one in self.house.held() if "approved by kofi" in str(one)]) == 2)
+        self.assertEqual(self.house.balance(self.wallet), 20_000)
+
+
+class LostTransfers(Seen):
+    def test_the_hold_stands_until_each_has_come_again_or_two_people_waive_it(self):
+        customer = self.house.wallet()
+        self.transfer(customer, 50, "in-the-backup")
+        self.house.back_up()
+        name = str(uuid.uuid4())
+        by_key, by_name, anew = self.transfer(customer, 100, "one"), self.transfer(customer, 200, "two", transfer_id=name), self.transfer(customer, 300, "three")
+        self.house.server.kill()
+        self.house.server.wait()
+        self.house.server = None
+        self.house.restore(marked=True)
+        self.house.lift_quarantine()
+        self.import_statements()
+        self.assertEqual(self.lost("id", "state", "idempotency_key"), [(by_key, "missing", "one"), (by_name, "missing", "two"), (anew, "missing", "three")])
+        self.assertEqual(self.concern(), [(3, "600")])
+        self.assertIn(anew, self.awa.ctl("server", "lost", code=2))
+        self.hold_stands("have not come again: 3")
+
+        self.transfer(customer, 100, "one")
+        self.transfer(customer, 200, "another", transfer_id=name)
+        equal = self.transfer(customer, 300, "a-new-key")
+        self.assertEqual(self.lost("id", "state"), [(anew, "missing"), (by_key, "waiting"), (by_name, "waiting")])
+        self.assertEqual(self.lost("again")[0], (equal,))
+        self.refused(self.awa.put("lost_transfers/anew", ids=["T3"]), 422, "T3")
+        self.awa.put("lost_transfers/anew", ids=[anew]).ok(202)
+        self.hold_stands("have not come again: 1")
+        self.assertIn("its payee loses it", json.dumps(self.kofi.get("records/lost_transfers/anew")))
+        self.kofi.approve("lost_transfers/anew").ok()
+        self.house.end_hold("merchant_hold").ok()
+        self.assertEqual((self.house.balance(customer), self.concern()), (650, []))
+        self.awa.ctl("server", "lost")
+
+
+class StoppedPayroll(Seen):
+    def test_one_person_cannot_drop_the_rows_that_it_had_paid(self):
+        file = f"msisdn,amount\n{self.house.wallet()['msisdn']},700\n"
+        self.house.back_up()
+        self.pay(file)
+        self.house.restore_and_lift_quarantine()
+        self.import_statements()
+        again = self.approve(self.draft(file)).ok()["id"]
+        eventually(lambda: self.lost("state") == [("waiting",)])
+        self.awa.post(f"bulk/{again}/stop").ok()
+        self.hold_stands("have not come again: 1")
+        self.approve(self.draft(file), allow_repeat=True).ok()
+        eventually(lambda: self.house.end_hold("merchant_hold").status == 200)
+        self.assertEqual(self.lost("state"), [("made_again",)])
+
+
+class TwiceLostAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_what_has_come_again_and_is_lost_again_is_missing_once(self):
+        customer = self.house.wallet()
+        self.house.back_up()
+        for _ in range(2):
+            self.transfer(customer, 100, "one")
+            self.pay(f"msisdn,amount\n{customer['msisdn']},700\n")
+            self.assertEqual(self.concern(), [])
+            self.house.restore_and_lift_quarantine()
+            self.assertEqual(self.concern(), [(2, "800")])
+
+
+class KilledAfterItsCommit(Seen):
+    def test_the_next_start_keeps_a_transfer_that_its_process_could_not(self):
+        customer = self.house.wallet()
+        self.house.back_up()
+        made = self.transfer(customer, 100, "one")
+        self.house.stop()
+        for file in (self.house.data / "payments_seen").iterdir():
+            file.write_text(file.read_text()[:40])
+        self.house.start()
+        self.house.restore_and_lift_quarantine()
+        self.assertEqual(self.lost("id", "idempotency_key"), [(made, "one")])
+
+
+unittest.main()
