@@ -415,10 +415,12 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
             ...(unpaid ? { checked_unpaid: true } : {}),
           });
         } catch (error) {
-          const { code, pointer } = error as Refusal;
-          if (pointer === "/checked_unpaid") setMayBeLost(true);
-          else if (code === "obligation_exists") setRefused(true);
-          throw error;
+          const refusal = error as Refusal;
+          if (refusal.code !== "obligation_exists") throw error;
+          if (refusal.pointer === "/checked_unpaid") setMayBeLost(true);
+          else setRefused(true);
+          refusal.message = refusal.message.replace(/^\w+: /, ""); // a box stands for that field
+          throw refusal;
         } finally {
           again();
         }
