@@ -78,8 +78,8 @@ class LedgerBook {
   JournalOperations journal{settings_, core_, records_, open_, funds_, fact_book, break_operations};
   NettingOperations netting{settings_, core_, rules_, open_, reopened_, screener_, restore, on_behalf, steps};
   CustomerOperations customers{settings_, core_, records_, customer_book_, screener_, funds_};
-  ComplianceOperations compliance{settings_, core_,     records_, lists_,   customer_book_,
-                                  open_,     screener_, steps,    customers};
+  ComplianceOperations compliance{settings_, core_,     records_, lists_,    customer_book_,
+                                  open_,     screener_, steps,    customers, restore};
   AccountOperations accounts{settings_, core_, records_, open_, breaks_, funds_, sums_, screener_, customers};
   RuleOperations rule_operations{settings_, core_, records_, rules_,   participants_,
                                  risk_,     ways,  open_,    actions_, steps};

@@ -3,10 +3,10 @@
 #include "domain/bulk/bulk.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/settlements/tries.hpp"
 #include "ledger/state/ledger_batch.hpp"
 #include "security/digest.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 namespace settled {
@@ -20,8 +20,32 @@ std::string masked_side(const Party& side) {
 std::optional<SeenAs> seen_as(const Settlement& s, Status before) {
   if (before == Status::COMPLETED) return std::nullopt;
   if (was_paid_inside(s)) return SeenAs::transfer;
-  const bool leaves = s.status == Status::EXECUTING && before != Status::EXECUTING;
-  return leaves && s.order.job && !s.order.parent ? std::optional(SeenAs::row) : std::nullopt;
+  if (!s.order.job || gives_back(s.order) || s.status == before) return std::nullopt;
+  if (s.status == Status::EXECUTING || before == Status::ROLLED_BACK) return SeenAs::row;
+  return s.status == Status::ROLLED_BACK && s.sent_at == 0 ? std::optional(SeenAs::unsent) : std::nullopt;
+}
+
+void add_obligations(const NettingRow& netting, std::vector<SeenPayment>& all) {
+  if (netting.is_run || netting.by_window) return;  // the first books nothing, and the second has orders
+  for (const Obligation& one : netting.obligations)
+    all.push_back({.kind = SeenAs::netted,
+                   .id = {netting.id.uuid},
+                   .at = netting.at,
+                   .reference = one.from + ' ' + one.id,
+                   .client = netting.caller,
+                   .key = netting.idempotency_key,
+                   .name = one.id,
+                   .payer = one.from,
+                   .payee = one.to,
+                   .amount = one.amount});
+}
+
+SeenPayment seen_waiver(const Record& version) {
+  return {.kind = SeenAs::waiver,
+          .at = version.at,
+          .mark = version.value,
+          .reference = version.name + ' ' + std::to_string(version.at),
+          .name = version.name};
 }
 
 SeenPayment approved_file(const EventRow& event) {
@@ -42,8 +66,7 @@ std::string mark_of_row(std::string_view payee, const Money& amount) {
 }
 
 std::string mark_of_row(const SettlementOrder& order) {
-  return mark_of_row(order.payee.id ? order.payee.id.text() : order.payee.phone.text(),
-                     {whole_amount(order), order.amount.currency});
+  return mark_of_row(order.payee.id ? order.payee.id.text() : order.payee.phone.text(), order.amount);
 }
 
 bool was_paid_inside(const Settlement& s) {
@@ -55,23 +78,24 @@ bool was_paid_inside(const Settlement& s) {
 SeenPayment as_seen(SeenAs kind, const Settlement& s, std::string key) {
   SeenPayment seen{.kind = kind,
                    .id = s.id,
-                   .at = kind == SeenAs::row ? s.last_sent_at : s.finalized_at,
-                   .job = s.order.parent ? BulkId{} : s.order.job,
+                   .at = std::max(s.last_sent_at, s.finalized_at),
+                   .job = gives_back(s.order) ? BulkId{} : s.order.job,
                    .reference = s.reference,
+                   .connector = kind == SeenAs::row ? s.connector : "",
                    .client = s.caller,
                    .key = std::move(key),
-                   .name = s.order.obligation_id,
+                   .name = gives_back(s.order) ? s.order.parent.text() : s.order.obligation_id,
                    .debit = s.debit_account,
                    .credit = s.credit_account,
                    .payer = masked_side(s.order.payer),
                    .payee = masked_side(s.order.payee),
-                   .amount = {whole_amount(s.order), s.order.amount.currency}};
+                   .amount = s.order.amount};
+  if (seen.job || (is_transfer(s.order) && !seen.name.empty())) seen.mark = mark_of_row(s.order);
   if (!seen.job) return seen;
   const auto cells = json_value_from(s.order.metadata).value_or(JsonValue{});
   const auto row = text_of(cells, "bulk_row");
   std::from_chars(row.data(), row.data() + row.size(), seen.row);
   seen.name = text_of(cells, "reference");
-  seen.mark = mark_of_row(s.order);
   return seen;
 }
 
@@ -89,6 +113,10 @@ std::vector<SeenPayment> payments_to_keep(const LedgerBatch& batch) {
   }
   for (const ChangedRow& row : batch.changed)
     if (const auto kind = seen_as(row.settlement, row.from)) all.push_back(as_seen(*kind, row.settlement));
+  for (const NettingRow& netting : batch.nettings) add_obligations(netting, all);
+  for (const Record& version : batch.records)
+    if (version.kind == lost_transfers_type.name && version.state == RecordState::in_force)
+      all.push_back(seen_waiver(version));
   const auto approval = event_kind(BulkStep::approve);
   for (const EventRow& event : batch.events)
     if (event.kind == approval) all.push_back(approved_file(event));

@@ -17,11 +17,12 @@ Installation read_installation(const std::string& database_url) {
   pqxx::work tx(*db);
   const auto row = tx.exec1(
       "select id::text, quarantine, quarantine_number, lift_was_set, era, (select id from "
-      "settlement_transactions order by id desc limit 1) from installation");
+      "settlement_transactions order by id desc limit 1), lost_after from installation");
   Installation books{
       .id = row[0].c_str(),
       .restored = row[1].size() > 0 && !std::string_view(row[1].c_str()).starts_with("quarantine "),
       .era = row[4].as<std::int64_t>(),
+      .lost_after = row[6].as<Micros>(0),
       .newest_id = uuid_from(row[5].c_str()).value_or(Uuid{})};
   if (!row[2].is_null()) books.quarantine = {row[2].as<std::int64_t>(), row[1].c_str(), row[3].as<bool>()};
   for (const auto& writer : tx.exec("select last_seq, last_hash from ledger_writers where writer = 0")) {
@@ -80,7 +81,7 @@ bool note_quarantine(const std::string& database_url, const Installation& before
                           .empty();
   if (noted && after.era != before.era) {
     tx.exec0("delete from browser_sessions");  // some were closed since
-    tx.exec_params0("update installation set lost_after = $1", before.last_event_at);
+    tx.exec_params0("update installation set lost_after = $1", after.lost_after);
     tx.exec0(
         "insert into restored_accounts select id, now() from accounts where kind in ('nostro','treasury') "
         "on conflict (account_id) do update set since = excluded.since, shown = false");

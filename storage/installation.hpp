@@ -27,7 +27,8 @@ struct Installation {
   std::optional<Quarantine> quarantine = {};
   /// Grows with each quarantine. Events of an earlier era may be lost, and that is known.
   std::int64_t era = 0;
-  Uuid newest_id = {};  // of a settlement
+  Micros lost_after = 0;  // the time of the last event when this era began
+  Uuid newest_id = {};    // of a settlement
 };
 /// All functions throw what libpqxx throws.
 Installation read_installation(const std::string& database_url);

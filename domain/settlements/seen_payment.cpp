@@ -7,17 +7,24 @@
 #include <charconv>
 #include <map>
 #include <set>
+#include <tuple>
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 4> seen_names{"transfer", "ordered", "row", "file"};
+constexpr std::array<std::string_view, 8> seen_names{"transfer", "netted", "gap",  "ordered",
+                                                     "row",      "unsent", "file", "waiver"};
+
+struct GapTag {
+  static constexpr std::string_view prefix = "gap";
+};
 
 /// Calls `field` with each member, in the order of a line. Later releases must read these lines.
 void each_field_of_line(auto& payment, auto field) {
   auto& p = payment;
-  [&](auto&... member) { (field(member), ...); }(
-      p.kind, p.id.uuid, p.at, p.era, p.job.uuid, p.row, p.mark, p.reference, p.client, p.key, p.name,
-      p.debit.uuid, p.credit.uuid, p.payer, p.payee, p.amount.minor, p.amount.currency);
+  [&](auto&... member) { (field(member), ...); }(p.kind, p.id.uuid, p.at, p.era, p.era_after, p.job.uuid,
+                                                 p.row, p.mark, p.reference, p.connector, p.client, p.key,
+                                                 p.name, p.debit.uuid, p.credit.uuid, p.payer, p.payee,
+                                                 p.amount.minor, p.amount.currency);
 }
 
 void write_field(std::string& out, SeenAs kind) { out += to_string(kind); }
@@ -46,15 +53,21 @@ bool read_field(std::string_view text, Currency& currency) {
 }
 bool read_field(std::string_view text, std::string& value) {
   value = text;
-  return text.find('\0') == text.npos;
+  return true;
+}
+
+/// Another payroll from before `restored_at` was due anyway.
+bool may_repeat(const SeenPayment& made, const LostPayment& lost, Micros restored_at) {
+  return made.job == lost.seen.job || time_of_id(made.job.uuid) > restored_at;
 }
 
 void check_lost_transfers(const RecordCheck& check) {
   JsonFields fields(check.value, "", {"ids"}, check.problems);
   const JsonValue* ids = fields.find("ids", true, JsonValue::Kind::array);
   for (std::size_t n = 0; ids && n < ids->below.size(); ++n)
-    if (const auto& id = ids->below[n].text; !SettlementId::from(id))
-      fields.refuse_word("ids/" + std::to_string(n), id, verbatim("set_…"));
+    if (const auto& id = ids->below[n].text;
+        !SettlementId::from(id) && !JournalId::from(id) && !Id<GapTag>::from(id))
+      fields.refuse_word("ids/" + std::to_string(n), id, verbatim("set_…, jrn_…, gap_…"));
 }
 }  // namespace
 
@@ -70,12 +83,16 @@ std::string_view to_string(LostState state) {
   return names.at(static_cast<std::size_t>(state));
 }
 
-void write_line(std::string& out, const SeenPayment& payment) {
+std::string SeenPayment::id_text() const {
+  if (kind == SeenAs::gap) return Id<GapTag>{id.uuid}.text();
+  return kind == SeenAs::netted ? JournalId{id.uuid}.text() : id.text();
+}
+
+void write_fields(std::string& out, const SeenPayment& payment) {
   each_field_of_line(payment, [&out](const auto& value) {
     write_field(out, value);
     out += '\t';
   });
-  out += '\n';
 }
 
 std::optional<SeenPayment> seen_payment_from(std::string_view line) {
@@ -90,30 +107,43 @@ std::optional<SeenPayment> seen_payment_from(std::string_view line) {
 }
 
 void match_lost_rows(std::vector<LostPayment>& lost, const std::vector<NewRow>& since) {
-  using Payment = std::pair<std::string, std::string>;  // mark and name
+  // Mark, name and payer. A lost payer has another id if it is opened again, so then any one fits.
+  using Payment = std::tuple<std::string, std::string, AccountId>;
   std::multimap<Payment, LostPayment*> earlier;
   std::set<SettlementId> used, replaced;
-  const auto take = [&earlier](const SeenPayment& row, auto is_before) -> LostPayment* {
-    auto [at, end] = earlier.equal_range({row.mark, row.name});
-    // They are in the order of their eras.
-    if (at == end || !is_before(*at->second)) return nullptr;
-    return earlier.extract(at).mapped();
+  const auto take = [&earlier](const SeenPayment& made, auto may_stand_for) -> LostPayment* {
+    for (const AccountId payer : {made.debit, AccountId{}})
+      for (auto [at, end] = earlier.equal_range({made.mark, made.name, payer}); at != end; ++at)
+        if (may_stand_for(*at->second)) return earlier.extract(at).mapped();
+    return nullptr;
   };
 
   std::ranges::stable_sort(lost, {}, [](const LostPayment& one) { return one.seen.era; });
-  for (LostPayment& one : lost) {
-    if (one.seen.kind != SeenAs::transfer || !one.seen.job) continue;
-    used.insert(one.again);
-    if (const auto* first = take(one.seen, [&](const auto& other) { return other.seen.era < one.seen.era; }))
-      replaced.insert(first->seen.id);
-    if (one.state == LostState::missing) earlier.emplace(Payment{one.seen.mark, one.seen.name}, &one);
+  for (auto begin = lost.begin(); begin != lost.end();) {
+    const auto era = std::ranges::equal_range(begin, lost.end(), begin->seen.era, {},
+                                              [](const LostPayment& one) { return one.seen.era; });
+    for (const LostPayment& one : era) {
+      used.insert(one.again);
+      const auto may_stand_for = [&](const LostPayment& other) {
+        return may_repeat(one.seen, other, one.seen.era);
+      };
+      if (const LostPayment* first = take(one.seen, may_stand_for)) replaced.insert(first->seen.id);
+    }
+    for (LostPayment& one : era)
+      if (one.state == LostState::missing && !one.seen.mark.empty())
+        earlier.emplace(
+            Payment{one.seen.mark, one.seen.name, one.has_its_payer ? one.seen.debit : AccountId{}}, &one);
+    begin = era.end();
   }
-  for (const auto& [row, is_paid] : since) {
-    const auto is_before = [at = row.at](const LostPayment& other) { return at == 0 || other.lost_in < at; };
-    LostPayment* one = used.contains(row.id) ? nullptr : take(row, is_before);
+  for (const NewRow& row : since) {
+    const auto may_stand_for = [&row](const LostPayment& other) {
+      return (!row.is_paid || other.again_after < row.seen.at) &&
+             may_repeat(row.seen, other, other.again_after);
+    };
+    LostPayment* one = used.contains(row.seen.id) ? nullptr : take(row.seen, may_stand_for);
     if (!one) continue;
-    one->state = is_paid ? LostState::made_again : LostState::waiting;
-    one->again = row.id;
+    one->state = row.is_paid ? LostState::made_again : LostState::waiting;
+    one->again = row.seen.id;
   }
   std::erase_if(lost, [&](const LostPayment& one) { return replaced.contains(one.seen.id); });
 }

@@ -14,9 +14,13 @@ namespace settled {
 
 enum class SeenAs : std::uint8_t {
   transfer,  // was paid inside the ledger, so a restore undoes it
+  netted,    // the same for an obligation that had no order. Its id is that of its journal
+  gap,       // here a node has failed to keep payments
   ordered,   // a transfer that waits. Only then is its key at hand
   row,       // of a file; it has left for a bank or an operator
+  unsent,    // such a row has ended, and has never reached its rail
   file,      // was approved
+  waiver,    // a version of a record `lost_transfers`
 };
 std::string_view to_string(SeenAs kind);
 std::optional<SeenAs> seen_from(std::string_view text);
@@ -26,20 +30,25 @@ struct SeenPayment {
   SeenAs kind = SeenAs::transfer;
   SettlementId id = {};
   Micros at = 0;
-  std::int64_t era = 0;  // see Installation
+  std::int64_t era = 0, era_after = 0;  // Installation::era and lost_after
   BulkId job = {};
   std::int64_t row = 0;
-  std::string mark = {};       // equal for rows that pay the same. Of a file: its digest
-  std::string reference = {};  // of a file: its job
+  std::string mark = {};  // equal for those that pay the same. Of a file: its digest; of a waiver: its value
+  std::string reference = {};  // ours, or what else tells it from others of its kind
+  std::string connector = {};  // of a row
   std::string client = {}, key = {};
-  std::string name = {};  // what its client calls it: transfer_id, obligation_id or reference
+  std::string name =
+      {};  // what its client calls it: transfer_id, obligation_id or reference. Of a refund: its payment
   AccountId debit = {}, credit = {};
   std::string payer = {}, payee = {};  // masked
   Money amount = {};
+
+  /// "set_…", "jrn_…" or "gap_…".
+  std::string id_text() const;
 };
 
-/// Appends one line, with its line feed.
-void write_line(std::string& out, const SeenPayment& payment);
+/// Appends its fields, each with a tab behind it.
+void write_fields(std::string& out, const SeenPayment& payment);
 /// Nothing: the line is damaged.
 std::optional<SeenPayment> seen_payment_from(std::string_view line);
 
@@ -56,6 +65,10 @@ std::string_view to_string(LostState state);
 struct LostPayment {
   SeenPayment seen;
   Micros lost_in = 0;  // the time of the restore
+  /// A later payment can be the same one. Usually `lost_in`. If it was made after the restore of an even
+  /// older backup, this database may have its original.
+  Micros again_after = 0;
+  bool has_its_payer = true;  // false: that account is lost, too
   LostState state = LostState::missing;
   /// What has come in its place. Of a missing one: an equal payment that may have.
   SettlementId again = {};
@@ -67,7 +80,8 @@ struct NewRow {
   bool is_paid = false;
 };
 /// A payroll that is uploaded again has new keys. So each of `since` stands for one missing row that pays the
-/// same. So does a row that a later restore has lost; the earlier one is then removed.
+/// same from the same account. So does a payment that a later restore has lost; the earlier one is then
+/// removed.
 void match_lost_rows(std::vector<LostPayment>& lost, const std::vector<NewRow>& since);
 
 /// Its value lists lost transfers that need not come again.

@@ -228,22 +228,25 @@ std::optional<Refusal> RestoreCheck::cannot_reverse(EntryId id, LedgerStore& sto
                  say_merchant("remove_the_answer", paid.text())};
 }
 
-Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
-  return and_also(repeats_a_lost_row(s), may_repeat_a_booking(s, original));
-}
-
-Text RestoreCheck::repeats_a_lost_row(const Settlement& s) const {
-  if (known.lost_rows.empty() || !s.order.job || s.order.parent) return {};
-  for (auto [at, end] = known.lost_rows.equal_range(mark_of_row(s.order)); at != end; ++at) {
-    const LostRow& lost = at->second;
-    const bool has_its_reference = lost.job == s.order.job && lost.approved_by == s.caller;
-    if (lost.payer == s.debit_account && time_of_id(s.order.job.uuid) < lost.lost_in && !has_its_reference)
-      return say_lost("lost_row_has_paid", lost.number, lost.job.text(), lost.approved_by);
+Text RestoreCheck::repeats_a_lost_row(const Settlement& s, const std::string& connector,
+                                      std::string_view approved) const {
+  if (known.lost_rows.empty() || !s.order.job || gives_back(s.order)) return {};
+  const SeenPayment row = as_seen(SeenAs::row, s);
+  const auto rail_knows = [&](const SeenPayment& lost) {
+    return lost.job == row.job && lost.client == row.client && lost.connector == connector &&
+           (settings_.finds_by_reference(connector) || settings_.terms_of(connector)->takes_files);
+  };
+  for (auto [at, end] = known.lost_rows.equal_range(row.mark); at != end; ++at) {
+    const SeenPayment& lost = at->second.seen;
+    const bool is_the_same = lost.debit == row.debit || (!lost.name.empty() && lost.name == row.name);
+    if (!is_the_same || time_of_id(row.job.uuid) > at->second.lost_in || rail_knows(lost)) continue;
+    Text why = say_lost("lost_row_has_paid", lost.row, lost.job.text(), lost.client);
+    return was_shown(why, approved) ? Text() : why;
   }
   return {};
 }
 
-Text RestoreCheck::may_repeat_a_booking(const Settlement& s, const Settlement& original) const {
+Text RestoreCheck::may_repeat_a_debit(const Settlement& s, const Settlement& original) const {
   if (!booked || !settings_.by_effect()) return {};
   // A refund that was booked by hand does not count on its sale.
   if (s.order.flow == Flow::repayment && was_paid_before(original) && !booked->with_reference_of(s))

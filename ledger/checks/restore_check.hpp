@@ -48,6 +48,10 @@ class RestoreCheck {
   bool may_complete(const Settlement& s) const;
   /// Why two people must review an order that its rail would pay again. `original` is what it refunds.
   Text may_repeat_a_debit(const Settlement& s, const Settlement& original) const;
+  /// Why a row of a job from the backup must not leave by `connector`: a lost one has paid the same. Empty if
+  /// two people have read that in `approved`. A later job was compared at its approval.
+  Text repeats_a_lost_row(const Settlement& s, const std::string& connector,
+                          std::string_view approved = {}) const;
   /// Why this unsent order may be in a debit that people have booked without its reference. Only its rail's
   /// answer or two people, who have read this in `approved`, can end it.
   Text may_be_in_a_debit(const Settlement& s, std::string_view approved = {}) const;
@@ -79,10 +83,6 @@ class RestoreCheck {
  private:
   /// Refuses the reversal of an entry that a lost order has taken back, or may count as its booking.
   std::optional<Refusal> cannot_reverse(EntryId id, LedgerStore& store) const;
-  /// For a job of the backup. A later one was compared with the lost rows at its approval.
-  Text repeats_a_lost_row(const Settlement& s) const;
-  /// `may_repeat_a_debit`, as far as statements and bookings tell.
-  Text may_repeat_a_booking(const Settlement& s, const Settlement& original) const;
   /// A payroll's references come of its id and its last approver. So no rail knows a row that comes again.
   Text may_repeat_a_row(const Settlement& s) const;
   /// Its approvers could not have compared the file with this debit.

@@ -6,6 +6,7 @@
 #include "domain/books/journal_entry.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/facts.hpp"
+#include "domain/settlements/seen_payment.hpp"
 #include "domain/settlements/tries.hpp"
 #include "ledger/state/account_table.hpp"
 #include "ledger/state/hand_bookings.hpp"
@@ -47,15 +48,6 @@ struct ShownDebit {
   AccountId payer;  // the customer to whom people have booked it, if any
 };
 
-/// A payroll's row that has left, and that a restore has lost.
-struct LostRow {
-  BulkId job;
-  std::int64_t number = 0;
-  std::string approved_by;
-  AccountId payer;
-  Micros lost_in = 0;
-};
-
 /// What a restored backup leaves open after its quarantine.
 struct AfterRestore {
   bool was_restored = false;
@@ -68,7 +60,7 @@ struct AfterRestore {
   /// Those that may be lost payments, the latest first. They are read again when `debits_as_of` changes.
   std::vector<ShownDebit> debits = {};
   std::string debits_as_of = {};
-  std::multimap<std::string, LostRow> lost_rows = {};  // by `mark_of_row`
+  std::multimap<std::string, LostPayment> lost_rows = {};  // that have left, by their mark
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {

@@ -91,7 +91,10 @@ Count ComplianceOperations::screen_again(const ScreenAgain&, LedgerBatch& batch)
   const auto may_be_replaced = [this, quarantined = settings_.quarantined()](const Settlement& s) {
     if (s.stopped != Stop::no) return false;
     if (quarantined) return is_second_leg(s);
-    return !holds_nothing(s.status) && !screener_.funds_may_be_spent(s, open_.approved_of(s.id)).empty();
+    if (holds_nothing(s.status)) return false;
+    const auto approved = open_.approved_of(s.id);
+    return !screener_.funds_may_be_spent(s, approved).empty() ||
+           !restore_.repeats_a_lost_row(s, s.connector, approved).empty();
   };
   for (const SettlementId id : steps_.stop_quietly(may_be_replaced, Stop::restored, batch))
     steps_.note_stop(open_.at(id), batch);

@@ -149,6 +149,8 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
     of_hold = {};
   }
   of_hold = restore_.and_its_statements(s, std::move(of_hold));
+  found.hold(
+      restore_.repeats_a_lost_row(s, draft.slices.empty() ? s.connector : draft.slices.front().connector));
   found.hold(restore_.may_repeat_a_debit(s, draft.original));
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
   found.whose = on_behalf_.in_whose_name(caller, s);

@@ -208,6 +208,8 @@ OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::
   if (!open_.is_released(s.id) && from_treasury(s.order) &&
       restore_.may_have_left(s, whole_amount(s.order) == s.order.amount.minor ? s.connector : ""))
     return {.next = Next::review, .why = say_try("a_bank_shows_it")};
+  if (auto why = restore_.repeats_a_lost_row(s, s.connector, open_.approved_of(s.id)); !why.empty())
+    return {.next = Next::review, .why = std::move(why)};
   if (auto why = gives_back(s.order) ? Text() : restore_.may_repeat_a_debit(s, {});
       !why.empty() && !was_shown(why, open_.approved_of(s.id)))
     return {.next = Next::review, .why = std::move(why)};

@@ -14,6 +14,7 @@ namespace settled {
 void BooksGuard::look_for_older_books(const std::string& database_url) {
   const auto books = seen_.look_at(database_url);
   era_ = books.era;
+  lost_after_ = books.lost_after;
   if (books.quarantine) quarantine_.set(books.quarantine->why);
   records_seen_ = seen_.records();
 }

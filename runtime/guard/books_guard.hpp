@@ -39,7 +39,9 @@ class BooksGuard {
   /// Call after each of our commits, with its last event.
   void saw(const SeenEvent& event) { seen_.saw({event.number, event.hash, era_}); }
   /// Call with the payments of each commit, before one is answered or sent.
-  void keep(std::vector<SeenPayment> payments) { seen_.payments()->saw(std::move(payments), era_); }
+  void keep(std::vector<SeenPayment> payments) {
+    seen_.payments()->saw(std::move(payments), era_, lost_after_);
+  }
   /// Call with the records of the ledger: after each takeover, and after each change.
   void saw(const Records& records);
   /// The freezes of all accounts that a restore calls for, once for each quarantine.
@@ -81,6 +83,7 @@ class BooksGuard {
   BooksSeen& seen_;
   Told told_;
   std::int64_t era_ = 0;
+  Micros lost_after_ = 0;
   std::shared_ptr<RecordsSeen> records_seen_;
   SharedText wrong_;        // how the ledger is wrong; empty: it is correct
   SharedText unchecked_;    // why it cannot be checked; empty: it can

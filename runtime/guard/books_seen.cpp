@@ -46,6 +46,7 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
   if (begun) {
     books.quarantine = begun;
     books.era = std::max({wall_time(), found.era + 1, seen.era + 1});
+    books.lost_after = found.last_event_at;
   }
   const bool changed = first && apply_lift(books.quarantine, !sign.empty());
   if (changed && !books.quarantine) before_lift_();

@@ -26,8 +26,9 @@ class PaymentsSeen {
 
   /// They survive the process at once, and a loss of power after half a second. A full disk must not stop the
   /// ledger writer, so a failure is only logged.
-  void saw(std::vector<SeenPayment> payments, std::int64_t era);
-  /// Those since this time, the oldest file first. Throws if a file cannot be read.
+  void saw(std::vector<SeenPayment> payments, std::int64_t era, Micros lost_after);
+  /// Those since this time, the oldest file first. A gap stands for those that were damaged, not written, or
+  /// removed. Throws if a file cannot be read.
   void each_since(Micros since, const std::function<void(const SeenPayment&)>& take) const;
 
   /// True if the database has learned what was lost before this era.
@@ -37,7 +38,7 @@ class PaymentsSeen {
  private:
   struct File;
   void append(const std::string& lines);
-  void remove_oldest() const;
+  void remove_oldest();
   std::vector<std::filesystem::path> files() const;
   void sync_until(const std::stop_token& stop);
 
@@ -46,6 +47,7 @@ class PaymentsSeen {
   const PaymentsKept kept_;
   std::mutex mutex_;
   std::shared_ptr<File> file_;  // null: the next line begins one
+  Micros gap_until_ = 0;        // not written yet
   bool has_failed_ = false;
   std::jthread syncer_{[this](const std::stop_token& stop) { sync_until(stop); }};
 };

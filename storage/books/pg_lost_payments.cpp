@@ -34,10 +34,12 @@ const std::array lost_columns{
     seen_column<&SeenPayment::id>("id"),
     seen_column<&SeenPayment::at>("at"),
     seen_column<&SeenPayment::era>("era"),
+    seen_column<&SeenPayment::era_after>("era_after"),
     seen_column<&SeenPayment::job>("job"),
     seen_column<&SeenPayment::row>("row_number"),
     seen_column<&SeenPayment::mark>("mark"),
     seen_column<&SeenPayment::reference>("reference"),
+    seen_column<&SeenPayment::connector>("connector"),
     seen_column<&SeenPayment::client>("client"),
     seen_column<&SeenPayment::key>("idem_key"),
     seen_column<&SeenPayment::name>("name"),
@@ -47,15 +49,17 @@ const std::array lost_columns{
     seen_column<&SeenPayment::payee>("payee"),
     seen_column<&SeenPayment::amount, &Money::minor>("amount"),
     column::currency<Lost, &Lost::seen, &SeenPayment::amount, &Money::currency>("currency"),
-    column::of<Lost, &Lost::lost_in>("lost_in")};
+    column::of<Lost, &Lost::lost_in>("lost_in"),
+    column::of<Lost, &Lost::again_after>("again_after")};
 std::string lost_names() { return column_names<Lost>(lost_columns); }
 Lost lost_from(const pqxx::row& row) { return read_row<Lost>(lost_columns, row); }
 
-void copy_lost(CopyIn& out, const SeenPayment& p, std::int64_t era) {
-  out.text(to_string(p.kind)).text(to_string(p.id.uuid)).number(p.at).number(p.era);
-  out.text(to_string(p.job.uuid)).number(p.row).text(p.mark).text(p.reference).text(p.client).text(p.key);
-  out.text(p.name).text(to_string(p.debit.uuid)).text(to_string(p.credit.uuid)).text(p.payer).text(p.payee);
-  out.number(p.amount.minor).text(p.amount.currency.code()).number(era).end_row();
+void copy_lost(CopyIn& out, const SeenPayment& p, std::int64_t era, Micros lost_after) {
+  out.text(to_string(p.kind)).text(to_string(p.id.uuid)).number(p.at).number(p.era).number(p.era_after);
+  out.text(to_string(p.job.uuid)).number(p.row).text(p.mark).text(p.reference).text(p.connector);
+  out.text(p.client).text(p.key).text(p.name).text(to_string(p.debit.uuid)).text(to_string(p.credit.uuid));
+  out.text(p.payer).text(p.payee).number(p.amount.minor).text(p.amount.currency.code());
+  out.number(era).number(p.era > lost_after ? p.era_after : era).end_row();
 }
 
 /// As SQL about `l`: until when a new payroll is taken to repeat it.
@@ -66,16 +70,53 @@ constexpr const char* is_not_archived = "not exists (select from archive_end whe
 constexpr const char* pays_or_may =
     "s.status not in ('FAILED','ROLLED_BACK') and (s.status = 'COMPLETED' or s.stopped = '')";
 
-bool has_lost(pqxx::transaction_base& tx, SeenAs kind) {
-  return !tx.exec_params("select from lost_payments where kind = $1 limit 1", std::string(to_string(kind)))
-              .empty();
+/// As SQL: the kinds that must come again, or be waived.
+constexpr const char* is_undone = "kind in ('transfer','netted','gap')";
+
+bool has_lost(pqxx::transaction_base& tx, const std::string& which) {
+  return !tx.exec("select from lost_payments where " + which + " limit 1").empty();
+}
+
+/// Also by a waiver that a later restore has lost: what came in place of its transfers is missing instead.
+std::set<std::string> waived_ids(pqxx::transaction_base& tx) {
+  std::set<std::string> ids;
+  for (const auto& row : tx.exec_params(R"(
+      select json_array_elements_text(nullif(value, '')::json -> 'ids') from (
+        select distinct on (name) value from (
+          select name, value, (extract(epoch from at) * 1e6)::bigint as at from records where kind = $1 and state = 'in_force'
+          union all select name, mark, at from lost_payments where kind = 'waiver') versions
+        order by name, at desc) newest)",
+                                        std::string(lost_transfers_type.name)))
+    ids.emplace(row[0].c_str());
+  return ids;
+}
+
+/// As SQL: `again` and `is_paid` of the order that has come in place of the lost transfer `l`.
+std::string order_again() {
+  return fmt::format(R"(
+      select s.id as again, s.status = 'COMPLETED' as is_paid from (
+        select l.id
+        union all select id from settlement_keys where idem_key = l.idem_key collate "C" and caller = l.client
+        union all select id from settlement_transactions
+                  where l.name <> '' and l.row_number = 0 and hashtextextended(obligation_id, 0) = hashtextextended(l.name, 0) and obligation_id = l.name
+                    and case when l.kind = 'netted' then from_bank = any(spellings(l.payer)) and to_bank = any(spellings(l.payee))
+                             else flow = 'transfer' and (debit_account = l.debit or caller = l.client and not has_its_payer) end) its(id)
+        join lateral (select * from settlement_transactions where id = its.id offset 0) s on true
+      where s.amount = l.amount and {}
+        and (s.credit_account = l.credit or l.kind = 'netted' or s.flow = 'between_banks' and s.obligation_id = l.name
+             or not exists (select from accounts where id = l.credit) and right(coalesce(s.payee_msisdn::text, ''), 4) = right(l.payee, 4))
+      union all
+      select netting_id, not exists (select from netting_runs where id = netting_id and state <> 'ended') from netted_obligations
+      where l.kind = 'netted' and obligation_id = l.name and from_bank = any(spellings(l.payer)) and to_bank = any(spellings(l.payee))
+      order by 2 desc limit 1)",
+                     pays_or_may);
 }
 
 std::vector<NewRow> rows_paid_inside_since(pqxx::transaction_base& tx) {
   std::vector<NewRow> all;
   for (const auto& row : tx.exec(fmt::format(
            R"(
-      with lost as (select to_timestamp(min(lost_in) / 1e6) as since, max({}) as until, array_agg(distinct debit) as payers,
+      with lost as (select to_timestamp(min(again_after) / 1e6) as since, max({}) as until, array_agg(distinct debit) as payers,
                            bool_or(not exists (select from accounts where id = debit)) as lacks_a_payer
                     from lost_payments l where kind = 'transfer' and row_number > 0)
       select {} from settlement_transactions s
@@ -97,9 +138,13 @@ void name_equal_payments(pqxx::transaction_base& tx, std::vector<Lost>& lost) {
   Micros since = wall_time();
   for (Lost& one : lost) {
     used.insert(one.again);
-    if (one.state != LostState::missing) continue;
-    missing.emplace(Payment{one.seen.debit, one.seen.credit, one.seen.amount.minor}, &one);
-    since = std::min(since, one.lost_in);
+    if (one.state != LostState::missing || one.seen.kind != SeenAs::transfer) continue;
+    const Payment same{one.seen.debit, one.seen.credit, one.seen.amount.minor};
+    if (const auto at = missing.lower_bound(same);
+        at != missing.end() && at->first == same && at->second->seen.era < one.seen.era)
+      missing.extract(at).mapped()->again = one.seen.id;
+    missing.emplace(same, &one);
+    since = std::min(since, one.again_after);
   }
   if (missing.empty()) return;
   for (const auto& row :
@@ -128,8 +173,10 @@ std::int64_t note_lost_payments(const std::string& database_url, const EachSeenP
       "set local statement_timeout = 0; create temporary table seen (like lost_payments) on commit drop");
   CopyIn out(db->handle(), "seen(" + lost_names() + ')');
   constexpr Micros clock_step_max = micros(std::chrono::hours(1));
-  each_since(number_in(books[1]) - clock_step_max,
-             [&](const SeenPayment& payment) { copy_lost(out, payment, number_in(books[0])); });
+  const Micros era = number_in(books[0]), lost_after = number_in(books[1]);
+  each_since(lost_after - clock_step_max, [&](const SeenPayment& payment) {
+    if (payment.kind != SeenAs::gap || payment.at > lost_after) copy_lost(out, payment, era, lost_after);
+  });
   out.flush();
   const auto added = tx.exec(fmt::format(R"(
       analyze seen;
@@ -137,7 +184,9 @@ std::int64_t note_lost_payments(const std::string& database_url, const EachSeenP
       where seen.idem_key = '' and ordered.idem_key <> '' and ordered.reference = seen.reference;
       insert into lost_payments({0}, resumed_at)
       select {0}, (select (extract(epoch from now()) * 1e6)::bigint from installation where quarantine_number is null) from seen l
-      where kind <> 'ordered' and not exists (select from bulk_jobs where l.kind = 'file' and id = l.job and approved_by <> '')
+      where kind not in ('ordered','unsent') and not exists (select from seen where kind = 'unsent' and id = l.id and at >= l.at and l.kind = 'row')
+        and not exists (select from nettings where id = l.id)
+        and not exists (select from bulk_jobs where l.kind = 'file' and id = l.job and approved_by <> '')
         and not exists (select from settlement_transactions where id = l.id and (status = 'COMPLETED' or l.kind = 'row' and sent_at is not null))
       order by era, at on conflict do nothing)",
                                          lost_names()));
@@ -165,35 +214,23 @@ std::vector<SeenPayment> read_last_transfers(const std::string& database_url) {
 
 std::vector<Lost> read_lost_transfers(pqxx::transaction_base& tx) {
   std::vector<Lost> all;
-  if (!has_lost(tx, SeenAs::transfer)) return all;
-  for (const auto& row : tx.exec(fmt::format(
-           R"(
-      with waivers as (select distinct on (name) value from records where kind = '{}' and state = 'in_force' order by name, version desc)
-      select {}, again, is_paid,
-             type_id('set', l.id) in (select json_array_elements_text(nullif(value, '')::json -> 'ids') from waivers) as is_waived
-      from lost_payments l left join lateral (
-        select s.id as again, s.status = 'COMPLETED' as is_paid from (
-          select l.id
-          union all select id from settlement_keys where idem_key = l.idem_key collate "C" and caller = l.client
-          union all select id from settlement_transactions
-                    where l.name <> '' and l.row_number = 0 and hashtextextended(obligation_id, 0) = hashtextextended(l.name, 0)
-                      and obligation_id = l.name and flow = 'transfer' and created_at > to_timestamp(l.lost_in / 1e6)
-                      and (debit_account = l.debit or caller = l.client and not exists (select from accounts where id = l.debit))) its(id)
-          join lateral (select id, status, stopped, amount, credit_account, flow from settlement_transactions where id = its.id offset 0) s on true
-        where s.amount = l.amount and {}
-          and (s.credit_account = l.credit or s.flow = 'between_banks' or not exists (select from accounts where id = l.credit))
-        order by 2 desc limit 1) found on true
-      where kind = 'transfer' and {} order by at, id)",
-           lost_transfers_type.name, lost_names(), pays_or_may, is_not_archived))) {
+  if (!has_lost(tx, is_undone)) return all;
+  const auto waived = waived_ids(tx);
+  for (const auto& row : tx.exec(fmt::format(R"(
+      select {}, has_its_payer, again, is_paid
+      from lost_payments l cross join lateral (select exists (select from accounts where id = l.debit) as has_its_payer) payer
+        left join lateral ({}) found on true
+      where {} and {} order by era, at, id)",
+                                             lost_names(), order_again(), is_undone, is_not_archived))) {
     Lost& one = all.emplace_back(lost_from(row));
-    one.again = {uuid_in(row["again"])};
-    if (one.again)
+    one.has_its_payer = row["has_its_payer"].as<bool>();
+    if (!row["again"].is_null())
       one.state = row["is_paid"].as<bool>() ? LostState::made_again : LostState::waiting;
-    else if (row["is_waived"].as<bool>(false))
+    else if (waived.contains(one.seen.id_text()))
       one.state = LostState::waived;
+    if (one.seen.kind == SeenAs::transfer) one.again = {uuid_in(row["again"])};
   }
-  if (std::ranges::any_of(all, [](const Lost& one) { return static_cast<bool>(one.seen.job); }))
-    match_lost_rows(all, rows_paid_inside_since(tx));
+  if (!all.empty()) match_lost_rows(all, rows_paid_inside_since(tx));
   return all;
 }
 
@@ -219,7 +256,7 @@ std::vector<Lost> read_lost_payments(pqxx::transaction_base& tx) {
 
 std::vector<BulkJob::Twin> lost_twins_of(pqxx::transaction_base& tx, const BulkJob& job) {
   std::vector<BulkJob::Twin> twins;
-  if (!has_lost(tx, SeenAs::row)) return twins;
+  if (!has_lost(tx, "kind = 'row'")) return twins;
   // By mark and, for another account's rows, reference.
   std::map<std::pair<std::string, std::string>, std::set<BulkId>> paid;
   for (const auto& row :
@@ -251,15 +288,16 @@ std::vector<BulkJob::Twin> lost_twins_of(pqxx::transaction_base& tx, const BulkJ
 }
 
 void read_lost_rows(pqxx::transaction_base& tx, AfterRestore& known) {
-  const auto rows = tx.exec_params(R"(
-      select mark, job, client, debit, lost_in, row_number from lost_payments
+  const auto rows = tx.exec_params(fmt::format(R"(
+      select {} from lost_payments
       where kind = 'row' and (select count(*) from lost_payments where kind = 'row') <> $1)",
+                                               lost_names()),
                                    known.lost_rows.size());
   if (!rows.empty()) known.lost_rows.clear();
-  for (const auto& row : rows)
-    known.lost_rows.emplace(
-        row[0].c_str(),
-        LostRow{{uuid_in(row[1])}, number_in(row[5]), row[2].c_str(), {uuid_in(row[3])}, number_in(row[4])});
+  for (const auto& row : rows) {
+    const Lost one = lost_from(row);
+    known.lost_rows.emplace(one.seen.mark, one);
+  }
 }
 
 }  // namespace settled

@@ -200,6 +200,8 @@ Text transfers_still_lost(pqxx::transaction_base& tx) {
   const auto missing = read_missing_transfers(tx);
   if (missing.empty()) return {};
   const SeenPayment& first = missing.front().seen;
+  if (first.kind == SeenAs::gap)
+    return say_lost("hold_awaits_gap", say_lost("payments_not_kept", first.reference), first.id_text());
   return say_lost("hold_awaits_lost_transfers", missing.size(),
                   format_for_people(first.amount.minor, first.amount.currency), first.client);
 }

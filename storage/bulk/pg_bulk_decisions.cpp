@@ -36,13 +36,20 @@ std::optional<BulkId> paid_before(pqxx::transaction_base& tx, const BulkJob& job
 }
 
 std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+  // First, because people who pay the same file each month expect the other refusals.
+  for (const BulkJob::Twin& twin : job.twins) {
+    const bool is_named = q.repeat_of ? std::ranges::count(*q.repeat_of, twin.job) > 0 : !q.doubts_lost_files;
+    if (twin.is_lost && !(q.allow_repeat && is_named))
+      return Refusal{Errc::obligation_exists, q.allow_repeat ? "/repeat_of" : "/allow_repeat",
+                     say_lost("lost_file_has_paid", twin.job.text(), twin.rows),
+                     q.allow_repeat ? say_bulk("bulk_repeat_of") : say_bulk("bulk_allow_repeat")};
+  }
   if (!q.allow_repeat)
     if (const auto before = paid_before(tx, job))
       return Refusal{Errc::obligation_exists, "/allow_repeat", say_bulk("bulk_paid_before", before->text()),
                      say_bulk("bulk_allow_repeat")};
   for (const BulkJob::Twin& twin : job.twins) {
-    const auto why = twin.is_lost ? say_lost("lost_file_has_paid", twin.job.text(), twin.rows)
-                                  : say_bulk("bulk_pays_again", twin.job.text(), twin.rows);
+    const auto why = say_bulk("bulk_pays_again", twin.job.text(), twin.rows);
     if (!q.allow_repeat)
       return Refusal{Errc::obligation_exists, "/allow_repeat", why, say_bulk("bulk_allow_repeat")};
     if (q.repeat_of && std::ranges::count(*q.repeat_of, twin.job) == 0)
@@ -180,8 +187,12 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, ChangeBulk q) {
                                 : bulk_refused(wrong_state(*job, input::subject, say_bulk("bulk_verbs")));
   if (q.step == BulkStep::approve) {
     job->twins = twins_of(tx, *job);
-    if (needs_checked_unpaid(tx, *job, q)) q.alone_max = 0;
+    const bool is_doubted = needs_checked_unpaid(tx, *job, q);
+    if (is_doubted) q.alone_max = 0;
     if (auto refusal = refuse_approval(tx, *job, q)) return bulk_refused(std::move(*refusal));
+    // Whoever has signed or uploaded it before has not said that it is unpaid.
+    if (is_doubted && q.caller.participant.empty() && !add_word(tx, *job, q.caller))
+      job->first_person.clear();
     if (!sign(*job, q)) {
       record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
       return shown();

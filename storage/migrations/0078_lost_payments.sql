@@ -1,33 +1,35 @@
 -- What a restore has lost, as the nodes' data folders know it (domain/settlements/seen_payment.hpp). Nothing
 -- that is stored changes. Times are in microseconds, like installation.era.
 create table lost_payments (
-  kind       text not null,
-  id         uuid not null,
-  at         bigint not null,
-  era        bigint not null,  -- in which it was made
-  job        uuid not null,    -- zeros: it is no row of a file
-  row_number bigint not null,
-  mark       text not null,
-  reference  text primary key,
-  client     text not null,
-  idem_key   text not null,
-  name       text not null,
-  debit      uuid not null,    -- the accounts may be lost, too
-  credit     uuid not null,
-  payer      text not null,
-  payee      text not null,
-  amount     bigint not null,
-  currency   text not null,
-  lost_in    bigint not null,  -- the era that began with the restore
-  resumed_at bigint            -- the end of that quarantine
+  kind        text not null,
+  id          uuid not null,
+  at          bigint not null,
+  era         bigint not null,  -- in which it was made
+  era_after   bigint not null,  -- installation.lost_after of that era
+  job         uuid not null,    -- zeros: it is no row of a file
+  row_number  bigint not null,
+  mark        text not null,
+  reference   text not null,
+  connector   text not null,
+  client      text not null,
+  idem_key    text not null,
+  name        text not null,
+  debit       uuid not null,    -- the accounts may be lost, too
+  credit      uuid not null,
+  payer       text not null,
+  payee       text not null,
+  amount      bigint not null,
+  currency    text not null,
+  lost_in     bigint not null,  -- the era that began with the restore
+  again_after bigint not null,  -- a payment after this time can be the same one
+  resumed_at  bigint,           -- the end of that quarantine
+  primary key (reference, connector, payee, amount)
 );
--- A row may leave in several slices.
-create unique index lost_rows on lost_payments (job, row_number, client) where kind = 'row';
 
 -- The time of the restored database's last event.
 alter table installation add column lost_after bigint;
 
--- The first of the two people who say that a job from a backup is unpaid.
+-- The first of the two people who say after a restore that a job is unpaid.
 create table bulk_checks (
   job    uuid not null,
   era    bigint not null,

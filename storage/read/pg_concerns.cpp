@@ -74,6 +74,7 @@ std::vector<Concern> concerning_lost_transfers(pqxx::transaction_base& tx) {
   if (missing.empty()) return {};
   std::map<Currency, std::int64_t> sums;
   for (const LostPayment& one : missing) {
+    if (one.seen.kind == SeenAs::gap) continue;
     std::int64_t& sum = sums[one.seen.amount.currency];
     sum = std::min(largest_balance, sum + one.seen.amount.minor);
   }

@@ -137,7 +137,12 @@ int recovery(const Context& context) {
   return done ? exit_ok : exit_pending;
 }
 
+std::string payer_of_lost(const json& lost) {
+  return text(lost, lost.at("payer").is_null() ? "debit_account" : "payer");
+}
+
 std::string sent_as(const json& lost) {
+  if (lost.at("kind") == "gap") return in_own(say_lost("payments_not_kept", text(lost, "reference")));
   if (!lost.at("job").is_null())
     return in_own(say_lost("ctl_lost_row", text(lost, "job"), text(lost, "row")));
   return text(lost, "client") + ' ' + text(lost, "idempotency_key");
@@ -157,7 +162,7 @@ int list_lost(const Context& context) {
               {heading("col_state"), "state"},
               {heading("col_at"), "at", moment},
               {right(heading("col_amount")), money},
-              {heading("col_from"), "payer"},
+              {heading("col_from"), payer_of_lost},
               {heading("col_to"), "payee"},
               {heading("col_reference"), "name"},
               {heading("col_key"), sent_as},

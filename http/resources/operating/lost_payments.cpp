@@ -12,7 +12,10 @@ constexpr std::size_t lost_shown_max = 100'000;
 void lost_payment_shape(Shape out, const LostPayment& lost) {
   const SeenPayment& seen = lost.seen;
   out.named("LostPayment");
-  out.text("id", seen.id.text(), {"The id that it had."});
+  out.text("id", seen.id_text(), {"The id that it had. The obligations of a netting share one."});
+  out.text("kind", to_string(seen.kind),
+           {.says = "gap: a node has failed to keep payments until then, so any may be lost.",
+            .one_of = "transfer|netted|row|gap"});
   out.text("state", to_string(lost.state),
            {.says = "left: a payroll's row that its rail may have paid. The others are of transfers.",
             .one_of = "missing|waiting|made_again|waived|left"});
@@ -20,8 +23,9 @@ void lost_payment_shape(Shape out, const LostPayment& lost) {
   out.money(seen.amount);
   out.text("client", seen.client);
   out.text_or_null("idempotency_key", seen.job ? "" : seen.key);
-  out.text_or_null("name", seen.name, {"Its transfer_id, obligation_id or row's reference."});
-  out.text("reference", seen.reference, {"Ours, as a statement shows it."});
+  out.text_or_null("name", seen.name,
+                   {"Its transfer_id, obligation_id or row's reference; of a refund, its payment."});
+  out.text("reference", seen.reference, {"Ours, as a statement shows it. Of a gap: its file and line."});
   out.id_or_null("debit_account", seen.debit);
   out.id_or_null("credit_account", seen.credit);
   out.text_or_null("payer", seen.payer, {"Masked."});

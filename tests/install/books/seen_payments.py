@@ -1,6 +1,9 @@
 """The data folder has outlasted the database, and tells it which payments it has lost."""
 import datetime
 import json
+import os
+import re
+import shutil
 import unittest
 import uuid
 
@@ -53,6 +56,7 @@ class LostPayroll(Seen):
         self.house.restore_and_lift_quarantine()
         self.assertEqual(self.lost("state", "job", "row", "amount"), [("left", lost, 2, "4000"), ("left", lost, 3, "3000")])
 
+        self.refused(self.approve(self.draft(SALARIES)), 409, lost + " was lost in a restore")
         saved_anew = self.draft("amount;msisdn\n100;+221773000003\n3000;+221773000002\n")
         self.assertEqual(self.awa.get("bulk/" + saved_anew["id"])["pays_again"], [{"job": lost, "rows": 1, "lost": True}])
         self.refused(self.approve(saved_anew), 409, "was lost in a restore")
@@ -86,6 +90,69 @@ class OlderJobsAtLevel1(Seen):
         self.assertEqual(self.house.balance(self.wallet), 17_000)
 
 
+class OtherPayerAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_a_row_that_the_backup_has_in_flight_does_not_repeat_a_lost_one_with_its_reference(self):
+        file, other = "msisdn,amount,reference\n+221773000001,4000,EMP1\n", self.house.wallet(5_000, owner=self.name)
+        self.awa.post("connectors/pawapay/hold", reason="outage").ok()
+        stopped = self.approve(self.draft(file)).ok()["id"]
+        eventually(lambda: self.awa.get("bulk/" + stopped)["in_progress"] == 1)
+        self.house.back_up()
+        self.awa.post(f"bulk/{stopped}/stop").ok()
+        self.release_operator()
+        self.wallet, payer = other, self.wallet
+        self.pay(file)
+        self.house.restore_and_lift_quarantine()
+        self.release_operator()
+        eventually(lambda: self.awa.get("bulk/" + stopped)["failed"] == 1)
+        self.assertEqual(self.house.balance(payer), 20_000)
+
+    def release_operator(self):
+        if self.awa.post("connectors/pawapay/release", reason="it works").ok().status == 202:
+            self.kofi.approve("connector_hold/pawapay").ok()
+
+
+class NeverSent(Seen):
+    def test_a_row_that_has_ended_before_it_reached_its_rail_is_no_lost_one(self):
+        self.house.back_up()
+        self.awa.post("connectors/pawapay/hold", reason="outage").ok()
+        job = self.approve(self.draft(SALARIES)).ok()["id"]
+        eventually(lambda: self.awa.get("bulk/" + job)["in_progress"] == 2)
+        self.awa.post(f"bulk/{job}/stop").ok()
+        eventually(lambda: self.awa.get("bulk/" + job)["failed"] == 2)
+        self.house.restore_and_lift_quarantine()
+        self.assertEqual(self.lost("id"), [])
+
+
+class OtherBankAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_a_row_with_its_old_reference_does_not_go_to_another_bank(self):
+        treasury = self.house.account(0, kind="treasury", bank="DAKRSNDA", external_id="SBX-DAKRSNDA-XOF")
+        self.house.at_another_bank().add_api_bank(banks=["*"], paying_bank="DAKRSNDA")
+        draft = self.draft(f"name,iban,bic,amount\nAissatou Ndiaye,{IBAN},DAKRSNDA,3000\n")
+        self.house.back_up()
+        self.house.fund(treasury, 50_000_000, "top-up")
+        self.approve(draft).ok()
+        eventually(lambda: self.awa.get("bulk/" + draft["id"])["paid"] == 1)
+        self.house.restore_and_lift_quarantine()
+        self.import_later_statement()
+        self.approve(draft).ok()
+        eventually(lambda: "a restore has lost it" in str(self.house.held()))
+
+
+class SignedBefore(Seen):
+    def test_a_signature_from_before_the_restore_does_not_say_that_it_is_unpaid(self):
+        draft = self.draft(SALARIES)
+        self.approve(draft, self.awa).ok()
+        self.house.back_up()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
+        self.assertEqual(self.approve(draft, self.kofi).ok()["state"], "CHECKED")
+        self.refused(self.approve(draft, self.kofi), 403, "person")
+        self.assertEqual(self.approve(draft, self.awa).ok()["approved_by"], "awa")
+
+
 class OtherSignerAtLevel1(Seen):
     init_flags = ("--controls", "1")
 
@@ -108,11 +175,8 @@ class LostTransfers(Seen):
         self.house.back_up()
         name = str(uuid.uuid4())
         by_key, by_name, anew = self.transfer(customer, 100, "one"), self.transfer(customer, 200, "two", transfer_id=name), self.transfer(customer, 300, "three")
-        self.house.server.kill()
-        self.house.server.wait()
-        self.house.server = None
-        self.house.restore(marked=True)
-        self.house.lift_quarantine()
+        self.assertIn("three", "".join(file.read_text() for file in (self.house.data / "payments_seen").iterdir()))  # before its answer
+        self.house.restore_and_lift_quarantine()
         self.import_statements()
         self.assertEqual(self.lost("id", "state", "idempotency_key"), [(by_key, "missing", "one"), (by_name, "missing", "two"), (anew, "missing", "three")])
         self.assertEqual(self.concern(), [(3, "600")])
@@ -150,6 +214,99 @@ class StoppedPayroll(Seen):
         self.assertEqual(self.lost("state"), [("made_again",)])
 
 
+class OtherPayrolls(Seen):
+    def test_no_row_of_another_employer_or_of_an_older_job_stands_for_a_lost_one(self):
+        file = f"msisdn,amount\n{self.house.wallet()['msisdn']},700\n"
+        soon = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(seconds=10)
+        due_anyway = self.approve(self.draft(file, f"&pay_at={soon:%FT%TZ}")).ok()["id"]
+        self.awa.post(f"bulk/{due_anyway}/pause").ok()
+        other = self.house.wallet(5_000, owner=self.name)
+        self.house.back_up()
+        self.pay(file, allow_repeat=True)
+        self.house.restore_and_lift_quarantine()
+        for person in (self.awa, self.kofi):
+            person.post(f"bulk/{due_anyway}/resume", checked_unpaid=True).ok()
+        self.wallet = other
+        self.approve(self.draft(file)).ok()
+        eventually(lambda: len(self.in_review()) == 2)
+        self.assertEqual(self.lost("state"), [("missing",)])
+
+
+class LostNetting(Seen):
+    def test_each_of_its_obligations_is_missing_until_it_is_netted_again(self):
+        for bank in ("NETACIAB", "NETBSNDA"):
+            self.house.account(900, kind="vostro", bank=bank)
+        system = self.house.enrol("system")
+        owed = [{"obligation_id": name, "from_bank": payer, "to_bank": payee, "amount": amount, "currency": "XOF"}
+                for name, payer, payee, amount in (("one", "NETACIAB", "NETBSNDA", "800"), ("two", "NETBSNDA", "NETACIAB", "50"))]
+        self.house.back_up()
+        system.post("nettings", obligations=owed).ok(201)
+        self.house.restore_and_lift_quarantine()
+        self.house.end_hold("netting_hold").ok()
+        self.import_statements()
+        self.hold_stands("have not come again: 2")
+        code = re.search(r"code: (\S+?)\. ", system.call("POST", "nettings", {"obligations": owed[:1]}, Idempotency_Key="again")["detail"])[1]
+        self.house.agree("lost_request/" + code)
+        system.call("POST", "nettings", {"obligations": owed[:1]}, Idempotency_Key="again").ok(201)
+        self.assertEqual(self.lost("kind", "name", "state"), [("netted", "two", "missing"), ("netted", "one", "made_again")])
+
+
+class DamagedFile(Seen):
+    def test_two_people_must_waive_what_cannot_be_read(self):
+        self.house.back_up()
+        self.transfer(self.house.wallet(), 100, "one")
+        self.house.stop()
+        (file,) = (self.house.data / "payments_seen").iterdir()
+        file.write_bytes(file.read_bytes().replace(b"one", b"\xff\0e"))
+        self.house.restore_and_lift_quarantine()
+        self.import_statements()
+        self.hold_stands("unknown transfers may be missing")
+        self.assertIn(file.stem + ":1", self.awa.ctl("server", "lost", code=2))
+        self.house.agree("lost_transfers/asked", ids=[self.lost("id")[0][0]])
+        self.house.end_hold("merchant_hold").ok()
+
+
+class OtherKeysAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_a_second_restore_neither_doubles_nor_hides_a_transfer(self):
+        customer, name = self.house.wallet(), str(uuid.uuid4())
+        self.house.back_up()
+        waived = self.transfer(customer, 5_000, "old")
+        self.transfer(customer, 200, "named", transfer_id=name)
+        reused = self.transfer(self.house.wallet(), 100, "reused")
+        self.house.restore_and_lift_quarantine()
+        anew = [self.transfer(customer, 5_000, "anew"), self.transfer(customer, 200, "renamed", transfer_id=name), self.transfer(customer, 100, "reused")]
+        self.house.agree("lost_transfers/anew", ids=[waived])
+        self.assertEqual(self.concern(), [(1, "100")])
+        self.house.restore_and_lift_quarantine()
+        self.assertEqual(self.lost("id", "state"), [(one, "missing") for one in (reused, *anew)] + [(waived, "waived")])
+
+
+class OlderBackupFirstAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_what_came_again_after_too_old_a_backup_is_not_missing_in_the_newer_one(self):
+        customer, name = self.house.wallet(), str(uuid.uuid4())
+
+        def pay_both(key):
+            self.transfer(customer, 200, key, transfer_id=name)
+            self.pay(f"msisdn,amount\n{customer['msisdn']},700\n")
+
+        self.house.back_up()
+        os.rename("backup", "older")
+        pay_both("first")
+        self.house.back_up()
+        os.rename("backup", "newer")
+        os.rename("older", "backup")
+        self.house.restore_and_lift_quarantine()
+        pay_both("second")
+        shutil.rmtree("backup")
+        os.rename("newer", "backup")
+        self.house.restore_and_lift_quarantine()
+        self.assertEqual((self.lost("state"), self.house.balance(customer)), ([("made_again",)] * 2, 900))
+
+
 class TwiceLostAtLevel1(Seen):
     init_flags = ("--controls", "1")
 
@@ -171,7 +328,7 @@ class KilledAfterItsCommit(Seen):
         made = self.transfer(customer, 100, "one")
         self.house.stop()
         for file in (self.house.data / "payments_seen").iterdir():
-            file.write_text(file.read_text()[:40])
+            file.write_text("")
         self.house.start()
         self.house.restore_and_lift_quarantine()
         self.assertEqual(self.lost("id", "idempotency_key"), [(made, "one")])

@@ -333,3 +333,39 @@ test_a_transfer_that_two_restores_have_lost_is_missing_once() {
 test_a_start_keeps_the_transfers_that_a_killed_process_could_not() {
   cases seen_payments KilledAfterItsCommit
 }
+
+test_a_row_in_flight_in_the_backup_does_not_repeat_a_lost_one() {
+  cases seen_payments OtherPayerAtLevel1
+}
+
+test_a_row_that_never_reached_its_rail_is_not_lost() {
+  cases seen_payments NeverSent
+}
+
+test_a_lost_row_does_not_take_its_reference_to_another_bank() {
+  cases seen_payments OtherBankAtLevel1
+}
+
+test_two_people_say_after_the_restore_that_a_payroll_is_unpaid() {
+  cases seen_payments SignedBefore
+}
+
+test_no_other_payroll_stands_for_a_lost_one() {
+  cases seen_payments OtherPayrolls
+}
+
+test_the_obligations_of_a_lost_netting_are_missing() {
+  cases seen_payments LostNetting
+}
+
+test_a_damaged_line_of_the_data_folder_keeps_the_hold() {
+  cases seen_payments DamagedFile
+}
+
+test_a_second_restore_neither_doubles_nor_hides_a_transfer() {
+  cases seen_payments OtherKeysAtLevel1
+}
+
+test_a_newer_backup_has_the_originals_of_what_came_again() {
+  cases seen_payments OlderBackupFirstAtLevel1
+}

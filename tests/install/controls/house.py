@@ -144,7 +144,7 @@ class House:
         subprocess.run(["cp", "-a", self.data / "postgres", "backup"], check=True)
         self.start()
 
-    def restore(self, with_new_folder=False, marked=False):
+    def restore(self, with_new_folder=False):
         self.stop()
         shutil.rmtree(self.data / "postgres")
         subprocess.run(["cp", "-a", "backup", self.data / "postgres"], check=True)
@@ -152,7 +152,6 @@ class House:
             for name in ("high_water", "records_seen", "last_seal", "last_lift"):
                 (self.data / name).unlink(missing_ok=True)
             shutil.rmtree(self.data / "payments_seen", ignore_errors=True)
-        if with_new_folder or marked:
             self.awa.ctl("server", "quarantine")
         self.start()
 

@@ -25,6 +25,12 @@ inline constexpr auto lost_catalogue = std::to_array<Phrase>({
      "Des transferts que la restauration a perdus ne sont pas revenus : {count}, le premier de {amount} par "
      "{client}. settlectl server lost les liste. Faites renvoyer chacun avec son ancienne clé ou son "
      "transfer_id. Deux personnes renoncent aux autres par l'enregistrement lost_transfers."},
+    {"payments_not_kept", "payments_seen has lost lines at {place}, so unknown transfers may be missing",
+     "payments_seen a perdu des lignes à {place} : des transferts inconnus peuvent manquer"},
+    {"hold_awaits_gap",
+     "{why}. Ask your clients for them. Then two people waive {id} with the record lost_transfers.",
+     "{why}. Demandez-les à vos clients. Puis deux personnes renoncent à {id} par l'enregistrement "
+     "lost_transfers."},
     {"transfers_are_waived",
      "These lost transfers need not come again: {count}. Unless one was sent anew, its payer keeps the "
      "money, "
