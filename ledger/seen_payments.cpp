@@ -33,7 +33,6 @@ void add_obligations(const NettingRow& netting, std::vector<SeenPayment>& all) {
                    .at = netting.at,
                    .reference = one.from + ' ' + one.id,
                    .client = netting.caller,
-                   .key = netting.idempotency_key,
                    .name = one.id,
                    .payer = one.from,
                    .payee = one.to,

@@ -81,7 +81,7 @@ bool note_quarantine(const std::string& database_url, const Installation& before
                           .empty();
   if (noted && after.era != before.era) {
     tx.exec0("delete from browser_sessions");  // some were closed since
-    tx.exec_params0("update installation set lost_after = $1", after.lost_after);
+    tx.exec_params0("update installation set lost_after = $1, era_before = $2", after.lost_after, before.era);
     tx.exec0(
         "insert into restored_accounts select id, now() from accounts where kind in ('nostro','treasury') "
         "on conflict (account_id) do update set since = excluded.since, shown = false");

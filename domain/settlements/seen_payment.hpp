@@ -64,7 +64,7 @@ std::string_view to_string(LostState state);
 /// A payment that a node has seen, and the restored database has not.
 struct LostPayment {
   SeenPayment seen;
-  Micros lost_in = 0;  // the time of the restore
+  Micros lost_in = 0;  // the time of the restore. Of a row: when the database learned of it
   /// A later payment can be the same one. Usually `lost_in`. If it was made after the restore of an even
   /// older backup, this database may have its original.
   Micros again_after = 0;

@@ -238,7 +238,8 @@ Text RestoreCheck::repeats_a_lost_row(const Settlement& s, const std::string& co
   };
   for (auto [at, end] = known.lost_rows.equal_range(row.mark); at != end; ++at) {
     const SeenPayment& lost = at->second.seen;
-    const bool is_the_same = lost.debit == row.debit || (!lost.name.empty() && lost.name == row.name);
+    const bool is_the_same = lost.debit == row.debit || !core_.accounts().find(lost.debit) ||
+                             (!lost.name.empty() && lost.name == row.name);
     if (!is_the_same || time_of_id(row.job.uuid) > at->second.lost_in || rail_knows(lost)) continue;
     Text why = say_lost("lost_row_has_paid", lost.row, lost.job.text(), lost.client);
     return was_shown(why, approved) ? Text() : why;

@@ -75,7 +75,7 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
 
 void BooksSeen::tell_lost_payments(const std::string& database_url, std::int64_t era) const {
   const auto payments = payments_.get();
-  const auto lost = note_lost_payments(database_url, std::bind_front(&PaymentsSeen::each_since, payments));
+  const auto lost = note_lost_payments(database_url, std::bind_front(&PaymentsSeen::for_each, payments));
   if (lost > 0) log_warning("payments_lost_in_restore", {{"count", lost}});
   payments->told(era);
 }

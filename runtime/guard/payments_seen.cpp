@@ -136,10 +136,7 @@ void PaymentsSeen::remove_oldest() {
   }
 }
 
-void PaymentsSeen::each_since(Micros since, const std::function<void(const SeenPayment&)>& take) const {
-  const auto take_if_due = [&](const SeenPayment& payment) {
-    if (payment.at >= since) take(payment);
-  };
+void PaymentsSeen::for_each(const std::function<void(const SeenPayment&)>& take) const {
   for (const fs::path& file : files()) {
     if (file.extension() != '.' + books_) continue;
     std::ifstream in(file);
@@ -149,11 +146,11 @@ void PaymentsSeen::each_since(Micros since, const std::function<void(const SeenP
       const auto payment = read_line(line);
       if (!payment && first_damaged == 0) first_damaged = number;
       if (!payment) continue;
-      if (first_damaged != 0) take_if_due(gap_in(file, std::exchange(first_damaged, 0), payment->at));
-      take_if_due(*payment);
+      if (first_damaged != 0) take(gap_in(file, std::exchange(first_damaged, 0), payment->at));
+      take(*payment);
     }
     if (!in.eof()) throw std::runtime_error("cannot read " + file.string());
-    if (first_damaged != 0) take_if_due(gap_in(file, first_damaged, last_written(file)));
+    if (first_damaged != 0) take(gap_in(file, first_damaged, last_written(file)));
   }
 }
 

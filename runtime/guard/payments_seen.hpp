@@ -27,9 +27,9 @@ class PaymentsSeen {
   /// They survive the process at once, and a loss of power after half a second. A full disk must not stop the
   /// ledger writer, so a failure is only logged.
   void saw(std::vector<SeenPayment> payments, std::int64_t era, Micros lost_after);
-  /// Those since this time, the oldest file first. A gap stands for those that were damaged, not written, or
+  /// The oldest file first. A gap stands for those that were damaged, not written, or
   /// removed. Throws if a file cannot be read.
-  void each_since(Micros since, const std::function<void(const SeenPayment&)>& take) const;
+  void for_each(const std::function<void(const SeenPayment&)>& take) const;
 
   /// True if the database has learned what was lost before this era.
   bool has_told(std::int64_t era) const;

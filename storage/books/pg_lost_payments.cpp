@@ -54,12 +54,29 @@ const std::array lost_columns{
 std::string lost_names() { return column_names<Lost>(lost_columns); }
 Lost lost_from(const pqxx::row& row) { return read_row<Lost>(lost_columns, row); }
 
-void copy_lost(CopyIn& out, const SeenPayment& p, std::int64_t era, Micros lost_after) {
+/// The columns of `installation`.
+struct Restore {
+  Micros era = 0, lost_after = 0, era_before = 0;
+
+  /// The backup may be from a recovery to which this node came late, so all of another era counts.
+  bool may_lack(const SeenPayment& p) const {
+    constexpr Micros clock_step_max = micros(std::chrono::hours(1));
+    if (p.kind == SeenAs::gap) return p.at > lost_after;
+    return p.at > lost_after - clock_step_max || p.era != era_before;
+  }
+  Micros again_after(const SeenPayment& p) const {
+    if (p.era < era_before) return era_before;
+    return p.era > lost_after ? p.era_after : era;
+  }
+};
+
+void copy_lost(CopyIn& out, const SeenPayment& p, const Restore& restore) {
   out.text(to_string(p.kind)).text(to_string(p.id.uuid)).number(p.at).number(p.era).number(p.era_after);
   out.text(to_string(p.job.uuid)).number(p.row).text(p.mark).text(p.reference).text(p.connector);
   out.text(p.client).text(p.key).text(p.name).text(to_string(p.debit.uuid)).text(to_string(p.credit.uuid));
   out.text(p.payer).text(p.payee).number(p.amount.minor).text(p.amount.currency.code());
-  out.number(era).number(p.era > lost_after ? p.era_after : era).end_row();
+  // A node may come late, and files that were approved until now have not been compared with its rows.
+  out.number(p.kind == SeenAs::row ? wall_time() : restore.era).number(restore.again_after(p)).end_row();
 }
 
 /// As SQL about `l`: until when a new payroll is taken to repeat it.
@@ -99,17 +116,40 @@ std::string order_again() {
         union all select id from settlement_keys where idem_key = l.idem_key collate "C" and caller = l.client
         union all select id from settlement_transactions
                   where l.name <> '' and l.row_number = 0 and hashtextextended(obligation_id, 0) = hashtextextended(l.name, 0) and obligation_id = l.name
-                    and case when l.kind = 'netted' then from_bank = any(spellings(l.payer)) and to_bank = any(spellings(l.payee))
-                             else flow = 'transfer' and (debit_account = l.debit or caller = l.client and not has_its_payer) end) its(id)
+                    and (l.kind = 'netted' or flow = 'transfer')) its(id)
         join lateral (select * from settlement_transactions where id = its.id offset 0) s on true
-      where s.amount = l.amount and {}
-        and (s.credit_account = l.credit or l.kind = 'netted' or s.flow = 'between_banks' and s.obligation_id = l.name
-             or not exists (select from accounts where id = l.credit) and right(coalesce(s.payee_msisdn::text, ''), 4) = right(l.payee, 4))
-      union all
-      select netting_id, not exists (select from netting_runs where id = netting_id and state <> 'ended') from netted_obligations
-      where l.kind = 'netted' and obligation_id = l.name and from_bank = any(spellings(l.payer)) and to_bank = any(spellings(l.payee))
+      where s.amount = l.amount and s.currency = l.currency and {}
+        and case when l.kind = 'netted' or s.flow = 'between_banks'
+                 then s.obligation_id = l.name and s.from_bank = any(spellings(l.payer)) and s.to_bank = any(spellings(l.payee))
+                 else (s.debit_account = l.debit or not has_its_payer and right(coalesce(s.payer_msisdn::text, ''), 4) = right(l.payer, 4))
+                  and (s.credit_account = l.credit or not exists (select from accounts where id = l.credit)
+                                                      and right(coalesce(s.payee_msisdn::text, ''), 4) = right(l.payee, 4)) end
       order by 2 desc limit 1)",
                      pays_or_may);
+}
+
+/// A run takes its obligations long before it books them, so only a booking counts.
+void find_netted_again(pqxx::transaction_base& tx, std::vector<Lost>& lost) {
+  using Owed = std::pair<std::array<std::string, 3>, std::string>;  // and the amount
+  std::multimap<Owed, Lost*> missing;
+  Micros since = wall_time();
+  for (Lost& one : lost)
+    if (const SeenPayment& p = one.seen; p.kind == SeenAs::netted && one.state != LostState::made_again) {
+      const auto amount =
+          format_amount(p.amount.minor, p.amount.currency) + std::string(p.amount.currency.code());
+      missing.emplace(Owed{in_one_spelling({p.name, p.payer, p.payee, p.amount}), amount}, &one);
+      since = std::min(since, one.again_after);
+    }
+  if (missing.empty()) return;
+  for (const auto& row : tx.exec(fmt::format(R"(
+      select o.id, "from", "to", amount || currency
+      from nettings n, json_to_recordset(obligations::json) o(id text, "from" text, "to" text, amount text, currency text)
+      where n.id >= {} and not is_run and o.id in (select name from lost_payments where kind = 'netted'))",
+                                             id_at(since)))) {
+    const Obligation booked{row[0].c_str(), row[1].c_str(), row[2].c_str(), {}};
+    for (auto [at, end] = missing.equal_range({in_one_spelling(booked), row[3].c_str()}); at != end; ++at)
+      at->second->state = LostState::made_again;
+  }
 }
 
 std::vector<NewRow> rows_paid_inside_since(pqxx::transaction_base& tx) {
@@ -163,19 +203,18 @@ void name_equal_payments(pqxx::transaction_base& tx, std::vector<Lost>& lost) {
 }
 }  // namespace
 
-std::int64_t note_lost_payments(const std::string& database_url, const EachSeenPayment& each_since) {
+std::int64_t note_lost_payments(const std::string& database_url, const EachSeenPayment& each_seen) {
   const auto db = pg_connect(database_url);
   db->expect_answers_within({});
   pqxx::work tx(*db);
-  const auto books = tx.exec1("select era, lost_after from installation");
+  const auto books = tx.exec1("select era, lost_after, era_before from installation");
   if (books[1].is_null()) return 0;
   tx.exec0(
       "set local statement_timeout = 0; create temporary table seen (like lost_payments) on commit drop");
   CopyIn out(db->handle(), "seen(" + lost_names() + ')');
-  constexpr Micros clock_step_max = micros(std::chrono::hours(1));
-  const Micros era = number_in(books[0]), lost_after = number_in(books[1]);
-  each_since(lost_after - clock_step_max, [&](const SeenPayment& payment) {
-    if (payment.kind != SeenAs::gap || payment.at > lost_after) copy_lost(out, payment, era, lost_after);
+  const Restore restore{number_in(books[0]), number_in(books[1]), number_in(books[2])};
+  each_seen([&](const SeenPayment& payment) {
+    if (restore.may_lack(payment)) copy_lost(out, payment, restore);
   });
   out.flush();
   const auto added = tx.exec(fmt::format(R"(
@@ -185,11 +224,11 @@ std::int64_t note_lost_payments(const std::string& database_url, const EachSeenP
       insert into lost_payments({0}, resumed_at)
       select {0}, (select (extract(epoch from now()) * 1e6)::bigint from installation where quarantine_number is null) from seen l
       where kind not in ('ordered','unsent') and not exists (select from seen where kind = 'unsent' and id = l.id and at >= l.at and l.kind = 'row')
-        and not exists (select from nettings where id = l.id)
+        and (kind in ('file','waiver') or {1}) and not exists (select from nettings where id = l.id)
         and not exists (select from bulk_jobs where l.kind = 'file' and id = l.job and approved_by <> '')
         and not exists (select from settlement_transactions where id = l.id and (status = 'COMPLETED' or l.kind = 'row' and sent_at is not null))
       order by era, at on conflict do nothing)",
-                                         lost_names()));
+                                         lost_names(), is_not_archived));
   tx.exec0("analyze lost_payments");
   tx.commit();
   return static_cast<std::int64_t>(added.affected_rows());
@@ -228,8 +267,9 @@ std::vector<Lost> read_lost_transfers(pqxx::transaction_base& tx) {
       one.state = row["is_paid"].as<bool>() ? LostState::made_again : LostState::waiting;
     else if (waived.contains(one.seen.id_text()))
       one.state = LostState::waived;
-    if (one.seen.kind == SeenAs::transfer) one.again = {uuid_in(row["again"])};
+    one.again = {uuid_in(row["again"])};
   }
+  find_netted_again(tx, all);
   if (!all.empty()) match_lost_rows(all, rows_paid_inside_since(tx));
   return all;
 }

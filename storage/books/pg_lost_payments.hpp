@@ -13,10 +13,10 @@ namespace settled {
 
 struct AfterRestore;
 
-/// Calls its second argument with each payment that a node has seen since that time.
-using EachSeenPayment = std::function<void(Micros, const std::function<void(const SeenPayment&)>&)>;
+/// Calls its argument with each payment that a node has seen.
+using EachSeenPayment = std::function<void(const std::function<void(const SeenPayment&)>&)>;
 /// Stores those that the last restore has lost. Each node adds its own. Returns how many were new.
-std::int64_t note_lost_payments(const std::string& database_url, const EachSeenPayment& each_since);
+std::int64_t note_lost_payments(const std::string& database_url, const EachSeenPayment& each_seen);
 /// The transfers of the last commits. Their process may have ended before it has kept them.
 std::vector<SeenPayment> read_last_transfers(const std::string& database_url);
 

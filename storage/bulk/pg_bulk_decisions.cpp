@@ -58,22 +58,50 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
   return std::nullopt;
 }
 
-bool needs_checked_unpaid(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
-  return q.doubts_lost_files && !day_of_lost_payments(tx, job.account).empty();
+/// `refuse_repeat` knows a lost file only if a node's data folder has outlasted the database. So two people
+/// of the house must say after the restore that the rows are unpaid.
+struct RestoreDoubt {
+  std::string day;
+  std::string first_person = {};  // empty: nobody has said it yet
+  Micros said_at = 0;
+};
+
+std::optional<RestoreDoubt> doubt_after_restore(pqxx::transaction_base& tx, const BulkJob& job,
+                                                const ChangeBulk& q) {
+  if (!q.doubts_lost_files) return std::nullopt;
+  const bool sends_rows = q.step == BulkStep::approve
+                              ? q.caller.participant.empty()
+                              : q.step == BulkStep::resume && is_from_a_backup(tx, job);
+  RestoreDoubt doubt{sends_rows ? day_of_lost_payments(tx, job.account) : ""};
+  if (doubt.day.empty()) return std::nullopt;
+  for (const auto& row :
+       tx.exec_params("select client, at from bulk_checks join installation using (era) where job = $1::uuid",
+                      to_string(job.id.uuid))) {
+    doubt.first_person = row[0].c_str();
+    doubt.said_at = micros_from(row[1].c_str());
+  }
+  return doubt;
 }
 
-/// `refuse_repeat` knows a lost file only if a node's data folder has outlasted the database.
-std::optional<Refusal> refuse_lost_repeat(pqxx::transaction_base& tx, const BulkJob& job,
-                                          const ChangeBulk& q) {
-  if (!q.doubts_lost_files || (q.checked_unpaid && q.caller.person)) return std::nullopt;
-  const auto day = day_of_lost_payments(tx, job.account);
-  if (day.empty()) return std::nullopt;
-  if (q.checked_unpaid) return not_a_person(q.caller);
-  return Refusal{Errc::obligation_exists, "/checked_unpaid",
-                 say_bulk("bulk_lost_payments", day, job.account.text()), say_bulk("bulk_checked_unpaid")};
+std::optional<Refusal> refuse_word(const BulkJob& job, const ChangeBulk& q, const RestoreDoubt& doubt) {
+  if (!q.checked_unpaid)
+    return Refusal{Errc::obligation_exists, "/checked_unpaid",
+                   say_bulk("bulk_lost_payments", doubt.day, job.account.text()),
+                   say_bulk("bulk_checked_unpaid")};
+  if (!q.caller.person) return not_a_person(q.caller);
+  return doubt.first_person.empty() ? std::nullopt
+                                    : cannot_be_second(q.caller, doubt.first_person, doubt.said_at);
 }
 
-std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+void give_first_word(pqxx::transaction_base& tx, BulkJob& job, const ChangeBulk& q) {
+  tx.exec_params0("insert into bulk_checks(job, era, client) select $1::uuid, era, $2 from installation",
+                  to_string(job.id.uuid), q.caller.client);
+  if (q.step == BulkStep::approve) job.first_person = q.caller.client;
+  job.note = say_lost("one_has_checked", q.caller.client);
+}
+
+std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q,
+                                       const std::optional<RestoreDoubt>& doubt) {
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
   if (auto refusal = refuse_revoked_key(tx, q.caller)) return refusal;
@@ -87,14 +115,15 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
                : Refusal{Errc::illegal_transition, "", say_merchant("house_approves_next")};
   if (job.first_person.empty() && needs_own_second_person(tx, job))
     return Refusal{Errc::illegal_transition, "", say_merchant("merchant_signs_first", job.uploaded_for)};
-  if (q.caller.client == job.first_person && needed.minor > q.alone_max)
+  const bool is_second = !doubt && !job.first_person.empty() && needed.minor > q.alone_max;
+  if (is_second && q.caller.client == job.first_person)
     return Refusal{Errc::same_person, "",
                    say_bulk("bulk_second_person", shown(needed.minor), shown(q.alone_max)),
                    say_bulk("bulk_another_person")};
-  if (!job.first_person.empty() && needed.minor > q.alone_max)
+  if (is_second)
     if (auto refusal = cannot_be_second(q.caller, job.first_person, job.uploaded_at)) return refusal;
   if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
-  if (auto refusal = refuse_lost_repeat(tx, job, q)) return refusal;
+  if (auto refusal = doubt ? refuse_word(job, q, *doubt) : std::nullopt) return refusal;
   const auto payer = read_paying_account(tx, job);
   const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
   if (has < needed.minor)
@@ -116,6 +145,12 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
                      say_bulk("bulk_fund")};
   }
   return std::nullopt;
+}
+
+std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q,
+                                   const std::optional<RestoreDoubt>& doubt) {
+  if (q.step == BulkStep::approve) return refuse_approval(tx, job, q, doubt);
+  return doubt ? refuse_word(job, q, *doubt) : std::nullopt;
 }
 
 Refusal wrong_state(const BulkJob& job, const char* field, Text allowed) {
@@ -146,20 +181,6 @@ bool sign(BulkJob& job, const ChangeBulk& q) {
   return true;
 }
 
-struct FirstWord {
-  std::string client;
-  Micros at = 0;
-};
-/// The person who has said since the last restore that this job is unpaid. Nothing: the caller is the first.
-std::optional<FirstWord> add_word(pqxx::transaction_base& tx, const BulkJob& job, const Caller& caller) {
-  const auto earlier = tx.exec_params(R"(
-      with added as (insert into bulk_checks(job, era, client) select $1::uuid, era, $2 from installation on conflict do nothing)
-      select client, at from bulk_checks join installation using (era) where job = $1::uuid)",
-                                      to_string(job.id.uuid), caller.client);
-  if (earlier.empty()) return std::nullopt;
-  return FirstWord{earlier[0][0].c_str(), micros_from(earlier[0][1].c_str())};
-}
-
 void stop_job(pqxx::transaction_base& tx, BulkJob& job, const Caller& caller) {
   job.stopped_by = caller.client;
   job.stopped_with = caller.key;
@@ -176,7 +197,7 @@ void record_change(pqxx::transaction_base& tx, const BulkJob& job, std::string_v
 }
 }  // namespace
 
-BulkFound change_bulk_job(pqxx::transaction_base& tx, ChangeBulk q) {
+BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   if (q.step == BulkStep::approve) wait_for_other_approvals(tx);
   auto job = read_bulk_job(tx, q.job, true);
   if (!job || !job->shown() || !job->is_seen_by(q.caller.participant)) return no_bulk_job(tx, q.job);
@@ -185,29 +206,17 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, ChangeBulk q) {
   if (!to)
     return done_before(*job, q) ? shown()
                                 : bulk_refused(wrong_state(*job, input::subject, say_bulk("bulk_verbs")));
-  if (q.step == BulkStep::approve) {
-    job->twins = twins_of(tx, *job);
-    const bool is_doubted = needs_checked_unpaid(tx, *job, q);
-    if (is_doubted) q.alone_max = 0;
-    if (auto refusal = refuse_approval(tx, *job, q)) return bulk_refused(std::move(*refusal));
-    // Whoever has signed or uploaded it before has not said that it is unpaid.
-    if (is_doubted && q.caller.participant.empty() && !add_word(tx, *job, q.caller))
-      job->first_person.clear();
-    if (!sign(*job, q)) {
-      record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
-      return shown();
-    }
+  const auto doubt = doubt_after_restore(tx, *job, q);
+  if (q.step == BulkStep::approve) job->twins = twins_of(tx, *job);
+  if (auto refusal = refuse_step(tx, *job, q, doubt)) return bulk_refused(std::move(*refusal));
+  if (doubt && doubt->first_person.empty()) {
+    give_first_word(tx, *job, q);
+    record_change(tx, *job, "bulk.signed", q.caller, true);
+    return shown();
   }
-  if (q.step == BulkStep::resume && is_from_a_backup(tx, *job) && needs_checked_unpaid(tx, *job, q)) {
-    if (auto refusal = refuse_lost_repeat(tx, *job, q)) return bulk_refused(std::move(*refusal));
-    const auto first = add_word(tx, *job, q.caller);
-    if (!first) {
-      job->note = say_lost("one_has_checked", q.caller.client);
-      record_change(tx, *job, "bulk.signed", q.caller, true);
-      return shown();
-    }
-    if (auto refusal = cannot_be_second(q.caller, first->client, first->at))
-      return bulk_refused(std::move(*refusal));
+  if (q.step == BulkStep::approve && !sign(*job, q)) {
+    record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
+    return shown();
   }
   if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
   if (q.step == BulkStep::stop) stop_job(tx, *job, q.caller);

@@ -20,14 +20,15 @@ create table lost_payments (
   payee       text not null,
   amount      bigint not null,
   currency    text not null,
-  lost_in     bigint not null,  -- the era that began with the restore
+  lost_in     bigint not null,  -- the era that began with the restore. Of a row: when a node told it
   again_after bigint not null,  -- a payment after this time can be the same one
   resumed_at  bigint,           -- the end of that quarantine
   primary key (reference, connector, payee, amount)
 );
+create index lost_payments_of_a_kind on lost_payments (kind);
 
--- The time of the restored database's last event.
-alter table installation add column lost_after bigint;
+-- The time of the restored database's last event, and its era.
+alter table installation add column lost_after bigint, add column era_before bigint;
 
 -- The first of the two people who say after a restore that a job is unpaid.
 create table bulk_checks (

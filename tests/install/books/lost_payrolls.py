@@ -211,7 +211,7 @@ class BeforeAnyDebit(WithoutItsDebit):
         self.refused(self.awa.call("POST", f"bulk/{job}/resume", "{}", Content_Type="text/plain"), 409, "may have lost payments")
         self.refused(self.house.enrol("scheduler").post(f"bulk/{job}/resume", checked_unpaid=True), 403, "person")
         self.assertEqual(self.awa.get("bulk/" + job)["state"], "PAUSED")
-        self.assertIn("A second person must resume it", self.awa.ctl("bulk", "resume", job, "--checked-unpaid", code=2))
+        self.assertIn("a second person must say so", self.awa.ctl("bulk", "resume", job, "--checked-unpaid", code=2))
         self.refused(self.awa.post(f"bulk/{job}/resume", checked_unpaid=True), 403, "person")
         self.assertEqual(self.awa.get("bulk/" + job)["state"], "PAUSED")
         self.kofi.ctl("bulk", "resume", job, "--checked-unpaid", code=2)

@@ -113,6 +113,41 @@ class OtherPayerAtLevel1(Seen):
             self.kofi.approve("connector_hold/pawapay").ok()
 
 
+class LostPayerAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_a_job_of_the_backup_pays_no_row_that_a_lost_account_has_paid(self):
+        draft = self.draft(SALARIES)
+        self.approve(draft, self.awa).ok()
+        self.house.back_up()
+        self.wallet = self.house.wallet(7_000, owner=self.name)
+        self.pay(SALARIES)
+        self.house.restore_and_lift_quarantine()
+        self.approve(draft, self.kofi, allow_repeat=True).ok()
+        eventually(lambda: len(self.in_review()) == 2)
+
+
+class LateNodeAtLevel1(Seen):
+    init_flags = ("--controls", "1")
+
+    def test_its_files_count_for_a_payroll_that_is_approved_already_and_after_the_next_restore(self):
+        folder = self.house.data / "payments_seen"
+        self.house.back_up()
+        self.pay(SALARIES)
+        self.house.stop()
+        folder.rename("late")
+        self.house.restore()
+        again = self.approve(self.draft(SALARIES)).ok()["id"]
+        self.house.back_up()
+        self.house.stop()
+        shutil.copytree("late", folder / "late")
+        self.house.restore_and_lift_quarantine()
+        self.assertEqual(self.lost("state"), [("left",)] * 2)
+        self.awa.post(f"bulk/{again}/resume").ok()
+        eventually(lambda: self.awa.get("bulk/" + again)["failed"] + len(self.in_review()) == 2)
+        self.assertEqual(self.house.balance(self.wallet), 20_000)
+
+
 class NeverSent(Seen):
     def test_a_row_that_has_ended_before_it_reached_its_rail_is_no_lost_one(self):
         self.house.back_up()
@@ -251,6 +286,19 @@ class LostNetting(Seen):
         self.assertEqual(self.lost("kind", "name", "state"), [("netted", "two", "missing"), ("netted", "one", "made_again")])
 
 
+class LostStepOfARun(Seen):
+    def test_an_obligation_that_its_run_still_owes_is_missing(self):
+        for bank, funds in (("NETACIAB", 900), ("NETBSNDA", 0), ("NETCSNDA", 0)):
+            self.house.account(funds, kind="vostro", bank=bank)
+        owed = [{"obligation_id": payer, "from_bank": payer, "to_bank": "NETBSNDA", "amount": "900", "currency": "XOF"} for payer in ("NETACIAB", "NETCSNDA")]
+        run = self.house.enrol("system").post("nettings", obligations=owed, on_default="decide").ok()["id"]
+        self.house.back_up()
+        self.awa.post(f"netting-runs/{run}/decide", option="partial", reason="cut-off").ok(202)
+        self.kofi.approve("netting_decision/" + run).ok()
+        self.house.restore_and_lift_quarantine()
+        self.assertEqual(self.lost("name", "state"), [("NETACIAB", "missing")])
+
+
 class DamagedFile(Seen):
     def test_two_people_must_waive_what_cannot_be_read(self):
         self.house.back_up()
@@ -281,6 +329,17 @@ class OtherKeysAtLevel1(Seen):
         self.assertEqual(self.concern(), [(1, "100")])
         self.house.restore_and_lift_quarantine()
         self.assertEqual(self.lost("id", "state"), [(one, "missing") for one in (reused, *anew)] + [(waived, "waived")])
+
+
+class KeyOfAnotherPayer(Seen):
+    def test_it_does_not_stand_for_the_lost_transfer(self):
+        customer, other = self.house.wallet(), self.house.wallet(100, owner=self.name)
+        self.house.back_up()
+        self.transfer(customer, 100, "17")
+        self.house.restore_and_lift_quarantine()
+        self.wallet = other
+        self.transfer(customer, 100, "17")
+        self.assertEqual(self.lost("state"), [("missing",)])
 
 
 class OlderBackupFirstAtLevel1(Seen):

@@ -369,3 +369,19 @@ test_a_second_restore_neither_doubles_nor_hides_a_transfer() {
 test_a_newer_backup_has_the_originals_of_what_came_again() {
   cases seen_payments OlderBackupFirstAtLevel1
 }
+
+test_a_job_of_the_backup_repeats_no_row_of_a_lost_account() {
+  cases seen_payments LostPayerAtLevel1
+}
+
+test_the_files_of_a_late_node_stop_a_payroll_that_is_approved_already() {
+  cases seen_payments LateNodeAtLevel1
+}
+
+test_a_lost_step_of_an_open_netting_is_missing() {
+  cases seen_payments LostStepOfARun
+}
+
+test_a_reused_key_does_not_stand_for_a_lost_transfer() {
+  cases seen_payments KeyOfAnotherPayer
+}

@@ -16,8 +16,11 @@ inline constexpr auto lost_catalogue = std::to_array<Phrase>({
      "this row unless that one is unpaid, or it is paid twice",
      "le même paiement est parti comme ligne {row} de {job}, approuvé par {client}, et une restauration l'a "
      "perdu : rejetez cette ligne, sauf si l'autre est impayée, sinon elle est payée deux fois"},
-    {"one_has_checked", "{client} says that its rows are unpaid. A second person must resume it, too",
-     "{client} déclare ses lignes impayées. Une seconde personne doit aussi le reprendre"},
+    {"one_has_checked",
+     "{client} says that its rows are unpaid. After a restore a second person must say so, too: "
+     "--checked-unpaid",
+     "{client} déclare ses lignes impayées. Après une restauration, une seconde personne doit le déclarer "
+     "aussi : --checked-unpaid"},
     {"hold_awaits_lost_transfers",
      "Transfers that the restore has lost have not come again: {count}, the first of {amount} by {client}. "
      "settlectl server lost lists them. Have each sent with its old key or transfer_id. Two people waive the "
