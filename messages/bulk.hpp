@@ -32,6 +32,12 @@ struct BulkView {
   /// For the person who approves: rows that pay the same payee. Only of a draft.
   std::vector<Text> remarks = {};
   std::string payer_owner = {};  // only in the answer to BeginBulk
+  struct Signature {
+    std::string client;
+    Micros until = 0;  // it was given no later
+  };
+  /// Those of a restore, which the job does not name. Only in a list, and of a job that has not ended.
+  std::vector<Signature> further_signatures = {};
 };
 struct BulkFound {
   std::optional<BulkView> found;  // nothing: there is no such job, or the request was refused

@@ -85,6 +85,11 @@ bool note_quarantine(const std::string& database_url, const Installation& before
     tx.exec0(
         "insert into restored_accounts select id, now() from accounts where kind in ('nostro','treasury') "
         "on conflict (account_id) do update set since = excluded.since, shown = false");
+    // This row tells of the restore if the backup has no such account.
+    tx.exec_params0(
+        "insert into restored_accounts values ($1, now(), true) on conflict (account_id) do update set since "
+        "= excluded.since",
+        to_string(Uuid{}));
   }
   if (noted && before.quarantine && !after.quarantine) {
     tx.exec_params0("update lost_payments set resumed_at = $1 where resumed_at is null", wall_time());

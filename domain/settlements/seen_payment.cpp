@@ -7,6 +7,7 @@
 #include <charconv>
 #include <map>
 #include <set>
+#include <span>
 #include <tuple>
 
 namespace settled {
@@ -120,8 +121,9 @@ void match_lost_rows(std::vector<LostPayment>& lost, const std::vector<NewRow>& 
 
   std::ranges::stable_sort(lost, {}, [](const LostPayment& one) { return one.seen.era; });
   for (auto begin = lost.begin(); begin != lost.end();) {
-    const auto era = std::ranges::equal_range(begin, lost.end(), begin->seen.era, {},
-                                              [](const LostPayment& one) { return one.seen.era; });
+    const auto end = std::find_if(begin, lost.end(),
+                                  [&](const LostPayment& one) { return one.seen.era != begin->seen.era; });
+    const std::span era(begin, end);
     for (const LostPayment& one : era) {
       used.insert(one.again);
       const auto may_stand_for = [&](const LostPayment& other) {
@@ -133,7 +135,7 @@ void match_lost_rows(std::vector<LostPayment>& lost, const std::vector<NewRow>& 
       if (one.state == LostState::missing && !one.seen.mark.empty())
         earlier.emplace(
             Payment{one.seen.mark, one.seen.name, one.has_its_payer ? one.seen.debit : AccountId{}}, &one);
-    begin = era.end();
+    begin = end;
   }
   for (const NewRow& row : since) {
     const auto may_stand_for = [&row](const LostPayment& other) {

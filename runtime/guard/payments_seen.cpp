@@ -10,7 +10,6 @@
 #include <condition_variable>
 #include <fcntl.h>
 #include <fstream>
-#include <ranges>
 #include <unistd.h>
 
 namespace settled {
@@ -125,9 +124,10 @@ std::vector<fs::path> PaymentsSeen::files() const {
 }
 
 void PaymentsSeen::remove_oldest() {
-  const auto all = files();
+  auto all = files();
+  std::ranges::reverse(all);
   std::uintmax_t newer = 0;
-  for (const fs::path& file : all | std::views::reverse) {
+  for (const fs::path& file : all) {
     newer += fs::file_size(file);
     const Micros until = last_written(file);
     if (newer <= kept_.bytes && until > wall_time() - micros(kept_.time)) continue;

@@ -7,6 +7,7 @@
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "storage/statements/pg_items.hpp"
 
 #include <fmt/format.h>
 
@@ -110,6 +111,12 @@ std::set<std::string> waived_ids(pqxx::transaction_base& tx) {
 
 /// As SQL: `again` and `is_paid` of the order that has come in place of the lost transfer `l`.
 std::string order_again() {
+  // A lost wallet is opened again with another id.
+  const auto is_the_same = [](const char* account, const char* number) {
+    return fmt::format(R"((s.{0}_account = l.{0} or not exists (select from accounts where id = l.{0})
+        and (select right(coalesce(msisdn::text, ''), 4) from accounts where id = s.{0}_account) = right(l.{1}, 4)))",
+                       account, number);
+  };
   return fmt::format(R"(
       select s.id as again, s.status = 'COMPLETED' as is_paid from (
         select l.id
@@ -121,11 +128,9 @@ std::string order_again() {
       where s.amount = l.amount and s.currency = l.currency and {}
         and case when l.kind = 'netted' or s.flow = 'between_banks'
                  then s.obligation_id = l.name and s.from_bank = any(spellings(l.payer)) and s.to_bank = any(spellings(l.payee))
-                 else (s.debit_account = l.debit or not has_its_payer and right(coalesce(s.payer_msisdn::text, ''), 4) = right(l.payer, 4))
-                  and (s.credit_account = l.credit or not exists (select from accounts where id = l.credit)
-                                                      and right(coalesce(s.payee_msisdn::text, ''), 4) = right(l.payee, 4)) end
+                 else {} and {} end
       order by 2 desc limit 1)",
-                     pays_or_may);
+                     pays_or_may, is_the_same("debit", "payer"), is_the_same("credit", "payee"));
 }
 
 /// A run takes its obligations long before it books them, so only a booking counts.
@@ -283,14 +288,14 @@ std::vector<Lost> read_missing_transfers(pqxx::transaction_base& tx) {
 std::vector<Lost> read_lost_payments(pqxx::transaction_base& tx) {
   auto all = read_lost_transfers(tx);
   name_equal_payments(tx, all);
-  const auto others =
-      std::ranges::stable_partition(all, [](const Lost& one) { return one.state == LostState::missing; });
+  const auto others = std::stable_partition(all.begin(), all.end(),
+                                            [](const Lost& one) { return one.state == LostState::missing; });
   std::vector<Lost> rows;
   for (const auto& row : tx.exec(
            fmt::format("select {} from lost_payments l where kind = 'row' and {} order by job, row_number",
                        lost_names(), is_not_archived)))
     rows.emplace_back(lost_from(row)).state = LostState::left;
-  all.insert(others.begin(), rows.begin(), rows.end());
+  all.insert(others, rows.begin(), rows.end());
   return all;
 }
 

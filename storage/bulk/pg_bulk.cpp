@@ -173,7 +173,8 @@ BulkPage answer(pqxx::work& tx, const ListBulks& q) {
                      (before ? " and id < '" + to_string(before) + "'" : "") + " order by id desc limit " +
                      std::to_string(most))) {
       const auto counts = rough_counts(tx, job);
-      jobs.push_back({.job = std::move(job), .counts = counts, .available = {}});
+      BulkView& one = jobs.emplace_back(BulkView{.job = std::move(job), .counts = counts, .available = {}});
+      if (one.job.ended_at == 0) one.further_signatures = further_signatures(tx, one.job.id);
     }
     return jobs;
   };

@@ -18,6 +18,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 namespace settled {
 namespace {
@@ -74,9 +75,9 @@ std::optional<RestoreDoubt> doubt_after_restore(pqxx::transaction_base& tx, cons
                               : q.step == BulkStep::resume && is_from_a_backup(tx, job);
   RestoreDoubt doubt{sends_rows ? day_of_lost_payments(tx, job.account) : ""};
   if (doubt.day.empty()) return std::nullopt;
-  for (const auto& row :
-       tx.exec_params("select client, at from bulk_checks join installation using (era) where job = $1::uuid",
-                      to_string(job.id.uuid))) {
+  for (const auto& row : tx.exec_params("select client, at from bulk_checks join installation using (era) "
+                                        "where job = $1::uuid and awaits_second",
+                                        to_string(job.id.uuid))) {
     doubt.first_person = row[0].c_str();
     doubt.said_at = micros_from(row[1].c_str());
   }
@@ -93,11 +94,23 @@ std::optional<Refusal> refuse_word(const BulkJob& job, const ChangeBulk& q, cons
                                     : cannot_be_second(q.caller, doubt.first_person, doubt.said_at);
 }
 
-void give_first_word(pqxx::transaction_base& tx, BulkJob& job, const ChangeBulk& q) {
-  tx.exec_params0("insert into bulk_checks(job, era, client) select $1::uuid, era, $2 from installation",
-                  to_string(job.id.uuid), q.caller.client);
-  if (q.step == BulkStep::approve) job.first_person = q.caller.client;
-  job.note = say_lost("one_has_checked", q.caller.client);
+void note_word(pqxx::transaction_base& tx, BulkId job, const std::string& client, bool awaits_second) {
+  tx.exec_params0(R"(
+      with used as (update bulk_checks set awaits_second = false where job = $1::uuid and awaits_second)
+      insert into bulk_checks(job, era, client, awaits_second) select $1::uuid, era, $2, $3 from installation)",
+                  to_string(job.uuid), client, awaits_second);
+}
+
+/// Returns false if a second person has to say it, too.
+bool give_word(pqxx::transaction_base& tx, BulkJob& job, const ChangeBulk& q, const RestoreDoubt& doubt) {
+  const bool is_first = doubt.first_person.empty();
+  if (is_first && q.step == BulkStep::approve) {
+    const auto earlier = std::exchange(job.first_person, q.caller.client);
+    if (!earlier.empty()) note_word(tx, job.id, earlier, false);
+  }
+  note_word(tx, job.id, q.caller.client, is_first);
+  if (is_first) job.note = say_lost("one_has_checked", q.caller.client);
+  return !is_first;
 }
 
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q,
@@ -209,8 +222,7 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   const auto doubt = doubt_after_restore(tx, *job, q);
   if (q.step == BulkStep::approve) job->twins = twins_of(tx, *job);
   if (auto refusal = refuse_step(tx, *job, q, doubt)) return bulk_refused(std::move(*refusal));
-  if (doubt && doubt->first_person.empty()) {
-    give_first_word(tx, *job, q);
+  if (doubt && !give_word(tx, *job, q, *doubt)) {
     record_change(tx, *job, "bulk.signed", q.caller, true);
     return shown();
   }
@@ -229,6 +241,14 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
     for (BulkJob& draft : drafts_corrected_by(tx, *job))
       replace_draft(tx, std::move(draft), job->id, q.caller);
   return shown();
+}
+
+std::vector<BulkView::Signature> further_signatures(pqxx::transaction_base& tx, BulkId job) {
+  std::vector<BulkView::Signature> all;
+  for (const auto& row :
+       tx.exec_params("select client, at from bulk_checks where job = $1::uuid", to_string(job.uuid)))
+    all.push_back({row[0].c_str(), micros_from(row[1].c_str())});
+  return all;
 }
 
 std::optional<Refusal> refuse_revoked_key(pqxx::transaction_base& tx, const Caller& caller) {

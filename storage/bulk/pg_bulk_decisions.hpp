@@ -10,6 +10,7 @@
 namespace settled {
 
 BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& request);
+std::vector<BulkView::Signature> further_signatures(pqxx::transaction_base& tx, BulkId job);
 
 /// Refuses a request that was on its way while its key was revoked.
 std::optional<Refusal> refuse_revoked_key(pqxx::transaction_base& tx, const Caller& caller);

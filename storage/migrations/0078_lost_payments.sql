@@ -30,11 +30,13 @@ create index lost_payments_of_a_kind on lost_payments (kind);
 -- The time of the restored database's last event, and its era.
 alter table installation add column lost_after bigint, add column era_before bigint;
 
--- The first of the two people who say after a restore that a job is unpaid.
+-- The people who have said after a restore that a job is unpaid, and the signer whose place one has taken.
 create table bulk_checks (
-  job    uuid not null,
-  era    bigint not null,
-  client text not null,
-  at     timestamptz not null default now(),
-  primary key (job, era)
+  id            bigint generated always as identity primary key,
+  job           uuid not null,
+  era           bigint not null,
+  client        text not null,
+  at            timestamptz not null default now(),
+  awaits_second boolean not null
 );
+create index checks_of_a_job on bulk_checks (job);

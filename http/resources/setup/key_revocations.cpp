@@ -150,7 +150,10 @@ void follow_orders(const FrontContext& context, const PendingPtr& asker, const R
       &FrontLimits::job_max);
 }
 
-bool has_signed(const MadeWithKey& thief, const BulkJob& job, Micros now) {
+bool has_signed(const MadeWithKey& thief, const BulkView& file, Micros now) {
+  const BulkJob& job = file.job;
+  for (const auto& [client, until] : file.further_signatures)
+    if (thief.could_act_as(client, job.uploaded_at, until)) return true;
   // A file that a system has uploaded does not say when its first person has signed.
   const Micros signed_by = job.first_person == job.uploaded_by ? job.uploaded_at
                            : job.approved_at != 0              ? job.approved_at
@@ -183,7 +186,7 @@ void follow_files(const FrontContext& context, const PendingPtr& asker, const Re
       [=](PendingRequest&, const BulkPage& page) {
         for (const BulkView& one : page.items)
           if ((one.job.state == BulkState::CHECKING || next(one.job.state, BulkStep::stop)) &&
-              has_signed(found->in_ledger.made, one.job, asked.now))
+              has_signed(found->in_ledger.made, one, asked.now))
             found->files.push_back(one.job);
         if (page.next) return follow_files(context, asker, asked, found, page.next);
         halt_files(context, asker, asked, found, 0);

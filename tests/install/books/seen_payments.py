@@ -7,6 +7,7 @@ import shutil
 import unittest
 import uuid
 
+from books import BooksCase
 from house import IBAN, eventually
 from restore_case import RestoreCase
 
@@ -188,6 +189,34 @@ class SignedBefore(Seen):
         self.assertEqual(self.approve(draft, self.awa).ok()["approved_by"], "awa")
 
 
+class StolenWord(Seen):
+    def test_the_revocation_stops_each_job_that_the_key_has_signed(self):
+        eve, boss = self.house.enrol("eve", "admin", person=True), self.house.enrol("boss", "approver", self.name, person=True)
+        soon = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=1)
+        older = self.approve(self.draft(SALARIES, f"&pay_at={soon:%FT%TZ}")).ok()["id"]
+        self.house.back_up()
+        self.house.restore_and_lift_quarantine(with_new_folder=True)
+        draft = self.draft("msisdn,amount\n+221773000003,100\n")
+        self.approve(draft, boss, self.awa).ok()
+        for person in (self.awa, self.kofi):
+            person.post(f"bulk/{older}/resume", checked_unpaid=True).ok()
+        self.awa.post(f"bulk/{older}/pause").ok()
+        self.assertEqual(eve.post(f"bulk/{older}/resume", checked_unpaid=True).ok()["state"], "PAUSED")
+        for thief, job in ((eve, older), (boss, draft["id"])):
+            self.awa.ctl("key", "revoke", thief.key_id, "--stolen-since", "2020-01-01T00:00:00Z", "--yes", code=None)
+            self.assertEqual(self.awa.get("bulk/" + job)["state"], "STOPPED")
+
+
+class WithoutAnyBank(BooksCase):
+    def test_a_backup_without_an_account_at_a_bank_needs_the_word_too(self):
+        payer, worker = self.house.wallet(500), self.house.wallet()
+        self.house.back_up()
+        self.house.restore(with_new_folder=True)
+        job = self.awa.call("POST", "bulk?account=" + payer["id"], f"msisdn,amount\n{worker['msisdn']},100\n", Content_Type="text/csv").ok()
+        self.refused(self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]), 409, "may have lost payments")
+        self.house.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", str(self.awa.get("concerns")))[1])
+
+
 class OtherSignerAtLevel1(Seen):
     init_flags = ("--controls", "1")
 
@@ -329,6 +358,17 @@ class OtherKeysAtLevel1(Seen):
         self.assertEqual(self.concern(), [(1, "100")])
         self.house.restore_and_lift_quarantine()
         self.assertEqual(self.lost("id", "state"), [(one, "missing") for one in (reused, *anew)] + [(waived, "waived")])
+
+
+class LostWallet(Seen):
+    def test_a_transfer_comes_again_to_the_wallet_that_is_opened_again(self):
+        self.house.back_up()
+        customer = self.house.wallet()
+        self.transfer(customer, 100, "one")
+        self.house.restore_and_lift_quarantine()
+        self.house.account(0, kind="wallet", msisdn=customer["msisdn"])
+        self.transfer(customer, 100, "one")
+        self.assertEqual(self.lost("state"), [("waiting",)])
 
 
 class KeyOfAnotherPayer(Seen):

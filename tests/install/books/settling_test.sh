@@ -385,3 +385,15 @@ test_a_lost_step_of_an_open_netting_is_missing() {
 test_a_reused_key_does_not_stand_for_a_lost_transfer() {
   cases seen_payments KeyOfAnotherPayer
 }
+
+test_a_stolen_key_stops_the_payrolls_that_it_has_called_unpaid() {
+  cases seen_payments StolenWord
+}
+
+test_a_restore_counts_although_its_backup_has_no_bank() {
+  cases seen_payments WithoutAnyBank
+}
+
+test_a_lost_transfer_comes_again_to_a_wallet_that_is_opened_again() {
+  cases seen_payments LostWallet
+}
