@@ -35,8 +35,9 @@ void twins_rows(Shape out, const BulkJob& job) {
            [&](const auto& twin) {
              out.text("job", twin.job.text());
              out.number("rows", twin.rows);
-             out.flag("lost", twin.is_lost,
-                      {"A restore has lost it. GET /api/v1/lost-payments has its rows."});
+             out.only_if(twin.is_lost)
+                 .flag("lost", twin.is_lost,
+                       {"A restore has lost it. GET /api/v1/lost-payments has its rows."});
            },
            {"Approved files that pay the same, or have in the last ten days: as they are now, or were at the "
             "approval."});
