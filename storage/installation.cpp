@@ -15,9 +15,12 @@ constexpr std::string_view just_restored =
 Installation read_installation(const std::string& database_url) {
   const auto db = pg_connect(database_url);
   pqxx::work tx(*db);
+  // A standby also reads it while a node of the last release owns the ledger, so a newer column may be
+  // absent.
   const auto row = tx.exec1(
       "select id::text, quarantine, quarantine_number, lift_was_set, era, (select id from "
-      "settlement_transactions order by id desc limit 1), lost_after from installation");
+      "settlement_transactions order by id desc limit 1), "
+      "to_jsonb(installation) ->> 'lost_after' from installation");
   Installation books{
       .id = row[0].c_str(),
       .restored = row[1].size() > 0 && !std::string_view(row[1].c_str()).starts_with("quarantine "),

@@ -212,8 +212,10 @@ std::int64_t note_lost_payments(const std::string& database_url, const EachSeenP
   const auto db = pg_connect(database_url);
   db->expect_answers_within({});
   pqxx::work tx(*db);
-  const auto books = tx.exec1("select era, lost_after, era_before from installation");
-  if (books[1].is_null()) return 0;
+  const auto books = tx.exec1(
+      "select era, newer ->> 'lost_after', newer ->> 'era_before' from installation, to_jsonb(installation) "
+      "newer");
+  if (books[1].is_null()) return 0;  // an earlier release has begun this era, and may still own the ledger
   tx.exec0(
       "set local statement_timeout = 0; create temporary table seen (like lost_payments) on commit drop");
   CopyIn out(db->handle(), "seen(" + lost_names() + ')');
