@@ -5,9 +5,9 @@
 #include "domain/settlements/kinds.hpp"
 #include "ledger/state/ledger_batch.hpp"
 #include "security/digest.hpp"
+#include "text/whole_number.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 namespace settled {
 namespace {
@@ -92,8 +92,7 @@ SeenPayment as_seen(SeenAs kind, const Settlement& s, std::string key) {
   if (seen.job || (is_transfer(s.order) && !seen.name.empty())) seen.mark = mark_of_row(s.order);
   if (!seen.job) return seen;
   const auto cells = json_value_from(s.order.metadata).value_or(JsonValue{});
-  const auto row = text_of(cells, "bulk_row");
-  std::from_chars(row.data(), row.data() + row.size(), seen.row);
+  seen.row = whole_number_in<std::int64_t>(text_of(cells, "bulk_row")).value_or(0);
   seen.name = text_of(cells, "reference");
   return seen;
 }

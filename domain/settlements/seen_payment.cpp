@@ -1,10 +1,10 @@
 #include "domain/settlements/seen_payment.hpp"
 
 #include "domain/records/json_fields.hpp"
+#include "text/whole_number.hpp"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <map>
 #include <set>
 #include <span>
@@ -46,8 +46,7 @@ bool read_field(std::string_view text, Uuid& id) {
   return text.empty() || take_field(id, uuid_from_base32(text));
 }
 bool read_field(std::string_view text, std::int64_t& number) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc{} && end == text.data() + text.size();
+  return take_field(number, whole_number_in<std::int64_t>(text));
 }
 bool read_field(std::string_view text, Currency& currency) {
   return take_field(currency, currency_from(text));

@@ -206,6 +206,30 @@ void name_equal_payments(pqxx::transaction_base& tx, std::vector<Lost>& lost) {
       missing.extract(at).mapped()->again = id;
   }
 }
+
+/// With what has become of each.
+std::vector<Lost> read_lost_transfers(pqxx::transaction_base& tx) {
+  std::vector<Lost> all;
+  if (!has_lost(tx, is_undone)) return all;
+  const auto waived = waived_ids(tx);
+  for (const auto& row : tx.exec(fmt::format(R"(
+      select {}, has_its_payer, again, is_paid
+      from lost_payments l cross join lateral (select exists (select from accounts where id = l.debit) as has_its_payer) payer
+        left join lateral ({}) found on true
+      where {} and {} order by era, at, id)",
+                                             lost_names(), order_again(), is_undone, is_not_archived))) {
+    Lost& one = all.emplace_back(lost_from(row));
+    one.has_its_payer = row["has_its_payer"].as<bool>();
+    if (!row["again"].is_null())
+      one.state = row["is_paid"].as<bool>() ? LostState::made_again : LostState::waiting;
+    else if (waived.contains(one.seen.id_text()))
+      one.state = LostState::waived;
+    one.again = {uuid_in(row["again"])};
+  }
+  find_netted_again(tx, all);
+  if (!all.empty()) match_lost_rows(all, rows_paid_inside_since(tx));
+  return all;
+}
 }  // namespace
 
 std::int64_t note_lost_payments(const std::string& database_url, const EachSeenPayment& each_seen) {
@@ -255,29 +279,6 @@ std::vector<SeenPayment> read_last_transfers(const std::string& database_url) {
                                              settlement_columns)))
     if (const Settlement s = settlement_from_row(row); was_paid_inside(s))
       all.push_back(as_seen(SeenAs::transfer, s, row["idem_key"].c_str()));
-  return all;
-}
-
-std::vector<Lost> read_lost_transfers(pqxx::transaction_base& tx) {
-  std::vector<Lost> all;
-  if (!has_lost(tx, is_undone)) return all;
-  const auto waived = waived_ids(tx);
-  for (const auto& row : tx.exec(fmt::format(R"(
-      select {}, has_its_payer, again, is_paid
-      from lost_payments l cross join lateral (select exists (select from accounts where id = l.debit) as has_its_payer) payer
-        left join lateral ({}) found on true
-      where {} and {} order by era, at, id)",
-                                             lost_names(), order_again(), is_undone, is_not_archived))) {
-    Lost& one = all.emplace_back(lost_from(row));
-    one.has_its_payer = row["has_its_payer"].as<bool>();
-    if (!row["again"].is_null())
-      one.state = row["is_paid"].as<bool>() ? LostState::made_again : LostState::waiting;
-    else if (waived.contains(one.seen.id_text()))
-      one.state = LostState::waived;
-    one.again = {uuid_in(row["again"])};
-  }
-  find_netted_again(tx, all);
-  if (!all.empty()) match_lost_rows(all, rows_paid_inside_since(tx));
   return all;
 }
 

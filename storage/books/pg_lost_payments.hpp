@@ -20,11 +20,10 @@ std::int64_t note_lost_payments(const std::string& database_url, const EachSeenP
 /// The transfers of the last commits. Their process may have ended before it has kept them.
 std::vector<SeenPayment> read_last_transfers(const std::string& database_url);
 
-/// With what has become of each. The payments of an archived month are forgotten.
-std::vector<LostPayment> read_lost_transfers(pqxx::transaction_base& tx);
-/// Those that are missing, in their old order, each with an equal payment since if there is one.
+/// In their old order. The payments of an archived month are forgotten.
 std::vector<LostPayment> read_missing_transfers(pqxx::transaction_base& tx);
-/// The missing transfers, then the rows that have left, then the other transfers.
+/// The missing transfers, then the rows that have left, then the other transfers. A missing one names
+/// an equal payment since, if there is one.
 std::vector<LostPayment> read_lost_payments(pqxx::transaction_base& tx);
 
 /// The lost files whose rows have left, and paid the same as rows of this one. As in `twins_of`, they count
