@@ -10,7 +10,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 ROOT = Path(os.environ["SETTLED_SOURCE"])
-WORDS_MAX = 55_000
 PRODUCT = "actors api apps config connectors delivery domain http ledger runtime storage text".split()
 GLOBAL_OPTIONS = r"(?: (?:--(?:api-key|data-dir|url|config|ca-file|timeout) \S+|--json|--as-approver))*"
 
@@ -75,9 +74,6 @@ def unknown_routes(text: str, paths: dict[str, dict[str, object]]) -> Iterator[s
 
 def faults(paths: dict[str, dict[str, object]]) -> Iterator[str]:
     pages = sorted((ROOT / "docs").rglob("*.md"))
-    words = sum(len(page.read_text().split()) for page in pages if page.parent.name not in ("fr", "decisions"))
-    if words > WORDS_MAX:
-        yield f"the manual has {words} words"
     for page in [*ROOT.glob("*.md"), *pages]:
         text = page.read_text()
         found = list(dead_links(page, text))

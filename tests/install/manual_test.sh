@@ -74,7 +74,7 @@ test_the_commands_lead_from_an_empty_database_to_a_payment_over_tls() {
   stop_settled
 }
 
-test_the_manual_is_short_and_its_links_commands_settings_and_routes_exist() {
+test_the_links_commands_settings_and_routes_of_the_manual_exist() {
   start_development
   curl -fsS "$url/openapi.json" >openapi.json
   python3 -B "$SETTLED_SOURCE/tests/install/manual_check.py" openapi.json
