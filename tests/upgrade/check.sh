@@ -6,6 +6,8 @@ release=$(realpath "$1") today=$(realpath "$2")
 old=$release/build/release/bin
 # shellcheck source=tests/upgrade/payouts.sh
 source "$(dirname "$0")/payouts.sh"
+# shellcheck source=tests/upgrade/office.sh
+source "$(dirname "$0")/office.sh"
 work=$(mktemp -d -t settled-upgrade-XXXXXX)
 chmod 755 "$work" # root's PostgreSQL runs as another user
 cd "$work"
@@ -120,7 +122,26 @@ step "the old demo runs again" old_demo
 step "today's verify finds each payment executed once" verify_today
 step "today's program stops" stop TERM
 
-if [[ -e $release/docs/payouts.md ]]; then
+if [[ -e $release/docs/guides/merchant-settlements.md ]]; then
+  data=$work/office
+  bare+=(SETTLED_SECURITY_CONTROLS=2)
+  step "the release starts with strict controls, two days ago" start_two_days_ago
+  step "a merchant's money is in a safeguarding account" fill_a_past_day
+  step "it signs that day's safeguarding check, and closes the day" sign_and_close_that_day
+  step "it pays the merchant by a plan" pay_by_a_plan
+  step "it is killed with a sanctions list, and an order in review" kill_with_an_order_in_review
+  step "today's program opens its data" start "$today"
+  step "the order stays in review until two people release it" order_needs_its_release
+  step "the list stops the next order" list_still_applies
+  step "the plan pays only the merchant's new money" plan_pays_only_new_money
+  step "the safeguarding check is unchanged, and its signature is valid" cover_is_whole
+  step "the closed day has the same figures, and takes no entry" day_stays_closed
+  step "today's verify finds each payout executed once" verify_office
+  step "today's program stops" stop TERM
+  unset 'bare[-1]' # the steps below have the default controls
+fi
+
+if [[ -e $release/docs/payouts.md || -e $release/docs/guides/payouts.md ]]; then
   data=$work/payouts
   mkdir archive
   bare+=(SETTLED_HISTORY_SEAL_EVERY_S=1 SETTLED_JOBS_CHECK_INVARIANTS_EVERY_S=1 SETTLED_ARCHIVE_AFTER_DAYS=0

@@ -10,7 +10,7 @@
 #   500  85 came back without a reference; people gave that to the payer
 #   600  in a file that the bank has paid in silence
 #   700  waits for its connector, which people hold
-#   800  refused; a statement has a credit of 80 with its reference, which people put into suspense
+#   800  refused; a statement has a credit of 80 with its reference, which people put into suspense if it has a break
 treasury=SBX-SANDSNDA-XOF
 
 member() { python3 -c 'import json, sys; print(eval(sys.argv[1], {"it": json.load(sys.stdin)}))' "$1"; } # it["x"]
@@ -19,6 +19,13 @@ bank() { curl -fsS --noproxy '*' "$(endpoint sandbox)/sandbox/$1" -d "${2:-}"; }
 in_books() { psql -qAt -v ON_ERROR_STOP=1 "$(endpoint database_url)" -c "$1"; }
 books_say() { [[ $(in_books "select $1") == t ]]; }
 is() { [[ $1 == "$2" ]] || { echo "found: $1"$'\n'"wanted: $2" && return 1; }; }
+
+approve_record() { # kind, name
+  old_client --as-approver record approve "$1" "$2" --digest "$(api "records/$1/$2" | member 'it["proposal"]["digest"]')"
+}
+approve_action() { # the one in action.json
+  old_client --as-approver actions approve "$(member 'it["id"]' <action.json)" --digest "$(member 'it["digest"]' <action.json)"
+}
 
 payout() { # amount, more flags; prints its id
   old_client --json payout send "$1" XOF --key "$1" --account "$(<payer)" --name 'Awa Diop' \
@@ -48,13 +55,12 @@ bank_sends_statement() { # its format; a day has only one final statement
 
 break_of() { api breaks | member "[b['id'] for b in it['data'] if b['kind'] == '$1' and b['amount'] == '$2'][0]"; } # kind, amount
 book_to() {                                                                                                         # break, where to
-  api "breaks/$1/close" --json '{"reason":"a return","book_to":"'"$2"'"}' &&
-    old_client --as-approver record approve break_closing "$1" \
-      --digest "$(api "records/break_closing/$1" | member 'it["proposal"]["digest"]')"
+  api "breaks/$1/close" --json '{"reason":"a return","book_to":"'"$2"'"}' && approve_record break_closing "$1"
 }
+# Release 18b5a12 proposes an action for this. Later releases propose the closing of the break.
 compensate() { # break
-  api "breaks/$1/close" --json '{"reason":"a return"}' >action.json &&
-    old_client --as-approver actions approve "$(member 'it["id"]' <action.json)" --digest "$(member 'it["digest"]' <action.json)"
+  api "breaks/$1/close" --json '{"reason":"a return"}' >action.json || return
+  if [[ $(member '"proposal" in it' <action.json) == True ]]; then approve_record break_closing "$1"; else approve_action; fi
 }
 
 pay_and_get_back() { # amount
@@ -112,7 +118,20 @@ archive_a_month() {
     stop TERM && start "$old" && await end_the_month && await month_has_left && books_say 'count(*) = 0 from settlement_transactions'
 }
 
+# Release 18b5a12 has no table of facts. A migration makes them of its returns.
+has_facts() { books_say "to_regclass('payment_facts') is not null"; }
+facts() {
+  in_books "select s.amount, s.returned, f.kind, f.channel, f.amount from payment_facts f
+            join settlement_transactions s on s.id = f.settlement_id order by s.amount, f.n"
+}
+expected_facts() {
+  has_facts && facts && return
+  printf '%s\n' '200|200|'{returned,credited}'|report|200' '300|30|'{returned,credited}'|report|30' \
+    '400|400|'{returned,credited}'|report|400' '410|41|credited|people|41' '800|0|set_aside|people|80'
+}
+
 book_returns() {
+  if has_facts; then partial_return=partial; else partial_return=reversed; fi # the type of its webhook
   pay_and_get_back 200 || return
   local amount
   for amount in 300 400 410 420 500; do pay $amount --wait || return; done
@@ -120,7 +139,7 @@ book_returns() {
     bank_books_return 400 400 && bank_books_return 410 41 transfer && bank_books_return 420 420 transfer &&
     bank statement-lines '{"id":"unnamed","account":"'$treasury'","amount":"85"}' && bank_sends_statement &&
     book_to "$(break_of returned 41)" "$(<payer)" && compensate "$(break_of returned 420)" &&
-    book_to "$(break_of unknown_to_us 85)" "$(<payer)" && book_to "$(break_of unknown_to_us 80)" suspense &&
+    book_to "$(break_of unknown_to_us 85)" "$(<payer)" && { has_facts || book_to "$(break_of unknown_to_us 80)" suspense; } &&
     await was_received 500 succeeded && touch down && bank_reports_return 300 30 FIRST && await payer_has 8946
 }
 
@@ -128,15 +147,13 @@ statements() { api bank-statements | member '[(one["id"], one["standing"]) for o
 
 kill_with_payouts_in_flight() {
   bank faults '{"kind":"silent","op":"FILE","count":1}' && pay 600 && await slice_is 600 sent &&
-    api connectors/sandbox_files/hold --json '{"reason":"the upgrade"}' && pay 700 && statements >statements.before || return
+    api connectors/sandbox_files/hold --json '{"reason":"the upgrade"}' && pay 700 && statements >statements.before &&
+    expected_facts >facts.expected || return
   stop KILL || (($? == 128 + 9))
 }
 
 returns_are_facts() {
-  in_books "select s.amount, s.returned, f.kind, f.channel, f.amount from payment_facts f
-            join settlement_transactions s on s.id = f.settlement_id order by s.amount, f.n" >facts || return
-  printf '%s\n' '200|200|'{returned,credited}'|report|200' '300|30|'{returned,credited}'|report|30' \
-    '400|400|'{returned,credited}'|report|400' '410|41|credited|people|41' '800|0|set_aside|people|80' | diff - facts &&
+  facts | diff facts.expected - &&
     slice_is 200 returned && slice_is 300 partly_returned && slice_is 400 returned && slice_is 410 partly_returned &&
     slice_is 420 returned && slice_is 500 settled
 }
@@ -156,7 +173,7 @@ returns_are_told_again() {
 
 webhook_catches_up() {
   rm down
-  old_client webhook test "$(<webhook.id)" && await was_received 300 reversed && await was_received 600 succeeded &&
+  old_client webhook test "$(<webhook.id)" && await was_received 300 "$partial_return" && await was_received 600 succeeded &&
     await was_received 700 succeeded
 }
 
