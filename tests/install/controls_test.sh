@@ -6,6 +6,10 @@ test_at_level_2_two_people_decide_by_effect() {
   cases by_effect
 }
 
+test_a_rule_against_fraud_adds_up_the_orders_that_wait_for_a_window() {
+  cases waiting_orders ClosedWindow
+}
+
 test_a_rule_against_fraud_adds_up_the_tries_that_wait_for_the_next_bank() {
   cases waiting_orders NextBank
 }

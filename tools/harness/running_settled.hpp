@@ -4,6 +4,7 @@
 #pragma once
 #include "tools/harness/web.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <filesystem>
 #include <map>
@@ -16,13 +17,16 @@
 
 namespace settled::tools {
 
-/// Looks every few milliseconds. False if the condition did not come true in time.
+/// Returns false if the condition did not come true in time. It looks every 4 ms at first, and less often
+/// as the wait goes on, because most looks are requests that take the server's CPU.
 template <class Condition>
 bool eventually(Condition condition, std::chrono::milliseconds most = std::chrono::seconds(120)) {
-  const auto until = std::chrono::steady_clock::now() + most;
+  using std::chrono::milliseconds, std::chrono::steady_clock;
+  const auto began = steady_clock::now();
   while (!condition()) {
-    if (std::chrono::steady_clock::now() > until) return false;
-    std::this_thread::sleep_for(std::chrono::milliseconds(4));
+    const auto waited = std::chrono::duration_cast<milliseconds>(steady_clock::now() - began);
+    if (waited > most) return false;
+    std::this_thread::sleep_for(std::clamp(waited / 10, milliseconds(4), milliseconds(100)));
   }
   return true;
 }

@@ -1,6 +1,5 @@
 """Level 2 in production: keys, breaks, payouts, roles, secrets and stolen keys."""
 import datetime
-import time
 import unittest
 
 from house import DAILY_SUM, IBAN, OTHER_IBAN, TODAY, Case, Client, eventually
@@ -110,35 +109,6 @@ class ByEffect(Case):
         self.house.agree("risk_rule/mule", check="number", numbers=[customer["msisdn"]], action="refuse", text="a mule")
         self.refused(shop.post(f"transfers/{sale['id']}/refund", amount="5000", currency="XOF"), 422, "risk_refused")
         self.assertEqual(self.house.balance(customer), 0)
-
-    def test_a_rule_against_fraud_adds_up_the_orders_that_merchants_had_waiting_at_once(self):
-        shops = [self.house.merchant(f"mule-{number}", 3_001) for number in range(2)]
-        self.house.agree("risk_rule/same-payee", check="total", by="payee", window_s=5, above="5000", currency="XOF",
-                         action="refuse", text="one payee", **{"from": "3001", "to": "3001"})
-        self.house.open_on([(TODAY + datetime.timedelta(3)).isoweekday()])
-        for shop in shops:
-            shop.payout(shop.wallet, 3_001).ok()
-        time.sleep(6)  # the rule's window passes
-        self.house.open_on(range(1, 8))
-        (held,) = eventually(lambda: [one for one in self.house.held() if "6 002 XOF to this payee" in str(one)])
-        eventually(lambda: self.house.balance(shops[0].wallet) == 0)
-        self.assertEqual(self.house.balance(shops[1].wallet), 3_001)
-        self.assertTrue(held["expires_at"])
-        self.house.release(held["settlement"])
-        eventually(lambda: self.house.balance(shops[1].wallet) == 0)
-
-    def test_a_restart_counts_an_order_that_has_waited_from_when_it_left(self):
-        first, second = (self.house.merchant(f"late-{number}", 3_002) for number in range(2))
-        self.house.agree("risk_rule/late-payee", check="total", by="payee", window_s=30, above="5000", currency="XOF",
-                         action="refuse", text="one payee", **{"from": "3002", "to": "3002"})
-        self.house.open_on([(TODAY + datetime.timedelta(3)).isoweekday()])
-        first.payout(first.wallet, 3_002).ok()
-        time.sleep(31)  # the rule's window passes
-        self.assertEqual(self.house.balance(first.wallet), 3_002)
-        self.house.open_on(range(1, 8))
-        eventually(lambda: self.house.balance(first.wallet) == 0)
-        self.house.start()
-        self.refused(second.payout(second.wallet, 3_002), 422, "risk_refused")
 
     def test_each_role_of_the_trade_changes_only_its_own(self):
         routes = {"payroll": "bulk/blk_01m7z0ved7fa29z9vrpd70s9f6/pause", "accounting": "reconciliations",

@@ -93,7 +93,7 @@ class House:
 
     def __init__(self, *init_flags):
         self.flags, self.children, self.server, self.kept_line = ["--config", "etc/settled.toml"], [], None, None
-        self.data = Path("etc/data")
+        self.data, self.clock_variables, self.seconds_ahead = Path("etc/data"), {}, 0
         subprocess.run([PROGRAM, "init", *self.flags, "--person", "awa", "--person", "kofi", "--host", "127.0.0.1", "--http-port", "0",
                         "--daily-max", f"XOF={DAILY_SUM}", *init_flags], stdout=subprocess.DEVNULL, check=True)
         settings = Path("etc/settled.toml")
@@ -105,11 +105,24 @@ class House:
             self.children.append(subprocess.Popen(command, stdout=log, stderr=log, env=os.environ | variables))
         return self.children[-1]
 
+    def with_movable_clock(self):
+        """From its next start on, the server follows `move_clock`. PostgreSQL and the banks keep the real time."""
+        self.move_clock(0)
+        self.clock_variables = {
+            "LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))), "DONT_FAKE_MONOTONIC": "1",
+            "FAKETIME_TIMESTAMP_FILE": str(Path("clock").resolve()), "FAKETIME_NO_CACHE": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"}
+        return self
+
+    def move_clock(self, seconds):
+        self.seconds_ahead += seconds
+        Path("clock.new").write_text(f"+{self.seconds_ahead}\n")
+        Path("clock.new").replace("clock")
+
     def start(self, **settings):
         self.stop()
         endpoint = self.data / "endpoint.json"
         endpoint.unlink(missing_ok=True)
-        self.server = self.run([PROGRAM, *self.flags], GRPC_PORT="0", CONNECTOR_KEY="key-of-the-bank",
+        self.server = self.run([PROGRAM, *self.flags], GRPC_PORT="0", CONNECTOR_KEY="key-of-the-bank", **self.clock_variables,
                                **{"SETTLED_" + name.upper(): str(value) for name, value in settings.items()})
         eventually(lambda: endpoint.exists() or self.server.poll() is not None)
         self.endpoint = json.loads(endpoint.read_text())
