@@ -127,10 +127,10 @@ lint_all_cpp() {
 check_types() {
   local work=build/console
   console_packages
-  build dev http_tests >&2 || return
+  build release http_tests >&2 || return
   rm -rf "$work/src"
   cp -r console/{src,tsconfig.json} "$work"
-  SETTLED_OPENAPI=$work/openapi.json build/dev/bin/http_tests --run_test=openapi_test/the_document_can_be_written_to_a_file >/dev/null &&
+  SETTLED_OPENAPI=$work/openapi.json build/release/bin/http_tests --run_test=openapi_test/the_document_can_be_written_to_a_file >/dev/null &&
     (cd "$work" && node_modules/.bin/openapi-typescript openapi.json --empty-objects-unknown=true -o src/openapi.d.ts && node_modules/.bin/tsc)
 }
 

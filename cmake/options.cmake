@@ -26,6 +26,8 @@ if(SETTLED_SANITIZE STREQUAL "address")
   # access to a member, which takes a quarter of the compiler's time; ASan finds most of what they would find.
   target_compile_options(settled_options INTERFACE -O1 -fno-omit-frame-pointer
     -fsanitize=address,undefined -fno-sanitize=null,alignment,object-size,vptr -fno-sanitize-recover=undefined)
+  # ASan does not see an index that is past the end of a view or a string, but still inside its allocation.
+  target_compile_definitions(settled_options INTERFACE _GLIBCXX_ASSERTIONS)
   # At a fixed address the loader need not rewrite the sanitizers' tables, a fifth of each start of settlectl.
   target_link_options(settled_options INTERFACE -fsanitize=address,undefined -no-pie)
 elseif(SETTLED_SANITIZE STREQUAL "thread")
@@ -52,10 +54,12 @@ endif()
 add_library(settled_little_optimised INTERFACE)
 target_compile_options(settled_little_optimised INTERFACE -Og)
 
-# The tests themselves are not optimised and have no sanitizer, so they compile four times as fast; the code that
-# they test has both. Linked last, so that these options win. (TSan must see both sides of a lock.)
+# The tests themselves are not optimised and have no sanitizer, so they compile four times as fast. The code that
+# they test keeps the options of its build. Linked last, so that these options win. (TSan must see both sides of a lock.)
 add_library(settled_test_options INTERFACE)
 target_compile_options(settled_test_options INTERFACE -O0 -U_FORTIFY_SOURCE)
 if(SETTLED_SANITIZE STREQUAL "address")
   target_compile_options(settled_test_options INTERFACE -fno-sanitize=all -g0)
+elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
+  target_compile_options(settled_test_options INTERFACE -g0)
 endif()

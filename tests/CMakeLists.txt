@@ -16,11 +16,15 @@ target_link_libraries(settled_test_main PRIVATE settled_options Boost::unit_test
 
 # settled_tests(FOLDER [ONE_THREAD] [LINK target...] [PROGRAMS target...]): every *_test.cpp of tests/FOLDER.
 # A *_peer_test.cpp is run by the script that starts its peer.
-# PROGRAMS are what the tests start. Tests that start no thread have no races, so TSan leaves them out.
+# Their label is `unit`, unless LABELS names another. PROGRAMS are what the tests start.
+# Tests that start no thread have no races, so TSan leaves them out.
 function(settled_tests folder)
   cmake_parse_arguments(arg "ONE_THREAD" "" "LINK;PROGRAMS;LABELS" ${ARGN})
   if(arg_ONE_THREAD AND SETTLED_SANITIZE STREQUAL "thread")
     return()
+  endif()
+  if(NOT arg_LABELS)
+    set(arg_LABELS unit)
   endif()
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*_test.cpp)
   add_executable(${folder}_tests ${sources})
@@ -40,7 +44,9 @@ function(settled_tests folder)
 endfunction()
 
 settled_tests(text ONE_THREAD LINK settled_text)
-settled_tests(domain ONE_THREAD LINK settled_runtime)
+settled_tests(domain ONE_THREAD LINK settled_domain)
+# The tests of windows need real time zones. The whole library `runtime` would compile most of the product.
+target_sources(domain_tests PRIVATE ${CMAKE_SOURCE_DIR}/runtime/time_zone.cpp)
 settled_tests(formats ONE_THREAD LINK settled_formats nlohmann_json::nlohmann_json)
 settled_tests(security LINK settled_security)
 settled_tests(telemetry LINK settled_telemetry)
@@ -85,6 +91,7 @@ target_link_libraries(settled_sim PUBLIC settled_memory_store settled_runtime se
 add_executable(settled-sim sim/main.cpp)
 target_link_libraries(settled-sim PRIVATE settled_sim)
 add_test(NAME sim COMMAND settled-sim --seeds 2000 --jobs 2)
+set_tests_properties(sim PROPERTIES LABELS smoke)
 settled_tests(actors LINK settled_sim)
 settled_tests(runtime
               LINK settled_sim settled_storage PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
@@ -116,6 +123,7 @@ target_sources(bench_tests PRIVATE ${bench}/stats.cpp ${bench}/result.cpp ${benc
 add_test(NAME drill_smoke COMMAND settled-drill --rounds 6 --seed 1 --quiet)
 add_test(NAME drill_world COMMAND settled-drill --world --seeds 3 --quiet)
 set_tests_properties(drill_smoke drill_world PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
+set_property(TEST drill_smoke APPEND PROPERTY LABELS smoke)
 
 if(SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(race_tests ALL DEPENDS settled-drill settled-mutant)
@@ -147,13 +155,13 @@ foreach(suite ${install_suites})
                        ENVIRONMENT "${test_environment}")
 endforeach()
 # These start a server for each of many tests. They begin first, so that no core waits for one of them at the end.
-set(long_suites install_archive install_evidence install_vault install_cluster_guards install_bank_word
-                install_late_news install_late_payments install_odd_debits install_chains install_controls
-                install_own_books install_settling)
-set_tests_properties(${long_suites} install_connectors install_cluster install_patroni install_tries install_facts
-                     drill_world PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
-# CI has no time for these: ./dev check long.
-set_tests_properties(${long_suites} PROPERTIES LABELS "e2e;long")
+set_tests_properties(install_archive install_evidence install_vault install_cluster_guards install_bank_word
+                     install_late_news install_late_payments install_odd_debits install_chains install_controls
+                     install_own_books install_settling install_restores install_connectors install_cluster
+                     install_patroni install_tries install_facts install_database drill_world
+                     PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
+# A plain ./dev test leaves out the cases about restored backups. ./dev check long runs them.
+set_tests_properties(install_restores PROPERTIES LABELS "e2e;long")
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
@@ -163,8 +171,8 @@ if(NOT SETTLED_SANITIZE STREQUAL "thread")
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
   endforeach()
-  # The browser and the service take a core each. ./dev runs three tests on two cores.
-  set_tests_properties(console office unpaid PROPERTIES PROCESSORS 3)
+  # The browser and the service take a core each, so these count for three of the tests that ./dev runs at once.
+  set_tests_properties(console office unpaid PROPERTIES PROCESSORS 3 COST 2000)
 endif()
 
 # Payments over Mojaloop against the real SDK. The name of its program is that of the target which builds what it needs
@@ -172,8 +180,8 @@ endif()
 add_custom_target(mojaloop_peer DEPENDS connectors_tests e2e_tests)
 add_test(NAME mojaloop_peer COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers/mojaloop/mojaloop_peer ${CMAKE_BINARY_DIR}/mojaloop
                                     $<TARGET_FILE:connectors_tests> $<TARGET_FILE:e2e_tests>)
-# Nothing runs beside it: the SDK gives up after two seconds.
-set_tests_properties(mojaloop_peer PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} PROCESSORS 3 LABELS "e2e"
+# Few tests run beside it, because the SDK gives up after two seconds.
+set_tests_properties(mojaloop_peer PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} PROCESSORS 3 COST 2000 LABELS "e2e"
                      ENVIRONMENT "${test_environment}")
 
 add_custom_target(rail_peers DEPENDS settled settled-sandbox settlectl)
