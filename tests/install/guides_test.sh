@@ -4,7 +4,7 @@
 guides=(start/tutorial start/merchants guides/{banks,wallets,payouts,payroll,reconciliation,treasury,accounting,events,two-people,hub})
 
 type_in() { # page, kind of block
-  blocks_of "$1.md" "$2" | sed "s#3000/#$(free_port)/#" >guide.sh
+  blocks_of "$1.md" "$2" | sed "s#3000/#$(free_port)/#; s#http://127.0.0.1:8086#$url#" >guide.sh
   [[ -s guide.sh ]]
   ends_with 0 bash -e guide.sh </dev/null
   cat said >>printed
@@ -40,7 +40,7 @@ test_the_guides_follow_one_another_before_the_demo() {
 test_the_guides_follow_one_another_after_the_demo() {
   begin_in_a_clone
   ends_with 0 settlectl demo
-  for page in "${guides[@]}"; do follow "$page"; done
+  for page in ../README "${guides[@]}"; do follow "$page"; done
   ends_with 0 settlectl verify
 }
 
