@@ -147,11 +147,12 @@ target_link_libraries(settled-next PRIVATE settled_next_migrations settled_runti
 # What an operator does with an installation, in shell. The name of the program is that of the target which builds what
 # it needs (./dev).
 add_custom_target(install_tests DEPENDS settled settled-sandbox settlectl settled-next settled-cluster)
+math(EXPR install_time_limit "${time_limit} + 240")  # a suite may wait so long for midnight to pass
 file(GLOB_RECURSE install_suites CONFIGURE_DEPENDS install/*_test.sh)
 foreach(suite ${install_suites})
   string(REGEX REPLACE ".*/(.*)_test.sh" "\\1" name ${suite})
   add_test(NAME install_${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/install_tests ${name})
-  set_tests_properties(install_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} LABELS "e2e"
+  set_tests_properties(install_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${install_time_limit} LABELS "e2e"
                        ENVIRONMENT "${test_environment}")
 endforeach()
 # These start a server for each of many tests. They begin first, so that no core waits for one of them at the end.
@@ -172,7 +173,9 @@ if(NOT SETTLED_SANITIZE STREQUAL "thread")
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")
   endforeach()
   # The browser and the service take a core each, so these count for three of the tests that ./dev runs at once.
-  set_tests_properties(console office unpaid PROPERTIES PROCESSORS 3 COST 2000)
+  set_tests_properties(console office unpaid PROPERTIES PROCESSORS 3)
+  # These mostly wait for retries, so they begin early.
+  set_tests_properties(webhooks nats one_api PROPERTIES COST 1000)
 endif()
 
 # Payments over Mojaloop against the real SDK. The name of its program is that of the target which builds what it needs
@@ -181,7 +184,7 @@ add_custom_target(mojaloop_peer DEPENDS connectors_tests e2e_tests)
 add_test(NAME mojaloop_peer COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/peers/mojaloop/mojaloop_peer ${CMAKE_BINARY_DIR}/mojaloop
                                     $<TARGET_FILE:connectors_tests> $<TARGET_FILE:e2e_tests>)
 # Few tests run beside it, because the SDK gives up after two seconds.
-set_tests_properties(mojaloop_peer PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} PROCESSORS 3 COST 2000 LABELS "e2e"
+set_tests_properties(mojaloop_peer PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} PROCESSORS 3 LABELS "e2e"
                      ENVIRONMENT "${test_environment}")
 
 add_custom_target(rail_peers DEPENDS settled settled-sandbox settlectl)

@@ -389,8 +389,9 @@ test("a sheet's question is answered with a button, and its reading is shown, co
   await own.getByRole("row", { name: /Retrait.*booked.*[-−]700/ }).waitFor();
   await own.getByRole("button", { name: "Read the next sheets of NIAMNENI like this" }).click();
   await until("the mapping is kept", async () =>
-    JSON.stringify(await night.ask("GET", "/api/v1/records/statement_mapping/NIAMNENI")).includes("positive"),
+    (await night.ask("GET", "/api/v1/records/statement_mapping")).records.some((one) => one.name === "NIAMNENI"),
   );
+  assert.match(JSON.stringify(await night.ask("GET", "/api/v1/records/statement_mapping/NIAMNENI")), /positive/);
 });
 
 test("no view has a serious barrier", async () => {

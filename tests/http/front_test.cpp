@@ -617,6 +617,8 @@ BOOST_AUTO_TEST_CASE(a_full_house_refuses_at_the_door_and_recovers) {
   BOOST_TEST(Json::parse(refused->body).at("detail").get<std::string>().ends_with("Nothing was recorded."));
   BOOST_TEST(house.http->Get("/health")->status == 200);
   for (auto& client : waiting) BOOST_TEST(status_of(client.read(10s, "}")) == 503);
+  // A request gives up its place just after its answer has left.
+  while (house.front->pending() > 0) std::this_thread::sleep_for(1ms);
   house.books->silent = false;
   BOOST_TEST(house.post("/api/v1/settlements", good_order, "k")->status == 202);
 }
