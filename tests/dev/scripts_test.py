@@ -115,6 +115,23 @@ class Check(InATree):
         self.assertEqual(self.check(), (0, ["lint", "sim"]))
 
 
+class TestCommand(InATree):
+    def refusal(self, *words):
+        shutil.copy(TESTS.parent / "dev", self.root)
+        ended = self.call("./dev", "test", *words)
+        self.assertEqual(ended.returncode, 64, ended.stderr)
+        return ended.stderr
+
+    def test_a_mistyped_option_is_refused(self):
+        self.assertIn("does not know --sanitise", self.refusal("--stop-on-failure", "--sanitise"))
+
+    def test_a_name_without_its_option_is_refused(self):
+        self.assertIn("-R ledger", self.refusal("--sanitize", "ledger"))
+
+    def test_two_ways_of_choosing_are_refused(self):
+        self.assertIn("Leave out -R", self.refusal("-R", "text_", "--changed"))
+
+
 class Mutants(InATree):
     def result(self, name, says, code):
         self.write("bin/settled-drill", f"#!/bin/sh\necho '{says}'\nexit {code}\n").chmod(0o755)
