@@ -13,4 +13,4 @@ createServer(async (request, answer) => {
   const { id, data } = new Webhook(secrets[place]).verify(body, request.headers);
   writeSync(log, `${place} ${data.obligation_id} ${id}\n`);
   answer.end();
-}).listen(port, "127.0.0.1");
+}).listen(port, "127.0.0.1", () => process.send?.("listening"));

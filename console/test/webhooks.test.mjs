@@ -1,6 +1,6 @@
 // Webhooks, checked by the package of the specification's authors. WEBHOOK_EVENTS sets the size of the test with kills.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { fork, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -236,9 +236,13 @@ describe("webhooks", () => {
     for (const key of [keys.abidjan, keys.lome])
       secrets.push((await door.ask(key, "POST", "webhooks", { url: `http://127.0.0.1:${port}/${secrets.length}` })).secret);
     writeFileSync(file, "");
-    const startReceiver = () =>
-      spawn(process.execPath, [new URL("webhook_receiver.mjs", import.meta.url).pathname, port, file, ...secrets], { stdio: "inherit" });
-    let receiver = startReceiver();
+    // Only a kill shall fail a delivery. After two failures its retry takes a minute, and after three, five.
+    const startReceiver = async () => {
+      const child = fork(new URL("webhook_receiver.mjs", import.meta.url), [port, file, ...secrets], { execArgv: [] });
+      await once(child, "message");
+      return child;
+    };
+    let receiver = await startReceiver();
     endings.push(() => receiver.kill());
     const lines = () => readFileSync(file, "utf8").split("\n").slice(0, -1);
 
@@ -260,7 +264,7 @@ describe("webhooks", () => {
       if (part % 2) {
         receiver.kill("SIGKILL");
         await once(receiver, "exit");
-        receiver = startReceiver();
+        receiver = await startReceiver();
       } else {
         await door.stop("SIGKILL");
         await door.start();
