@@ -107,7 +107,7 @@ class House:
 
     def with_movable_clock(self):
         """From its next start on, the server follows `move_clock`. PostgreSQL and the banks keep the real time."""
-        self.move_clock(0)
+        self.write_clock()
         self.clock_variables = {
             "LD_PRELOAD": str(next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))), "DONT_FAKE_MONOTONIC": "1",
             "FAKETIME_TIMESTAMP_FILE": str(Path("clock").resolve()), "FAKETIME_NO_CACHE": "1", "ASAN_OPTIONS": "verify_asan_link_order=0"}
@@ -115,6 +115,13 @@ class House:
 
     def move_clock(self, seconds):
         self.seconds_ahead += seconds
+        self.write_clock()
+        # A test would pass for the wrong reason if the server had kept its time.
+        expected = time.time() + self.seconds_ahead
+        made = self.awa.transfer(self.wallet(1), self.wallet(), 1).ok()["created_at"]
+        assert datetime.datetime.fromisoformat(made).timestamp() >= expected, "the clock has not moved"
+
+    def write_clock(self):
         Path("clock.new").write_text(f"+{self.seconds_ahead}\n")
         Path("clock.new").replace("clock")
 
