@@ -39,6 +39,13 @@ endfunction()
 settled_library(text LINK simdjson::simdjson PkgConfig::UTF8PROC)
 settled_library(domain LINK settled_text)
 settled_library(formats LINK settled_domain pugixml::pugixml LibXml2::LibXml2 PkgConfig::ZIP)
+# ASan does not see an index that is past the end of a view or a string, but still inside its allocation. Only code
+# without actors gets the library's own checks, because CAF's headers fail them.
+if(SETTLED_SANITIZE STREQUAL "address")
+  foreach(name text domain formats)
+    target_compile_definitions(settled_${name} PRIVATE _GLIBCXX_ASSERTIONS)
+  endforeach()
+endif()
 settled_library(messages LINK settled_domain CAF::core)
 settled_library(telemetry LINK settled_text settled_version prometheus-cpp::core spdlog::spdlog fmt::fmt)
 settled_library(security LINK settled_domain OpenSSL::SSL CURL::libcurl)

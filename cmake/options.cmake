@@ -26,8 +26,6 @@ if(SETTLED_SANITIZE STREQUAL "address")
   # access to a member, which takes a quarter of the compiler's time; ASan finds most of what they would find.
   target_compile_options(settled_options INTERFACE -O1 -fno-omit-frame-pointer
     -fsanitize=address,undefined -fno-sanitize=null,alignment,object-size,vptr -fno-sanitize-recover=undefined)
-  # ASan does not see an index that is past the end of a view or a string, but still inside its allocation.
-  target_compile_definitions(settled_options INTERFACE _GLIBCXX_ASSERTIONS)
   # At a fixed address the loader need not rewrite the sanitizers' tables, a fifth of each start of settlectl.
   target_link_options(settled_options INTERFACE -fsanitize=address,undefined -no-pie)
 elseif(SETTLED_SANITIZE STREQUAL "thread")
