@@ -16,6 +16,7 @@ data=$work/data server='' receiver=''
 # No variable of the caller may point a program at another server or database.
 bare=(env -i PATH=/usr/bin:/bin LC_ALL=C.UTF-8)
 old_client() { "${bare[@]}" "$old/settlectl" --data-dir "$data" --timeout 90 "$@"; }
+new_client() { "${bare[@]}" "$today/settlectl" --data-dir "$data" "$@"; }
 old_demo() { "${bare[@]}" SETTLECTL="$old/settlectl" SETTLED_DATA_DIR="$data" "$release/examples/demo.sh"; }
 endpoint() { sed -n "s/^ *\"$1\": \"\(.*\)\".*/\1/p" "$data/endpoint.json"; }
 
@@ -96,18 +97,17 @@ pay_untidy_orders() {
 }
 
 untidy_orders_are_known() {
-  local client=("${bare[@]}" "$today/settlectl" --data-dir "$data")
-  "${client[@]}" settle untidy.csv --out untidy.new.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.new.csv) &&
+  new_client settle untidy.csv --out untidy.new.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.new.csv) &&
     old_client settle untidy.csv --out untidy.old.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.old.csv) || return
   sed 's/ ,/,/; s/XXX//' untidy.csv >tidy.csv
-  "${client[@]}" settle tidy.csv --out tidy.result.csv || true
+  new_client settle tidy.csv --out tidy.result.csv || true
   # A release that trims the id has given that row the same key, so it is found again.
   (($(grep -cFf <(echo ,obligation_exists, && ids_in untidy.first.csv) tidy.result.csv) == 2))
 }
 
 verify_today() {
   ids_in accepted.csv later.result.csv "$data"/demo/*.result.csv >acknowledged.txt
-  "${bare[@]}" "$today/settlectl" --data-dir "$data" verify --acknowledged acknowledged.txt
+  new_client verify --acknowledged acknowledged.txt
 }
 
 step "the release starts" start "$old"
@@ -136,7 +136,7 @@ if [[ -e $release/docs/guides/merchant-settlements.md ]]; then
   step "the plan pays only the merchant's new money" plan_pays_only_new_money
   step "the safeguarding check is unchanged, and its signature is valid" cover_is_whole
   step "the closed day has the same figures, and takes no entry" day_stays_closed
-  step "today's verify finds each payout executed once" verify_office
+  step "today's verify finds each payout executed once" verify_payouts 2
   step "today's program stops" stop TERM
   unset 'bare[-1]' # the steps below have the default controls
 fi
@@ -158,7 +158,7 @@ if [[ -e $release/docs/payouts.md || -e $release/docs/guides/payouts.md ]]; then
   step "no return is credited again when the bank tells it once more" returns_are_told_again
   step "the webhook gets what it has missed" webhook_catches_up
   step "the archive is whole, and its payout is not paid again" archive_is_whole
-  step "today's verify finds each payout executed once" verify_payouts
+  step "today's verify finds each payout executed once" verify_payouts 9
   step "today's program stops" stop TERM
 fi
 

@@ -78,17 +78,11 @@ plan_pays_only_new_money() {
 }
 
 cover_is_whole() {
-  local client=("${bare[@]}" "$today/settlectl" --data-dir "$data")
-  "${client[@]}" jobs run treasury && cover_proof | cmp cover.before - &&
-    "${client[@]}" evidence check cover.before --key "$("${client[@]}" evidence key)"
+  new_client jobs run treasury && cover_proof | cmp cover.before - &&
+    new_client evidence check cover.before --key "$(new_client evidence key)"
 }
 
 day_stays_closed() {
   closed_balance | diff balance.before - &&
     ! old_client books add XOF --debit cost=25 --credit tax=25 --reason 'too late' --date "$past_day" 2>refused && grep closed refused
-}
-
-verify_office() {
-  "${bare[@]}" "$today/settlectl" --data-dir "$data" verify &&
-    is "$(grep -c '"e2e":"ST.*"effect":true' "$data/sandbox/bank.jsonl")" 2
 }

@@ -178,12 +178,11 @@ webhook_catches_up() {
 }
 
 archive_is_whole() {
-  local client=("${bare[@]}" "$today/settlectl" --data-dir "$data")
-  "${client[@]}" jobs run archive && "${client[@]}" evidence check archive/*.manifest --key "$("${client[@]}" evidence key)" || return
+  new_client jobs run archive && new_client evidence check archive/*.manifest --key "$(new_client evidence key)" || return
   ! pay 100 2>refused && grep 'archive' refused && payer_has 7646
 }
 
-verify_payouts() {
-  "${bare[@]}" "$today/settlectl" --data-dir "$data" verify &&
-    is "$(grep -c '"e2e":"ST.*"effect":true' "$data/sandbox/bank.jsonl")" 9
+verify_payouts() { # how many the bank must have paid
+  new_client verify &&
+    is "$(grep -c '"e2e":"ST.*"effect":true' "$data/sandbox/bank.jsonl")" "$1"
 }
