@@ -4,32 +4,28 @@
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/payments.hpp"
 
-#include <algorithm>
-
 namespace settled {
 namespace {
 using Moment = std::chrono::steady_clock::time_point;
 
 /// Waits until this settlement of a payment has ended, and then for the one that follows it.
-void follow_leg(const FrontContext& context, const RequesterPtr& requester, SettlementId leg, Moment until,
-                const std::function<void(const PaymentView*)>& then) {
-  using namespace std::chrono;
+void follow_leg(const FrontContext& context, const RequesterPtr& requester, SettlementId parent,
+                SettlementId leg, Moment until, const std::function<void(const PaymentView*)>& then) {
   const auto go_on = [=](const PaymentPage& found) {
     const PaymentView payment = as_seen(requester->viewer, found.items.at(0));
     const auto refund = refund_in(payment.legs, leg);
-    const SettlementId last = refund ? refund->last.id : last_leg(payment.legs).id;
+    const Settlement& last = refund ? refund->last : last_leg(payment.legs);
     const bool ended = refund ? has_ended(refund->outcome()) : payment_ended(payment);
-    if (last != leg && !ended && steady_clock::now() < until)
-      return follow_leg(context, requester, last, until, then);
+    if (last.id != leg && !ended && std::chrono::steady_clock::now() < until)
+      return follow_leg(context, requester, last.order.parent, last.id, until, then);
     then(&payment);
   };
-  context.await(leg, std::max(milliseconds(0), duration_cast<milliseconds>(until - steady_clock::now())),
-                [=](const SettlementPtr*) {
-                  const auto& state = context.self->state;
-                  context.self->request(state.actors.reader, state.limits.answer_max, ReadPayment{leg})
-                      .then([=](const PaymentPage& found) { guarded(requester, [&] { go_on(found); }); },
-                            [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
-                });
+  context.await_after(parent, leg, until, [=] {
+    const auto& state = context.self->state;
+    context.self->request(state.actors.reader, state.limits.answer_max, ReadPayment{leg})
+        .then([=](const PaymentPage& found) { guarded(requester, [&] { go_on(found); }); },
+              [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
+  });
 }
 
 PaymentView after_cancellation(const Viewer& viewer, PaymentView payment, const ActionAnswered& answered) {
@@ -74,7 +70,7 @@ void find_payment(const FrontContext& context, const RequesterPtr& requester, Se
 
 void await_payment(const FrontContext& context, const RequesterPtr& requester, SettlementId id,
                    std::chrono::milliseconds patience, const std::function<void(const PaymentView*)>& then) {
-  follow_leg(context, requester, id, std::chrono::steady_clock::now() + patience, then);
+  follow_leg(context, requester, {}, id, std::chrono::steady_clock::now() + patience, then);
 }
 
 void cancel_payment(const FrontContext& context, const RequesterPtr& requester,

@@ -19,6 +19,24 @@ void cancel_slices(const FrontContext& context, const RequesterPtr& requester, C
       [=](Requester&, const ActionAnswered&) { cancel_slices(context, requester, request, slices, then); });
 }
 
+/// Waits until this slice has ended, and then for the next open one. `parent` is the slice's earlier try.
+void follow_slice(const FrontContext& context, const RequesterPtr& requester, SettlementId parent,
+                  SettlementId slice, std::chrono::steady_clock::time_point until,
+                  const std::function<void(const PayoutView*)>& then) {
+  const auto go_on = [=](const PayoutView& payout) {
+    const SliceView* open = open_slice_of(payout);
+    if (!open || open->settlement().id == slice || std::chrono::steady_clock::now() >= until)
+      return then(&payout);
+    follow_slice(context, requester, open->settlement().order.parent, open->settlement().id, until, then);
+  };
+  context.await_after(parent, slice, until, [=] {
+    const auto& state = context.self->state;
+    context.self->request(state.actors.payouts, state.limits.answer_max, ListPayouts{slice.uuid})
+        .then([=](const PayoutPage& found) { guarded(requester, [&] { go_on(found.items.at(0)); }); },
+              [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
+  });
+}
+
 }  // namespace
 
 NewSettlement new_payout(const Viewer& viewer, SettlementOrder order, std::string key,
@@ -40,21 +58,7 @@ void find_payout(const FrontContext& context, const RequesterPtr& requester, Uui
 void await_payout(const FrontContext& context, const RequesterPtr& requester, SettlementId slice,
                   std::chrono::steady_clock::time_point until,
                   const std::function<void(const PayoutView*)>& then) {
-  using namespace std::chrono;
-  const auto go_on = [=](const PayoutView& payout) {
-    const SliceView* open = open_slice_of(payout);
-    if (open && open->settlement().id != slice && steady_clock::now() < until)
-      return await_payout(context, requester, open->settlement().id, until, then);
-    then(&payout);
-  };
-  context.await(
-      slice, std::max(milliseconds(0), duration_cast<milliseconds>(until - steady_clock::now())),
-      [=](const SettlementPtr*) {
-        const auto& state = context.self->state;
-        context.self->request(state.actors.payouts, state.limits.answer_max, ListPayouts{slice.uuid})
-            .then([=](const PayoutPage& found) { guarded(requester, [&] { go_on(found.items.at(0)); }); },
-                  [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
-      });
+  follow_slice(context, requester, {}, slice, until, then);
 }
 
 void cancel_payout(const FrontContext& context, const RequesterPtr& requester,

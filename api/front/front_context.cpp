@@ -2,6 +2,8 @@
 
 #include "domain/archived.hpp"
 
+#include <algorithm>
+
 namespace settled {
 
 NoAnswer no_answer(const caf::error& why) {
@@ -21,6 +23,15 @@ void FrontContext::await(SettlementId id, std::chrono::milliseconds patience,
                 AwaitSettlement{id, patience})
       .then([end](const SettlementFound& found) { end(found.found ? &found.settlement : nullptr); },
             [end](caf::error&) { end(nullptr); });
+}
+
+void FrontContext::await_after(SettlementId parent, SettlementId id,
+                               std::chrono::steady_clock::time_point until,
+                               const std::function<void()>& then) const {
+  using namespace std::chrono;
+  if (parent) return await_after({}, parent, until, [=, *this] { await_after({}, id, until, then); });
+  const auto patience = std::max(milliseconds(0), duration_cast<milliseconds>(until - steady_clock::now()));
+  await(id, patience, [then](const SettlementPtr*) { then(); });
 }
 
 void answer_error(Requester& asker, const caf::error& why, bool is_long_work) {

@@ -80,6 +80,10 @@ class FrontContext {
   /// the settlement any more, or does not answer: then the database knows its state.
   void await(SettlementId id, std::chrono::milliseconds patience,
              const std::function<void(const SettlementPtr*)>& then) const;
+  /// Calls `then` when the settlement has ended, or at `until`. The database can show a settlement before the
+  /// intake has heard of it from the actor of its `parent`. So if there is a parent, this awaits it first.
+  void await_after(SettlementId parent, SettlementId id, std::chrono::steady_clock::time_point until,
+                   const std::function<void()>& then) const;
 
   const Self self;
 };

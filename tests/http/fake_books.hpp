@@ -12,7 +12,9 @@
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>
 
+#include <algorithm>
 #include <atomic>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -38,6 +40,8 @@ struct FakeBooks {
   std::atomic<bool> searches_read_too_much{false};
   std::string last_trace;
   std::vector<SettlementId> watched;  // their banks were asked again
+  /// If set, it answers AwaitSettlement. Otherwise the awaited settlement completes.
+  std::function<SettlementFound(SettlementId)> on_await;
   Rules rules;
   OperatorAction action;  // the pending one
   std::vector<Means> means{{"ABIDCIAB", *currency_from("XOF"), 1000, {}},
@@ -263,6 +267,7 @@ inline IntakeActor::behavior_type fake_intake(IntakeActor::stateful_pointer<Fake
           },
           [=](const AwaitSettlement& wait) -> SettlementFound {
             const std::lock_guard lock(books->mutex);
+            if (books->on_await) return books->on_await(wait.id);
             return {true, books->complete(wait.id)};
           },
           [](const AskedOnce&) {},
@@ -611,11 +616,13 @@ inline ReaderActor::behavior_type fake_reader(ReaderActor::stateful_pointer<Fake
           },
           [=](const ReadPayment& q) -> PaymentPage {
             const std::lock_guard lock(books->mutex);
-            const auto at = books->settlements.find(q.id);
+            auto at = books->settlements.find(q.id);
             if (at == books->settlements.end() || !at_operators(at->second.order)) return {};
+            while (at->second.order.parent) at = books->settlements.find(at->second.order.parent);
             PaymentView payment{{at->second}};
             for (const auto& [id, other] : books->settlements)
-              if (other.order.parent == q.id) payment.legs.push_back(other);
+              if (std::ranges::count(payment.legs, other.order.parent, &Settlement::id) > 0)
+                payment.legs.push_back(other);
             return {{payment}, {}};
           },
           [=](const ListPayments& q) -> PaymentPage {

@@ -141,6 +141,34 @@ BOOST_AUTO_TEST_CASE(a_client_that_waits_gets_the_final_state) {
   BOOST_TEST(payment.at("legs")[0].at("operator_reference") == "BANK-1");
 }
 
+BOOST_AUTO_TEST_CASE(a_client_waits_on_for_a_try_that_the_database_shows_before_the_intake_knows_it) {
+  const auto try_again = [&](SettlementId id) {
+    Settlement next = books->settlements.at(id);
+    next.id = SettlementId{books->fresh()};
+    next.order.parent = id;
+    books->settlements.at(id).status = Status::FAILED;
+    books->settlements[next.id] = next;
+    return next.id;
+  };
+  SettlementId second, third;
+  bool intake_knows_the_third = false;
+  books->on_await = [&](SettlementId id) -> SettlementFound {
+    if (id == third)
+      return intake_knows_the_third ? SettlementFound{true, books->complete(id)} : SettlementFound{};
+    if (id == second) {
+      intake_knows_the_third = true;  // The second try's actor tells the intake before it ends.
+    } else {
+      second = try_again(id);
+      third = try_again(second);
+    }
+    return {true, books->settlements.at(id)};
+  };
+  const auto paid = initiate(good(), "k", {{"Prefer", "wait=5"}});
+  BOOST_TEST(paid->status == 200, paid->body);
+  BOOST_TEST(Json::parse(paid->body).at("status") == "CONFIRMED");
+  BOOST_TEST(Json::parse(paid->body).at("legs").size() == 3U);
+}
+
 BOOST_AUTO_TEST_CASE(a_payment_is_followed_by_its_id) {
   const std::string id = Json::parse(initiate(good())->body).at("id");
   const auto status = got("payments/" + id + "/status");
