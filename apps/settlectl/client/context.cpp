@@ -26,13 +26,8 @@ std::optional<Endpoint> read_endpoint(const Context& context) {
     return at != file.end() && at->is_string() ? at->get<std::string>() : std::string{};
   };
   std::ifstream certificate(text("certificate"));
-  return Endpoint{text("http"),
-                  text("api_key"),
-                  text("approver_key"),
-                  text("sandbox"),
-                  text("database_url"),
-                  {std::istreambuf_iterator<char>(certificate), {}},
-                  file.value("pid", nlohmann::json()).is_number_integer() ? file["pid"].get<int>() : 0};
+  return Endpoint{text("http"),    text("api_key"),      text("approver_key"),
+                  text("sandbox"), text("database_url"), {std::istreambuf_iterator<char>(certificate), {}}};
 }
 
 Endpoint find_server(const Context& context) {

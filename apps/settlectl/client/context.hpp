@@ -46,7 +46,6 @@ struct Context {
 struct Endpoint {
   std::string http, api_key, approver_key, sandbox, database_url;
   std::string certificate;  // the one that its port shows, as PEM
-  int pid = 0;
 };
 /// Reads endpoint.json from the data folder. Returns nothing if there is none.
 std::optional<Endpoint> read_endpoint(const Context& context);

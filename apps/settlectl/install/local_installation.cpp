@@ -7,10 +7,10 @@
 #include "storage/pg/pg_connect.hpp"
 #include "text/catalogue/ctl.hpp"
 
-#include <cerrno>
-#include <csignal>
+#include <fcntl.h>
 #include <filesystem>
 #include <fstream>
+#include <sys/file.h>
 #include <unistd.h>
 
 namespace settled::ctl {
@@ -18,6 +18,15 @@ namespace {
 bool is_there(const std::string& path) {
   std::error_code unknown;
   return std::filesystem::exists(path, unknown);
+}
+
+/// Returns true if no settled holds the folder's lock. A pid would not tell, because a reboot gives it away.
+bool is_abandoned(const std::string& data_dir) {
+  const int fd = ::open(lock_file_in(data_dir).c_str(), O_RDONLY | O_CLOEXEC);
+  if (fd < 0) return false;
+  const bool is_free = ::flock(fd, LOCK_SH | LOCK_NB) == 0;
+  ::close(fd);
+  return is_free;
 }
 
 LoadedConfig read_config(const Context& context, AskVault ask = AskVault::yes) {
@@ -64,8 +73,9 @@ std::string database_url_of(const Context& context) {
   }
   const auto endpoint = read_endpoint(context);
   if (!endpoint) return configured;
-  const bool killed = endpoint->pid > 0 && ::kill(endpoint->pid, 0) != 0 && errno == ESRCH;
-  if (killed && (!configured.empty() || cluster_version(cluster_paths(context.data_dir)))) return configured;
+  // The lock file of a private PostgreSQL stays when its folder is lost or moved away.
+  const bool was_private = is_there(cluster_paths(context.data_dir).lock);
+  if (is_abandoned(context.data_dir) && (!configured.empty() || was_private)) return configured;
   // A flag may have given the server another database.
   const bool same = !configured.empty() && without_password(configured) == endpoint->database_url;
   return same ? configured : endpoint->database_url;
