@@ -28,8 +28,8 @@ std::string config_text(TomlValues values) {
   std::string out, section;
   for (std::string line; std::getline(in, line); out.append(line).append(1, '\n')) {
     if (line.starts_with('[')) section = line.substr(1, line.find(']') - 1) + '.';
-    if (!line.starts_with('#')) continue;
-    const auto key = line.substr(1, line.find(" = ") - 1);
+    const std::size_t begin = line.starts_with('#') ? 1 : 0;
+    const auto key = line.substr(begin, line.find(" = ") - begin);
     if (const auto given = values.extract(section + key)) line = key + " = " + given.mapped();
   }
   if (!values.empty())

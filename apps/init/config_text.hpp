@@ -1,4 +1,4 @@
-// Fills in deploy/settled.toml, where each setting stands as a comment.
+// Fills in deploy/settled.toml, where most settings stand as comments.
 #pragma once
 #include <map>
 #include <string>
