@@ -14,19 +14,22 @@ constexpr std::string_view just_restored =
 
 Installation read_installation(const std::string& database_url) {
   const auto db = pg_connect(database_url);
+  auto timeline = timeline_of(*db);
   pqxx::work tx(*db);
   // A standby also reads it while a node of the last release owns the ledger, so a newer column may be
   // absent.
   const auto row = tx.exec1(
       "select id::text, quarantine, quarantine_number, lift_was_set, era, (select id from "
       "settlement_transactions order by id desc limit 1), "
-      "to_jsonb(installation) ->> 'lost_after' from installation");
+      "to_jsonb(installation) ->> 'lost_after', to_jsonb(installation) ->> 'timeline' from installation");
   Installation books{
       .id = row[0].c_str(),
       .restored = row[1].size() > 0 && !std::string_view(row[1].c_str()).starts_with("quarantine "),
       .era = row[4].as<std::int64_t>(),
       .lost_after = row[6].as<Micros>(0),
-      .newest_id = uuid_from(row[5].c_str()).value_or(Uuid{})};
+      .newest_id = uuid_from(row[5].c_str()).value_or(Uuid{}),
+      .timeline = std::move(timeline),
+      .noted_timeline = row[7].c_str()};
   if (!row[2].is_null()) books.quarantine = {row[2].as<std::int64_t>(), row[1].c_str(), row[3].as<bool>()};
   for (const auto& writer : tx.exec("select last_seq, last_hash from ledger_writers where writer = 0")) {
     books.last_event = writer[0].as<std::int64_t>();
@@ -38,6 +41,36 @@ Installation read_installation(const std::string& database_url) {
            books.last_event))
     books.last_event_at = event[0].as<Micros>();
   return books;
+}
+
+std::string ledger_id_in(const std::string& database_url) {
+  const auto db = pg_connect_plainly(database_url);
+  pqxx::nontransaction session(*db);
+  if (session.exec1("select to_regclass('installation')")[0].is_null()) return {};
+  return session.exec1("select id::text from installation")[0].c_str();
+}
+
+// The control file names a new timeline only after the next checkpoint. The log's file name has it at once.
+std::string timeline_of(PgConnection& db) try {
+  return pqxx::nontransaction(db)
+      .exec1(
+          "select system_identifier || '/' || left(pg_walfile_name(pg_current_wal_lsn()), 8) from "
+          "pg_control_system()")[0]
+      .c_str();
+} catch (const pqxx::sql_error& refused) {
+  // A managed service may forbid these functions, or lack them.
+  if (refused.sqlstate().starts_with("42") || refused.sqlstate().starts_with("0A")) return {};
+  throw;
+}
+
+void note_timeline(PgConnection& db, const std::string& timeline) {
+  pqxx::work tx(db);
+  if (tx.exec_params("select from installation where to_jsonb(installation) ->> 'timeline' <> $1", timeline)
+          .empty())
+    return;
+  tx.exec0("set local synchronous_commit = local");
+  tx.exec_params0("update installation set timeline = $1", timeline);
+  tx.commit();
 }
 
 bool has_event(const std::string& database_url, std::int64_t number, const Digest& hash) {

@@ -9,6 +9,8 @@
 #include <string>
 
 namespace settled {
+class PgConnection;
+
 /// While there is a quarantine, nothing is sent.
 struct Quarantine {
   std::int64_t number = 0;  // its name: the last event of the older database; in a cluster, its time
@@ -29,9 +31,25 @@ struct Installation {
   std::int64_t era = 0;
   Micros lost_after = 0;  // the time of the last event when this era began
   Uuid newest_id = {};    // of a settlement
+  /// PostgreSQL's system identifier and timeline. A promotion, a recovery and a move each change it, and each
+  /// can lose commits. Empty: the server does not tell us.
+  std::string timeline = {};
+  /// The timeline on which the ledger was last known to be complete. Empty: none was noted yet.
+  std::string noted_timeline = {};
+
+  bool is_on_new_timeline() const {
+    return !timeline.empty() && !noted_timeline.empty() && timeline != noted_timeline;
+  }
 };
 /// All functions throw what libpqxx throws.
 Installation read_installation(const std::string& database_url);
+/// Returns the id of the database's ledger, or an empty text if it has none. It works with every schema.
+std::string ledger_id_in(const std::string& database_url);
+/// As in Installation.
+std::string timeline_of(PgConnection& db);
+/// Records that the ledger is complete on this timeline, or that its loss is known. It does not wait for a
+/// standby, and does nothing in an older schema.
+void note_timeline(PgConnection& db, const std::string& timeline);
 /// True if the ledger has this event with this hash.
 bool has_event(const std::string& database_url, std::int64_t number, const Digest& hash);
 /// Writes its quarantine and its era. Returns false if another node has changed them since `before` was read.

@@ -48,7 +48,10 @@ std::jthread Follower::keep_following(const char* what, std::unique_ptr<PgFollow
 
 void Follower::follow_primary() {
   const bool fresh = !primary_;
-  if (fresh) primary_ = std::make_unique<PgFollower>(process_.database_url);
+  if (fresh) {
+    process_.expect_own_ledger();
+    primary_ = std::make_unique<PgFollower>(process_.database_url);
+  }
   const Micros began = steady_();
   const std::int64_t term = term_heard_;
   const auto head = primary_->head(), before = primary_seen_.get().head;

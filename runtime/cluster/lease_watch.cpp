@@ -83,6 +83,7 @@ void LeaseWatch::step() {
 }
 
 void LeaseWatch::connect() {
+  process_.expect_own_ledger();
   roster_ = std::make_unique<PgRoster>(process_.database_url, process_.id, config_.address, settings_);
   // A new database, or one of a single process. Its owner is the one that gets the ledger writer's lock.
   if (!roster_->has_tables())

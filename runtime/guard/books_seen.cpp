@@ -1,10 +1,12 @@
 #include "runtime/guard/books_seen.hpp"
 
 #include "storage/books/pg_lost_payments.hpp"
+#include "storage/pg/pg_connect.hpp"
 #include "telemetry/log.hpp"
 #include "text/time.hpp"
 
 #include <fstream>
+#include <thread>
 
 namespace settled {
 namespace {
@@ -34,6 +36,7 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
     payments_.set(std::make_shared<PaymentsSeen>(data_dir_, found.id));
     seen = last_event();
   }
+  if (lacks_a_witness(found, seen) && waits_for_a_witness()) return std::nullopt;
   const auto mark = high_water_.get();
   // Another node has begun a quarantine for what we have seen. Not so if we have seen more since: then this
   // is a copy that went its own way, such as that of a rehearsal.
@@ -52,6 +55,7 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
   if (changed && !books.quarantine) before_lift_();
   if ((begun || changed || found.restored) && !note_quarantine(database_url, found, books))
     return std::nullopt;
+  if (found.timeline != found.noted_timeline) note_timeline(*pg_connect(database_url), found.timeline);
   if (first) remember_lift();
   if (changed && !books.quarantine) has_lifted_ = true;
 
@@ -90,8 +94,28 @@ std::string BooksSeen::sign_of_restore(const std::string& database_url, const In
     return "this data folder does not know how far the ledger had come";
   if (books.era < seen.era || (books.restored && books.quarantine))
     return "the database is from before the end of the last quarantine";
+  if (lacks_a_witness(books, seen))
+    return "PostgreSQL was promoted, recovered or moved, and no node can tell whether it has every commit";
   // The data folder may be as old as the database.
   return books.restored ? "the database was restored, and may lack what came after its backup" : "";
+}
+
+bool BooksSeen::lacks_a_witness(const Installation& books, const SeenEvent& seen) const {
+  // A marked or quarantined database is already taken for an older copy.
+  if (!books.is_on_new_timeline() || books.restored || books.quarantine) return false;
+  const bool was_running = installation_ == books.id;
+  // If the database goes further than the data folder, the ledger went on without it, perhaps further still.
+  const bool folder_knows_the_end = seen.number > 0 && seen.number >= books.last_event;
+  return !was_running && !folder_knows_the_end;
+}
+
+bool BooksSeen::waits_for_a_witness() {
+  using namespace std::chrono_literals;
+  const auto now = std::chrono::steady_clock::now();
+  if (!witness_due_) witness_due_ = now + 5s;
+  if (!in_cluster_ || now >= *witness_due_) return false;
+  std::this_thread::sleep_for(200ms);
+  return true;
 }
 
 Quarantine BooksSeen::quarantine_of(const std::string& sign, std::int64_t last_event,

@@ -7,6 +7,7 @@
 #include "runtime/shared_value.hpp"
 
 #include <atomic>
+#include <chrono>
 #include <functional>
 #include <memory>
 
@@ -26,7 +27,8 @@ class BooksSeen {
         before_lift_(std::move(before_lift)) {}
 
   /// If the database ends before the last event that this node has seen, or has another event in its place,
-  /// it is an older copy. Only the first look of a process can lift a quarantine. Throws what libpqxx throws.
+  /// it is an older copy. So it may be on a new timeline, unless a node vouches for its last event. Only the
+  /// first look of a process can lift a quarantine. Throws what libpqxx throws.
   Installation look_at(const std::string& database_url);
   /// As of the last look. Empty: there is no quarantine.
   std::string why_quarantined() const { return quarantine_.get(); }
@@ -49,6 +51,10 @@ class BooksSeen {
   /// What shows that the database is an older copy; empty: nothing does.
   std::string sign_of_restore(const std::string& database_url, const Installation& books,
                               const SeenEvent& seen) const;
+  /// Returns true if the database is on a new timeline, and this node cannot tell whether it lacks commits.
+  bool lacks_a_witness(const Installation& books, const SeenEvent& seen) const;
+  /// Pauses and returns true while another node of the cluster may still vouch for a new timeline.
+  bool waits_for_a_witness();
   Quarantine quarantine_of(const std::string& sign, std::int64_t last_event, Micros last_event_at = 0) const;
   void tell_lost_payments(const std::string& database_url, std::int64_t era) const;
   /// Returns true if it has changed the quarantine.
@@ -62,7 +68,8 @@ class BooksSeen {
   const bool in_cluster_;
   const std::function<void()> before_lift_;
   std::mutex looking_;
-  std::string installation_;  // guarded by it
+  std::string installation_;                                          // guarded by it
+  std::optional<std::chrono::steady_clock::time_point> witness_due_;  // guarded by it
   SharedValue<std::shared_ptr<HighWater>> high_water_;
   SharedValue<std::shared_ptr<RecordsSeen>> records_;
   SharedValue<std::shared_ptr<PaymentsSeen>> payments_;

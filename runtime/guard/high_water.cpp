@@ -10,9 +10,12 @@
 
 namespace settled {
 namespace fs = std::filesystem;
+namespace {
+constexpr const char* file_name = "high_water";
+}  // namespace
 
 HighWater::HighWater(const fs::path& data_dir, std::string books)
-    : file_(data_dir / "high_water"), quarantine_file_(data_dir / "quarantine"), books_(std::move(books)) {
+    : file_(data_dir / file_name), quarantine_file_(data_dir / "quarantine"), books_(std::move(books)) {
   std::string known, hash;
   SeenEvent event;
   if (std::ifstream in(file_); in >> known >> event.number && known == books_) {
@@ -30,6 +33,12 @@ HighWater::~HighWater() {
   }
   changed_.notify_all();
   keeper_.join();
+}
+
+std::string HighWater::ledger_of(const fs::path& data_dir) {
+  std::string id;
+  std::ifstream(data_dir / file_name) >> id;
+  return id;
 }
 
 SeenEvent HighWater::seen() const {

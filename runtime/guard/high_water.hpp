@@ -31,6 +31,9 @@ class HighWater {
   HighWater(const HighWater&) = delete;
   HighWater& operator=(const HighWater&) = delete;
 
+  /// Returns the id of the ledger that this data folder has seen, or an empty text.
+  static std::string ledger_of(const std::filesystem::path& data_dir);
+
   /// The last event that this node has seen of this database, in this run or an earlier one. Number 0: none
   /// yet.
   SeenEvent seen() const;

@@ -8,6 +8,8 @@
 #include "runtime/process/sandbox_connectors.hpp"
 #include "runtime/system.hpp"
 #include "security/hmac.hpp"
+#include "storage/installation.hpp"
+#include "storage/migrate.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/refused_pins.hpp"
 #include "telemetry/log.hpp"
@@ -38,6 +40,23 @@ std::string sandbox_key(const fs::path& folder) {
   return key;
 }
 
+/// Returns the id of the only ledger that this process may use. Empty: it may use any, or begin one.
+std::string own_ledger(const Config& config) {
+  return has_production_rules(config.environment) ? HighWater::ledger_of(config.storage.data_dir) : "";
+}
+
+/// `found` is the id of the database's ledger, or empty.
+[[noreturn]] void refuse_database(const Config& config, const std::string& found) {
+  throw UnsuitableDatabase("the data folder " + config.storage.data_dir + " belongs to the ledger " +
+                           own_ledger(config) +
+                           (found.empty() ? ", but the database is missing or empty"
+                                          : ", but the database has the ledger " + found) +
+                           ". Nothing was changed. If database.url is wrong, correct it. If the database was "
+                           "lost, promote its standby, "
+                           "or run `settlectl server restore FILE` and keep this data folder. To begin a new "
+                           "ledger, name an empty "
+                           "folder in storage.data_dir.");
+}
 }  // namespace
 
 void Process::start() {
@@ -112,6 +131,8 @@ void Process::start_database() {
   if (!config.database.url.empty()) {
     database_url = current_url_of(config.database);
   } else {
+    if (!own_ledger(config).empty() && !cluster_version(cluster_paths(config.storage.data_dir)))
+      refuse_database(config, "");
     postgres = std::make_unique<PrivatePostgres>(config.storage.data_dir, PrivatePostgresSettings{},
                                                  [](bool up, const std::string& why) {
                                                    if (up)
@@ -123,9 +144,20 @@ void Process::start_database() {
     database_url = postgres->database_url();
   }
   database_url.needs_standby = needs_synchronous_standby(config);
+  try {
+    expect_own_ledger();
+  } catch (const pqxx::failure&) {
+    if (!config.cluster.enabled()) throw;  // A node waits for its database, and checks each new session.
+  }
   if (config.cluster.replica.url.empty()) return;
   replica_url = current_url_of(config.cluster.replica);
   replica_url.replica = true;
+}
+
+void Process::expect_own_ledger() const {
+  const auto own = own_ledger(config);
+  if (own.empty()) return;
+  if (const auto found = ledger_id_in(database_url.text()); found != own) refuse_database(config, found);
 }
 
 std::string Process::current_url_of(const DatabaseConfig& database) const {

@@ -39,6 +39,9 @@ struct Process {
   /// With the newest login. Blocks, and throws SecurityError.
   std::string current_url_of(const DatabaseConfig& database) const;
   SealKey seal_key() const;
+  /// In production, throws UnsuitableDatabase if the data folder has seen a ledger that the database does not
+  /// have. Call it before anything is written to a database. Also throws what libpqxx throws.
+  void expect_own_ledger() const;
 
   Config config;
   const std::string program_dir;

@@ -1,5 +1,6 @@
 #include "storage/write/pg_ledger_store.hpp"
 
+#include "storage/installation.hpp"
 #include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/write/pg_batch_writer.hpp"
@@ -164,6 +165,7 @@ class PgLedgerStore final : public PgLookUps {
       const auto since = settings_.steady();
       const auto recorded = recorded_batch();
       settings_.on_proved(since);
+      if (recorded == batch) vouch_for_timeline();
       return recorded == batch;
     });
   }
@@ -359,7 +361,9 @@ class PgLedgerStore final : public PgLookUps {
     const auto since = settings_.steady();
     if (recorded_batch() != batch.number) {
       try {
-        return write_in(first, batch);
+        write_in(first, batch);
+        vouch_for_timeline();
+        return true;
       } catch (const Fenced&) {
         // That session may have committed only now.
         if (recorded_batch() != batch.number) throw;
@@ -367,7 +371,17 @@ class PgLedgerStore final : public PgLookUps {
     }
     lease_.committed(batch.number, first);
     settings_.on_proved(since);
+    vouch_for_timeline();
     return true;
+  }
+
+  /// Records that a failover has lost nothing, so that no later start takes it for a restore. A failover
+  /// always ends the lease. REQUIRES: the first lane has just found our last batch on its server.
+  void vouch_for_timeline() {
+    PgSession& first = lanes_[0];
+    if (vouched_beside_ == first.lease_holder) return;
+    note_timeline(*first.db, timeline_of(*first.db));
+    vouched_beside_ = first.lease_holder;
   }
 
   /// The number of the last recorded batch, read in the first lane's session. `for update` waits until a
@@ -473,6 +487,7 @@ class PgLedgerStore final : public PgLookUps {
   std::array<PgSession, 2> lanes_;
   PgSession lookups_;
   std::int64_t epoch_ = 0;
+  std::string vouched_beside_;  // the first lane's `lease_holder` when the timeline was last noted
   std::mutex telling_;
   std::optional<std::string> said_;  // last report: why the database is away; empty: it is there
   // Guarded by the second lane's mutex:

@@ -1,11 +1,13 @@
 // How far the books went, and what a start makes of books that are older than that.
 #include "runtime/guard/books_guard.hpp"
 #include "storage/installation.hpp"
+#include "storage/pg/pg_connect.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>
 
 #include <fstream>
+#include <future>
 #include <stdlib.h>
 
 namespace settled {
@@ -46,6 +48,12 @@ struct Node : Folder, tests::DatabaseFixture {
     const auto books = read_installation(url);
     guard.saw({books.last_event, books.last_hash});
     return guard.sends_stopped();
+  }
+  /// As a promotion, a recovery or a move leaves it.
+  void change_timeline() { execute("update installation set timeline = 'of another server'"); }
+  void vouch() const {
+    const auto db = pg_connect(url);
+    note_timeline(*db, timeline_of(*db));
   }
   bool in_cluster = false;
 };
@@ -192,6 +200,57 @@ BOOST_AUTO_TEST_CASE(books_that_went_back_and_were_continued_elsewhere_are_older
   BOOST_TEST(start(30) == "");
   books_end_with(31, "another");
   BOOST_TEST(start() == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_new_data_folder_begins_one_quarantine_on_a_new_timeline) {
+  books_end_with(20);
+  start();
+  BOOST_TEST(start_in(Folder()) == "");
+  change_timeline();
+  const auto why = start_in(Folder());
+  BOOST_TEST(says(why, "no node can tell whether it has every commit"), why);
+  BOOST_TEST(start_in(Folder(), 20) == "");
+  BOOST_TEST(start_in(Folder()) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_data_folder_vouches_for_a_new_timeline_only_if_it_has_seen_the_last_event) {
+  books_end_with(20);
+  start();
+  change_timeline();
+  BOOST_TEST(start() == "");
+  BOOST_TEST(start_in(Folder()) == "");
+  books_end_with(30);
+  change_timeline();
+  BOOST_TEST(says(start(), "no node can tell whether it has every commit"));
+}
+
+BOOST_AUTO_TEST_CASE(a_running_node_vouches_for_a_new_timeline) {
+  books_end_with(20);
+  BooksSeen running(name, {}, true);
+  running.look_at(url);
+  books_end_with(30);
+  change_timeline();
+  BOOST_TEST(!running.look_at(url).quarantine);
+  BOOST_TEST(start_in(Folder()) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_new_node_gives_the_others_time_to_vouch_for_a_new_timeline) {
+  in_cluster = true;
+  books_end_with(20);
+  change_timeline();
+  auto new_node = std::async(std::launch::async, [this] { return start(); });
+  BOOST_CHECK(new_node.wait_for(std::chrono::milliseconds(500)) == std::future_status::timeout);
+  vouch();
+  BOOST_TEST(new_node.get() == "");
+}
+
+BOOST_AUTO_TEST_CASE(no_statement_about_a_timeline_overrules_a_data_folder_that_has_seen_more) {
+  books_end_with(20);
+  start();
+  books_end_with(12);
+  change_timeline();
+  vouch();
+  BOOST_TEST(says(start(), "this node has seen event 20"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -124,6 +124,11 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "données a vu des événements ultérieurs. Dans le doute, exécutez d'abord settlectl server quarantine."},
     {"marked", "The database is marked. A settled that runs on it now still sends payments: restart it.",
      "La base est marquée. Un settled qui tourne déjà sur elle envoie encore des paiements : redémarrez-le."},
+    {"quarantine_stands",
+     "This database is already marked or in quarantine, and this command does not undo that. Follow the "
+     "runbook, A backup was restored.",
+     "Cette base est déjà marquée ou en quarantaine, et cette commande n'y change rien. Suivez le guide "
+     "d'exploitation, Une sauvegarde a été restaurée."},
     {"no_ledger_to_mark",
      "This database has no ledger, and was not marked. Check --config or --database-url.",
      "Cette base n'a pas de grand livre, et n'a pas été marquée. Vérifiez --config ou --database-url."},
@@ -169,6 +174,17 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "Elle a le schéma {schema}. Le prochain démarrage de settled la porte à {known} : sauvegardez-la "
      "d'abord."},
     {"database_ok", "PostgreSQL {version}, schema {schema}.", "PostgreSQL {version}, schéma {schema}."},
+    {"copies_two", "Each commit waits for a synchronous standby.",
+     "Chaque validation attend une réplique synchrone."},
+    {"copies_by_provider",
+     "cluster.replication says that your provider keeps a synchronous copy. settled cannot verify that.",
+     "Selon cluster.replication, votre hébergeur tient une copie synchrone. settled ne peut pas le "
+     "vérifier."},
+    {"copies_one_accepted",
+     "The ledger has one copy, as cluster.replication accepts. A lost disk loses all that came after the "
+     "last backup.",
+     "Le grand livre n'a qu'une copie, ce que cluster.replication accepte. La perte du disque efface tout ce "
+     "qui suit la dernière sauvegarde."},
     {"clock_apart", "This machine and the database are {seconds} s apart. Set both clocks by NTP.",
      "Cette machine et la base ont {seconds} s d'écart. Réglez les deux horloges par NTP."},
     {"clock_free",
@@ -213,9 +229,11 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "{name} n'a pas encore répondu, et n'a pas pu être interrogé. Envoyez un petit paiement."},
     {"connector_ok", "{name} answers.", "{name} répond."},
     {"no_nostro_at",
-     "{bank} (connector {connector}) has no nostro, so it cannot be paid: settlectl account open --kind "
+     "{bank} (connector {connector}) has no nostro, which all orders but payouts need: settlectl account "
+     "open --kind "
      "nostro --bank {bank} --currency …",
-     "{bank} (connecteur {connector}) n'a pas de nostro et ne peut donc pas être payé : settlectl account "
+     "{bank} (connecteur {connector}) n'a pas de nostro, que tous les ordres exigent sauf les virements "
+     "sortants : settlectl account "
      "open --kind nostro --bank {bank} --currency …"},
     {"nostros_none",
      "There is no nostro, so no bank can be paid: settlectl account open --kind nostro --bank … --currency …",

@@ -1,5 +1,6 @@
 // settlectl server backup, restore: pg_dump and pg_restore, with checks before and after them.
 // settlectl server quarantine: marks a database that has gone back in time in another way.
+// settlectl server nothing-lost: states that a promoted, recovered or moved database has every commit.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/install/local_installation.hpp"
@@ -269,6 +270,11 @@ void fill_from(const std::string& file, const LedgerDatabase& database) {
   if (restored.code != 0) throw Stop(exit_cannot_write, say_install("restore_failed", restored.said));
 }
 
+void note_nothing_lost(const LedgerDatabase& database) {
+  const auto db = pg_connect(database.url());
+  note_timeline(*db, timeline_of(*db));
+}
+
 int restore(const Context& context, const BackupFlags& o) {
   const auto file = fs::absolute(o.file).string();
   if (!fs::is_regular_file(file) || ::access(file.c_str(), R_OK) != 0)
@@ -290,7 +296,10 @@ int restore(const Context& context, const BackupFlags& o) {
   fill_from(file, database);
   // A migration can take long, and a restore that is ended during it must leave the mark.
   if (schema < first_schema_with_mark) migrate(database.url());
-  if (!o.nothing_lost) note_restore(database.url());
+  if (o.nothing_lost)
+    note_nothing_lost(database);
+  else
+    note_restore(database.url());
   migrate(database.url());
   const Verdict books = verify({.database_url = database.url()});
   const auto last = read_installation(database.url());
@@ -329,6 +338,19 @@ int set_quarantine(const Context& context, const BackupFlags& o) {
   }
   return exit_ok;
 }
+
+int state_nothing_lost(const Context& context, const BackupFlags& o) {
+  const LedgerDatabase database(context, o, LedgerDatabase::IfNone::refuse);
+  if (database.survey().schema == 0) throw Stop(exit_data, say_install("no_ledger_to_mark"));
+  if (const auto books = read_installation(database.url()); books.restored || books.quarantine)
+    throw Stop(exit_data, say_install("quarantine_stands"));
+  note_nothing_lost(database);
+  if (context.json)
+    print_json({json{{"quarantine", false}}});
+  else
+    print_line(say_install("no_quarantine_follows"), 0);
+  return exit_ok;
+}
 }  // namespace
 
 void add_backup(CLI::App& app, Line& line) {
@@ -364,8 +386,14 @@ void add_backup(CLI::App& app, Line& line) {
               "Mark a database that has gone back in time, so that settled sends nothing",
               "  settlectl server quarantine\n"
               "  settlectl server quarantine --database-url postgresql:///copy\n\n"
-              "Run it before settled starts on a snapshot, a point in time or a replica that was behind.\n"
+              "Run it before settled starts on the snapshot of a disk, which it cannot recognise by itself.\n"
               "Only settled --lift-quarantine ends the quarantine.\n"),
       nullptr, set_quarantine);
+  add(command(app, "server nothing-lost",
+              "State that a promoted, recovered or moved database has every commit",
+              "  settlectl server nothing-lost\n\n"
+              "Run it before settled starts, and only if the copy was synchronous until the loss.\n"
+              "Without it, settled starts in quarantine unless a node has seen the database's last event.\n"),
+      nullptr, state_nothing_lost);
 }
 }  // namespace settled::ctl

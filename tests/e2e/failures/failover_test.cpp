@@ -1,4 +1,5 @@
 // One address leads to two servers, one after the other.
+#include "storage/installation.hpp"
 #include "storage/migrate.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "tests/e2e/load.hpp"
@@ -105,6 +106,24 @@ BOOST_FIXTURE_TEST_CASE(the_lease_follows_the_commits_to_another_server, TwoPrim
   BOOST_TEST(last_commit(Server::standby) == 2);
   BOOST_TEST(leases(Server::standby) == 1);
   BOOST_TEST(eventually([&] { return leases(Server::primary) == 0; }));
+}
+
+BOOST_FIXTURE_TEST_CASE(an_idle_writer_vouches_for_a_failover_that_has_lost_nothing, TwoPrimaries) {
+  BOOST_TEST(store->end_with(1));
+  servers.lead_to(Server::standby);
+  const auto promoted = read_installation(servers.url());
+  BOOST_TEST(promoted.timeline.ends_with("/00000002"), promoted.timeline);
+  BOOST_TEST(promoted.noted_timeline != promoted.timeline);
+  servers.end_sessions(Server::primary);
+  BOOST_TEST(store->end_with(1));
+  BOOST_TEST(read_installation(servers.url()).noted_timeline == promoted.timeline);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_busy_writer_vouches_for_a_failover_that_has_lost_nothing, TwoPrimaries) {
+  servers.lead_to(Server::standby);
+  servers.end_sessions(Server::primary);
+  commit(2);
+  BOOST_TEST(read_installation(servers.url()).noted_timeline.ends_with("/00000002"));
 }
 
 BOOST_FIXTURE_TEST_CASE(nothing_is_committed_on_a_server_that_the_lease_has_left, TwoPrimaries) {
