@@ -84,6 +84,9 @@ void complete_list(ConcernsState& state, ConcernList& list) {
     std::erase_if(all, [](const Concern& one) { return one.kind == ConcernKind::job; });
   else if (state.read_has_failed)
     all.push_back({.kind = ConcernKind::unread, .since = state.read_at});
+  // The database has just answered, so the ledger only waits for the standby.
+  if (has(ConcernKind::no_replica) && !state.read_has_failed)
+    std::erase_if(all, [](const Concern& one) { return one.kind == ConcernKind::database; });
 
   const Micros now = state.sources.clock();
   auto seen_before = std::exchange(state.first_seen, {});

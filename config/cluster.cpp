@@ -88,6 +88,12 @@ bool needs_synchronous_standby(const Config& config) {
           has_production_rules(config.environment));
 }
 
+bool expects_standby(const Config& config) {
+  const Replication request = config.cluster.replication;
+  return request == Replication::synchronous ||
+         (request == Replication::by_environment && has_production_rules(config.environment));
+}
+
 std::string digests_of_money_settings(const Config& config, const std::vector<ConnectorSchema>& types) {
   JsonObject digests;
   const auto add = [&](const std::string& name, const std::string& value) {

@@ -12,6 +12,8 @@ std::string warning_of_cluster(const ClusterConfig& cluster);
 std::pair<std::string, std::uint16_t> host_and_port_of(const ClusterConfig& cluster);
 
 bool needs_synchronous_standby(const Config& config);
+/// Returns true if a database without a synchronous standby is worth an alert.
+bool expects_standby(const Config& config);
 
 /// A JSON object with a digest of each setting that decides about money or about who may move it. The paths
 /// of files and the secrets of connectors are left out: they differ between machines, or rotate.

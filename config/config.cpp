@@ -53,7 +53,7 @@ std::string_view to_string(WindowUse use) {
 }
 
 std::string_view to_string(Replication replication) {
-  constexpr std::array<std::string_view, 3> names{"by_environment", "synchronous", "accept_loss"};
+  constexpr std::array<std::string_view, 4> names{"by_environment", "synchronous", "provider", "accept_loss"};
   return names.at(static_cast<std::size_t>(replication));
 }
 }  // namespace settled

@@ -73,8 +73,14 @@ struct DatabaseConfig {
   Secret source;  // where `url` was read, if the setting is a reference
 };
 
-/// Whether a commit counts without a synchronous standby. By environment: only in development.
-enum class Replication : std::uint8_t { by_environment, synchronous, accept_loss };
+/// What the operator expects of the database's second copy.
+enum class Replication : std::uint8_t {
+  by_environment,  // In production, a cluster requires a standby, and a single server has an alert without
+                   // one.
+  synchronous,     // No commit counts without a synchronous standby.
+  provider,        // A managed service keeps a synchronous copy that SQL cannot see.
+  accept_loss,     // One copy is enough, for good.
+};
 std::string_view to_string(Replication replication);
 
 /// [cluster]

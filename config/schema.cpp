@@ -209,9 +209,9 @@ std::vector<Setting<Config>> make_config_settings() {
       number<Config>("cluster.lease_ms", AT(cluster.lease), 2'000, 60'000, "milliseconds"),
       number<Config>("cluster.wait_s", AT(cluster.wait), 1, 600, "seconds"),
       number<Config>("cluster.settings_revision", AT(cluster.settings_revision), 0, any),
-      choice<Config>(
-          "cluster.replication", AT(cluster.replication),
-          std::array{Replication::by_environment, Replication::synchronous, Replication::accept_loss}),
+      choice<Config>("cluster.replication", AT(cluster.replication),
+                     std::array{Replication::by_environment, Replication::synchronous, Replication::provider,
+                                Replication::accept_loss}),
       database_url("cluster.replica_url", AT(cluster.replica), "primary"),
       also(path<Config>("storage.data_dir", AT(storage.data_dir), "a folder"), {}, "--data-dir"),
       on_off<Config>("storage.encrypt_files", AT(storage.encrypt_files)),

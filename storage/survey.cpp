@@ -29,6 +29,7 @@ DatabaseSurvey survey_database(const std::string& database_url, bool also_replic
   for (const auto& row : session.exec(
            "select name from pg_settings where name in ('fsync', 'full_page_writes') and setting = 'off'"))
     found.unsafe.emplace_back(row[0].c_str());
+  found.copies = read_copies(session);
   const Micros asked = wall_time();
   const auto theirs =
       session.exec1("select (extract(epoch from clock_timestamp()) * 1e6)::bigint")[0].as<Micros>();

@@ -1,5 +1,6 @@
 // What a database is like, before anything is done with it. For init, doctor, backup and restore.
 #pragma once
+#include "storage/copies.hpp"
 #include "text/time.hpp"
 
 #include <string>
@@ -14,6 +15,7 @@ struct DatabaseSurvey {
   bool in_use = false;      // it has an account or a client of ours
   /// Settings that are off, and without which a power failure can lose an acknowledged order.
   std::vector<std::string> unsafe;
+  Copies copies = Copies::one;
   Micros clock_lead = 0;  // of this machine against the server, at least
 };
 

@@ -9,16 +9,20 @@
 #include "runtime/policy.hpp"
 #include "storage/books/pg_lost_payments.hpp"
 #include "storage/books/pg_netting_runs.hpp"
+#include "storage/copies.hpp"
 #include "storage/installation.hpp"
 #include "storage/migrate.hpp"
+#include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_ownership.hpp"
 #include "storage/read/pg_reader.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "telemetry/log.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/house/merchants.hpp"
 
 #include <caf/scoped_actor.hpp>
 #include <caf/send.hpp>
+#include <pqxx/nontransaction>
 
 #include <filesystem>
 
@@ -55,9 +59,18 @@ void keep_level_of_plans_and_settlement_banks(const PartContext& context) {
       has_run_at_a_bank(context.database_url.text()))
     throw StartFailure(EX_CONFIG, say_merchant("needs_hold_after_restore").in(Lang::en));
 }
+
+/// Without its standby, a start waits at its first commit. The port is not open yet, so only the log can say
+/// why.
+void name_a_missing_standby(const DatabaseUrl& url) {
+  const auto db = pg_connect_plainly(url);
+  if (pqxx::nontransaction session(*db); read_copies(session) == Copies::standby_missing)
+    log_warning("standby_missing", {{"why", say_concern("concern_no_replica").in(Lang::en)}});
+}
 }  // namespace
 
 void migrate_books(PartContext& context) {
+  name_a_missing_standby(context.database_url);
   context.database_url.owner = context.owner;
   log_info("schema",
            {{"number", migrate_as_owner(context.database_url, [&context] { return context.goes_on(); })}});

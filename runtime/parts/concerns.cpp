@@ -1,5 +1,6 @@
 #include "actors/concerns.hpp"
 
+#include "config/cluster.hpp"
 #include "domain/merchants/restored_merchants.hpp"
 #include "domain/nettings/restored_nettings.hpp"
 #include "runtime/parts/compliance.hpp"
@@ -42,7 +43,9 @@ void start_concerns(PartContext& context) {
                                from.backup_age,
                                context.config.history.seal_every,
                                has_production_rules(context.config.environment),
-                               cover_sources(context)};
+                               cover_sources(context),
+                               expects_standby(context.config),
+                               context.config.cluster.enabled()};
     sources.database = context.supervision.start<caf::detached>(
         {ActorKind::reader, "concern_reader"}, pg_concern_reader, context.database_url, limits);
     sources.of_process = [&context] {

@@ -4,6 +4,7 @@
 #include "storage/books/pg_cover.hpp"
 #include "storage/books/pg_lost_payments.hpp"
 #include "storage/check/pg_seals.hpp"
+#include "storage/copies.hpp"
 #include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
@@ -163,6 +164,13 @@ std::vector<Concern> concerning_history(pqxx::transaction_base& tx, const Concer
   return all;
 }
 
+std::vector<Concern> concerning_copies(pqxx::transaction_base& tx, const ConcernLimits& limits) {
+  const Copies copies = read_copies(tx);
+  if (copies == Copies::standby_missing && !limits.in_cluster) return {{ConcernKind::no_replica}};
+  if (copies == Copies::one && limits.expects_standby) return {{ConcernKind::one_copy}};
+  return {};
+}
+
 class ConcernReader {
  public:
   ConcernReader(DatabaseUrl url, ConcernLimits limits)
@@ -190,8 +198,8 @@ class ConcernReader {
         slow_ones_due_ = began + std::min<Steady::duration>(500 * took, std::chrono::minutes(10));
     }
     StoredConcerns found{slow_ones_};
-    for (const ReadSome some :
-         {concerning_breaks, concerning_work, concerning_suspense, concerning_statements, concerning_history})
+    for (const ReadSome some : {concerning_breaks, concerning_work, concerning_suspense,
+                                concerning_statements, concerning_history, concerning_copies})
       std::ranges::move(some(tx, limits_), std::back_inserter(found.all));
     return found;
   }

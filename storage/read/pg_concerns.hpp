@@ -19,6 +19,8 @@ struct ConcernLimits {
   std::chrono::seconds seal_every;
   bool production = false;
   CoverSources cover;
+  bool expects_standby = false;  // One copy is a concern.
+  bool in_cluster = false;       // A cluster reports a missing standby of PostgreSQL in its health.
 };
 
 ConcernReaderActor::behavior_type pg_concern_reader(const DatabaseUrl& url, const ConcernLimits& limits);

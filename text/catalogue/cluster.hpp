@@ -29,9 +29,9 @@ inline constexpr auto cluster_catalogue = std::to_array<Phrase>({
      "la base a le schéma {theirs}, et cette version connaît le {ours}. Mettez le nœud à jour"},
     {"node_asynchronous",
      "the database has no synchronous standby, so a failover could lose acknowledged orders. Use Patroni's "
-     "synchronous_mode_strict, or set cluster.replication to accept_loss",
+     "synchronous_mode_strict, or set cluster.replication to provider or accept_loss",
      "la base n'a pas de réplique synchrone, une bascule pourrait donc perdre des ordres acquittés. Utilisez "
-     "synchronous_mode_strict de Patroni, ou mettez cluster.replication à accept_loss"},
+     "synchronous_mode_strict de Patroni, ou mettez cluster.replication à provider ou accept_loss"},
     {"node_clock", "its clock is {seconds} s away from the database's. Set both by NTP",
      "son horloge s'écarte de {seconds} s de celle de la base. Réglez les deux par NTP"},
     {"node_refused", "no other node talks to it ({why})", "aucun autre nœud ne lui parle ({why})"},

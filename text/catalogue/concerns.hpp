@@ -23,6 +23,13 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
     {"concern_no_standby", "The cluster has no standby", "Le cluster n'a pas de secours"},
     {"remedy_no_standby", "Run settlectl server cluster, and start what is away.",
      "Lancez settlectl server cluster, et démarrez ce qui est absent."},
+    {"concern_no_replica", "PostgreSQL's synchronous standby is missing, so no order is acknowledged",
+     "La réplique synchrone de PostgreSQL est absente, donc aucun ordre n'est acquitté"},
+    {"remedy_no_replica",
+     "Bring the standby back, and payments go on by themselves. To pay without it, see the runbook, The "
+     "ledger has one copy.",
+     "Rétablissez la réplique, et les paiements reprennent d'eux-mêmes. Pour payer sans elle, voyez le guide "
+     "d'exploitation, Le grand livre n'a qu'une copie."},
     {"concern_part", "A part of settled does not work", "Une partie de settled ne fonctionne pas"},
     {"remedy_part", "Read the cause, and run settlectl server actor.",
      "Lisez la cause, et lancez settlectl server actor."},
@@ -87,6 +94,13 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
      "Un compte n'a pas de relevé accepté récent"},
     {"remedy_no_statement", "Fetch one, or import and accept it.",
      "Demandez-en un, ou importez-le et acceptez-le."},
+    {"concern_one_copy", "The ledger has one copy, so a lost disk would lose acknowledged orders",
+     "Le grand livre n'a qu'une copie : la perte du disque ferait perdre des ordres acquittés"},
+    {"remedy_one_copy",
+     "Give PostgreSQL a synchronous standby. If your provider keeps the copy, set cluster.replication to "
+     "provider.",
+     "Donnez à PostgreSQL une réplique synchrone. Si votre hébergeur tient la copie, mettez "
+     "cluster.replication à provider."},
     {"concern_no_backup", "There is no recent backup", "Il n'y a pas de sauvegarde récente"},
     {"remedy_no_backup", "Run settlectl server backup, and enable its timer.",
      "Lancez settlectl server backup, et activez sa minuterie."},

@@ -6,6 +6,7 @@
 #include "storage/migrate.hpp"
 #include "storage/survey.hpp"
 #include "telemetry/version.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/install.hpp"
 
 #include <algorithm>
@@ -49,6 +50,19 @@ std::optional<DatabaseSurvey> examine_database(const Context& context, Checkup& 
   else
     found.ok(check, say_install("database_ok", survey.server_major, survey.schema));
   return survey;
+}
+
+/// One copy that the operator has not accepted is a concern, which the server reports.
+void examine_copies(Copies copies, Replication declared, Checkup& found) {
+  constexpr std::string_view check = "copies";
+  if (copies == Copies::standby_missing)
+    found.fail(check, say_concern("concern_no_replica"));
+  else if (copies == Copies::two)
+    found.ok(check, say_install("copies_two"));
+  else if (declared == Replication::provider)
+    found.ok(check, say_install("copies_by_provider"));
+  else if (declared == Replication::accept_loss)
+    found.warn(check, say_install("copies_one_accepted"));
 }
 
 void examine_backup_tool(const DatabaseSurvey& database, Checkup& found) {
@@ -119,6 +133,7 @@ void examine_certificates(const Config& config, Checkup& found) {
 void examine_machine(const Context& context, const std::optional<LoadedConfig>& local, Checkup& found) {
   examine_configuration(local, found);
   const auto database = examine_database(context, found);
+  if (database && local) examine_copies(database->copies, local->config.cluster.replication, found);
   if (database) examine_backup_tool(*database, found);
   examine_clock(database, found);
   examine_disk(context.data_dir, found);

@@ -128,10 +128,12 @@ Situation ask_situation(ApiClient& client) {
     ask_the_books(client, now);
   } catch (const Stop&) {
     ask_concerns(client, now);  // the fault may have begun since
-    // If the database or the owner is away, the list says why. That helps more than this refusal.
+    // If the database, its standby or the owner is away, the list says why. That helps more than this
+    // refusal.
     const auto explains = [](const json& one) {
       const auto kind = text(one, "kind");
-      return kind == "database" || kind == "unread" || kind == "not_ready";
+      return kind == "database" || kind == "unread" || kind == "not_ready" || kind == "no_replica" ||
+             text(one, "subject") == "replication";
     };
     if (now.trouble_of("database").empty() && now.trouble_of("ledger").empty() &&
         std::ranges::none_of(now.concerns.at("data"), explains))
