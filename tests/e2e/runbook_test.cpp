@@ -2,7 +2,7 @@
 // same commands.
 //
 // Of a block "```sh", each line is a command. "```sh no-test" is left out, and a block with another name is
-// run by tests/install/backup_test.sh. "```csv first.csv" is written to that file.
+// run by a suite in tests/install/recovery. "```csv first.csv" is written to that file.
 #include "tests/e2e/load.hpp"
 #include "tools/sandbox/server.hpp"
 

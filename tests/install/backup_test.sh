@@ -1,6 +1,4 @@
 # shellcheck shell=bash disable=SC2154,SC2016
-obligations() { settlectl settlement list --json | sed 's/.*"obligation_id":"\([^"]*\)".*/\1/' | sort | xargs; }
-
 test_a_backup_comes_back_whole_and_a_new_data_folder_starts_in_quarantine() {
   start_development
   open_accounts
@@ -62,8 +60,9 @@ test_a_restore_starts_in_quarantine_although_the_data_folder_is_as_old_as_the_ba
 test_one_command_sets_the_quarantine_for_a_snapshot_of_the_whole_machine() {
   ends_with 69 settlectl quarantine
   lose_the_machine
-  ends_with 0 settlectl quarantine
-  said 'will start in quarantine'
+  blocks_of operate/runbook.md '```sh mark' >steps
+  ends_with 0 bash -e steps
+  said 'is marked' 'will start in quarantine'
   starts_in_quarantine
   lift_the_quarantine
   eventually settlectl ready
@@ -139,44 +138,6 @@ test_a_backup_of_a_later_version_is_refused_before_anything_is_written() {
   ends_with 65 settlectl restore later.dump --database-url "$empty"
   said "schema 9999" "Install a newer settled"
   [[ $(sql "select count(*) from pg_tables where schemaname = 'public'" "$empty") == 0 ]]
-}
-
-run_runbook() { # the name of a block
-  blocks_of operate/runbook.md "\`\`\`sh $1" | sed "s|/var/backups/pg|$PWD/pg|g; s|TIME|${2:-}|" >steps
-  [[ -s steps ]]
-  as_postgres env PGDATA="$PWD/pg/data" PGHOST="$PWD/pg" PGPORT="$pg_port" PGUSER=admin PGDATABASE=postgres HOME="$PWD/pg" \
-    bash -e steps >>postgres.log 2>&1
-}
-is_promoted() { [[ $(sql "select pg_is_in_recovery()") == f ]]; }
-
-test_the_runbook_restores_the_ledger_to_a_point_in_time() {
-  start_postgres
-  export DATABASE_URL
-  DATABASE_URL=$(new_database books)
-  run_runbook archive
-  start_development
-  open_accounts
-  pay KEPT
-  local moment
-  moment=$(sql "select now()")
-  pay LOST
-  stop_settled
-
-  run_runbook point-in-time "$moment"
-  eventually is_promoted
-  blocks_of operate/runbook.md '```sh mark' >steps
-  ends_with 0 bash -e steps
-  said 'is marked'
-  start_development
-  [[ $(obligations) == KEPT ]]
-  ends_with 1 settlectl verify
-  said "quarantine" "executed unrecorded"
-
-  # The lost order is sent again with its old key, and the bank does not pay it again.
-  pay LOST
-  [[ $(grep -c '"effect":true' settled-dev/sandbox/bank.jsonl) == 2 ]]
-  ends_with 2 settlectl verify
-  stop_settled
 }
 
 test_a_restore_brings_no_identity_back_that_had_ended() {

@@ -2,9 +2,12 @@
 # What the tests in this folder share. All servers are children of the test, on 127.0.0.1.
 children=() server=''
 
+before_clean_up() { :; } # A suite may replace it, to end what is not its child.
+
 clean_up() {
   local code=$? child
   ((code == 0)) || tail -n 15 said ./*.log >&2 2>/dev/null || true
+  before_clean_up || true
   for child in "${children[@]}"; do kill "$child" 2>/dev/null || true; done
   wait
   for child in pg/replica pg/data; do
@@ -133,6 +136,7 @@ pay() { # obligation
   printf 'obligation_id,from_bank,to_bank,amount,currency\n%s,ABIDCIAB,DAKRSNDA,100,XOF\n' "$1" >order.csv
   ends_with 0 settlectl settle order.csv --yes
 }
+obligations() { settlectl settlement list --json | sed 's/.*"obligation_id":"\([^"]*\)".*/\1/' | sort | xargs; }
 
 # The lines of a page's blocks that begin with this line, such as ```sh.
 blocks_of() { awk -v begin="$2" '/^ *```/ { sub(/^ */, ""); inside = $0 == begin; next } inside' "$SETTLED_SOURCE/docs/$1"; }
