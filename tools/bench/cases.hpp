@@ -12,6 +12,7 @@ std::vector<Result> over_grpc(Lab& lab);
 std::vector<Result> with_tls(Lab& lab);
 std::vector<Result> hot_account(Lab& lab);
 std::vector<Result> sync_2ms(Lab& lab);
+std::vector<Result> with_standby(Lab& lab);
 std::vector<Result> two_phase(Lab& lab);
 std::vector<Result> latency(Lab& lab);
 std::vector<Result> sick_bank(Lab& lab);

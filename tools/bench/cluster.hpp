@@ -25,7 +25,8 @@ class Cluster {
   std::string url(const std::string& database) const;
   /// For the owner of the cluster, who does not have the time limits of the role `settled`.
   std::string owner_url(const std::string& database) const;
-  std::string socket() const { return postgres_->paths().socket.string(); }
+  const ClusterPaths& paths() const { return postgres_->paths(); }
+  std::string socket() const { return paths().socket.string(); }
   void create(const std::string& database, const std::string& copy_of = {});
   void drop(const std::string& database);
   /// Makes log files for reuse. A server that has run for a while writes into files that it has used before.

@@ -21,6 +21,7 @@ const std::vector<Case>& all_cases() {
       {"tls", "http-single with TLS against the same without", false, with_tls},
       {"hot-account", "all orders on one account against all accounts", true, hot_account},
       {"sync-2ms", "the same on a disk that takes 2 ms", true, sync_2ms},
+      {"standby", "single orders with a synchronous standby of PostgreSQL", false, with_standby},
       {"two-phase", "a bank over HTTP that answers after 50 ms", false, two_phase},
       {"latency", "open loop at 10 % and 50 % of the most", true, latency},
       {"sick-bank", "5 of 50 banks hang: what the others notice", false, sick_bank},

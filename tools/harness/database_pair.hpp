@@ -2,12 +2,13 @@
 // during a failover. The address is a link to a server's socket folder.
 #pragma once
 #include "postgres/private_postgres.hpp"
+#include "tools/harness/standby_server.hpp"
 
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <string>
-#include <sys/types.h>
 
 namespace settled::tools {
 
@@ -18,9 +19,6 @@ class DatabasePair {
 
   /// Starts the primary in `folder`, and lets the address lead to it.
   explicit DatabasePair(const std::filesystem::path& folder);
-  ~DatabasePair();
-  DatabasePair(const DatabasePair&) = delete;
-  DatabasePair& operator=(const DatabasePair&) = delete;
 
   /// Copies the primary as it is now. The copy applies each later commit after `lag`. REQUIRES: the calling
   /// thread lives as long as the standby is needed.
@@ -42,7 +40,7 @@ class DatabasePair {
 
   const std::filesystem::path folder_;
   PrivatePostgres primary_;
-  pid_t standby_ = 0;
+  std::optional<StandbyServer> standby_;
 };
 
 }  // namespace settled::tools
