@@ -3,6 +3,7 @@
 #include "apps/init/config_text.hpp"
 #include "apps/init/enrolment.hpp"
 #include "apps/init/new_files.hpp"
+#include "apps/init/standby.hpp"
 #include "config/load.hpp"
 #include "config/places.hpp"
 #include "connectors/registry.hpp"
@@ -120,8 +121,9 @@ class Installer {
     for (const auto& file : {config.server.tls.certificate, config.server.tls.key})
       check_that_the_service_reads(file);
     check_port(config.server);
-    if (!config.database.url.empty()) check_database(config.database.url);
     for (const auto& person : people_) NewFiles().file(key_file(person), "", 0600);  // only a trial
+    if (!wish_.standby.empty()) prepare_primary(config_file_, wish_.standby);
+    if (!config.database.url.empty()) check_database(config.database.url);
 
     NewFiles draft;
     draft.file(draft_file(), for_enrolment, 0644);
@@ -186,6 +188,8 @@ class Installer {
     for (const std::string name : {"api_key", "approver_key", "secret_key"})
       values["security." + name] = secret(name, random_hex(32));
     if (const auto url = database_url(); !url.empty()) values["database.url"] = secret("database_url", url);
+    if (!wish_.standby.empty()) secret("standby_password", random_hex(32));
+    if (!wish_.replication.empty()) values["cluster.replication"] = toml_text(wish_.replication);
     if (const auto format = flag("--log-format", ""); !format.empty())
       values["log.format"] = toml_text(format);
     if (!wish_.daily_max.empty())
@@ -196,6 +200,11 @@ class Installer {
 
   std::string database_url() const {
     auto given = flag("--database-url", variable("DATABASE_URL"));
+    if (!wish_.standby.empty() && !given.empty())
+      throw StartFailure(
+          EX_USAGE,
+          "--standby uses Debian's PostgreSQL on this machine. Leave out --database-url and DATABASE_URL.");
+    if (!wish_.standby.empty()) return url_of_primary(config_file_, random_hex(32));
     if (!is_reference(given)) return given;
     const auto name = given.substr(given.find(':') + 1);
     const Variables named{{name, variable(name.c_str())}};
@@ -261,6 +270,7 @@ class Installer {
     std::cout << "Add your banks to the configuration. Then start it: "
               << (of_system_ ? "systemctl enable --now settled" : "settled --config " + config_file_.string())
               << '\n';
+    if (!wish_.standby.empty()) std::cout << '\n' << standby_commands(config_file_, wish_.standby) << '\n';
   }
 
   const InitOptions& wish_;
@@ -276,8 +286,9 @@ class Installer {
 int init_installation(const InitOptions& request) {
   // It takes seconds. An interruption would leave half an installation, which the next init would refuse.
   for (const int signal : {SIGINT, SIGHUP, SIGPIPE}) std::signal(signal, SIG_IGN);
-  const auto failed = [](const std::exception& why, int code) {
-    std::cerr << "settled init: " << why.what() << "\nNo file was made or changed (" << code << ").\n";
+  const auto failed = [&request](const std::exception& why, int code) {
+    std::cerr << "settled init: " << why.what() << "\nNo file "
+              << (request.standby.empty() ? "" : "of settled ") << "was made or changed (" << code << ").\n";
     return code;
   };
   try {

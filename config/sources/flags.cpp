@@ -66,6 +66,15 @@ CLI::App* add_init(CLI::App& app, InitOptions& request) {
                    "the level of controls; 1 is for programs that level 2 stops (default 2)")
       ->check(CLI::Range(1, 2))
       ->type_name("LEVEL");
+  auto* standby =
+      init->add_option("--standby", request.standby,
+                       "use Debian's PostgreSQL on this machine, with a synchronous standby on that one")
+          ->type_name("HOST");
+  init->add_option("--replication", request.replication,
+                   "provider: a managed database keeps the second copy; accept_loss: one copy is enough")
+      ->check(CLI::IsMember({"provider", "accept_loss"}))
+      ->type_name("KIND")
+      ->excludes(standby);
   init->add_option("--user", request.user,
                    "who runs the service (default: settled for /etc/settled, else you)")
       ->type_name("NAME");

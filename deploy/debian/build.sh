@@ -15,7 +15,8 @@ version=$version+$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y%m%d%H%M%S).${commit//-/.
 maintainer="${DEBFULLNAME:-settled maintainers} <${DEBEMAIL:-settled@example.org}>"
 
 DESTDIR=$root cmake --install "$build" --prefix /usr >&2
-strip --remove-section=.comment --remove-section=.note "$root"/usr/bin/*
+programs=("$root"/usr/bin/{settled,settlectl,settled-sandbox})
+strip --remove-section=.comment --remove-section=.note "${programs[@]}"
 mv "$root/usr/lib" "$root/lib" # where Debian 12 has its units
 mkdir -p "$root/etc/settled" "$root/DEBIAN"
 cat >"$docs/changelog" <<TEXT
@@ -29,7 +30,7 @@ gzip -9n "$docs/changelog" "$root"/usr/share/man/man1/*
 
 cd "$work"
 touch debian/control
-libraries=$(dpkg-shlibdeps -O "$root"/usr/bin/* | sed 's/^shlibs:Depends=//')
+libraries=$(dpkg-shlibdeps -O "${programs[@]}" | sed 's/^shlibs:Depends=//')
 cat >"$root/DEBIAN/control" <<TEXT
 Package: settled
 Version: $version
