@@ -125,6 +125,14 @@ class TestCommand(InATree):
     def test_a_mistyped_option_is_refused(self):
         self.assertIn("does not know --sanitise", self.refusal("--stop-on-failure", "--sanitise"))
 
+    def test_a_mistyped_option_with_one_dash_or_a_joined_value_is_refused(self):
+        for word in ("-sanitize", "-r", "-Rtext_time", "--tests-regex=text_time"):
+            self.assertIn(f"does not know {word}", self.refusal("-N", word))
+
+    def test_a_pattern_that_is_missing_or_would_be_dropped_is_refused(self):
+        self.assertIn("-R needs a value", self.refusal("-R"))
+        self.assertIn("Only the last -R", self.refusal("-R", "text_time", "-R", "text_utf8"))
+
     def test_a_name_without_its_option_is_refused(self):
         self.assertIn("-R ledger", self.refusal("--sanitize", "ledger"))
 
