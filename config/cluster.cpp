@@ -39,6 +39,9 @@ std::vector<std::string> problems_of_cluster(const Config& config) {
   const ClusterConfig& cluster = config.cluster;
   if (config.sandbox.url.empty() != config.sandbox.key.empty())
     out.emplace_back("a sandbox that runs already needs both sandbox.url and sandbox.key. Set both.");
+  if (cluster.replication == Replication::provider && config.database.url.empty())
+    out.emplace_back(
+        "a private PostgreSQL has no provider. Set database.url, or remove cluster.replication.");
   if (!cluster.enabled()) {
     if (!cluster.replica.url.empty())
       out.emplace_back("cluster.replica_url has no effect without a cluster. Set cluster.address.");

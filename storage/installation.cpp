@@ -43,11 +43,18 @@ Installation read_installation(const std::string& database_url) {
   return books;
 }
 
-std::string ledger_id_in(const std::string& database_url) {
+std::string ledger_id_in(const std::string& database_url) try {
   const auto db = pg_connect_plainly(database_url);
   pqxx::nontransaction session(*db);
   if (session.exec1("select to_regclass('installation')")[0].is_null()) return {};
   return session.exec1("select id::text from installation")[0].c_str();
+} catch (const pqxx::broken_connection& refused) {
+  // libpq has no code for this refusal.
+  const std::string_view why = refused.what();
+  if (why.find("FATAL:  database ") != std::string_view::npos &&
+      why.find("does not exist") != std::string_view::npos)
+    return {};
+  throw;
 }
 
 // The control file names a new timeline only after the next checkpoint. The log's file name has it at once.

@@ -43,7 +43,8 @@ struct Installation {
 };
 /// All functions throw what libpqxx throws.
 Installation read_installation(const std::string& database_url);
-/// Returns the id of the database's ledger, or an empty text if it has none. It works with every schema.
+/// Returns the id of the database's ledger, or an empty text if it has none or is gone. It works with every
+/// schema.
 std::string ledger_id_in(const std::string& database_url);
 /// As in Installation.
 std::string timeline_of(PgConnection& db);

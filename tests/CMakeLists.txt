@@ -159,7 +159,7 @@ endforeach()
 set_tests_properties(install_archive install_evidence install_vault install_cluster_guards install_bank_word
                      install_late_news install_late_payments install_odd_debits install_chains install_controls
                      install_own_books install_settling install_restores install_connectors install_cluster
-                     install_patroni install_tries install_facts install_database drill_world
+                     install_patroni install_tries install_facts install_database install_standby drill_world
                      PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
 # A plain ./dev test leaves out the cases about restored backups. ./dev check long runs them.
 set_tests_properties(install_restores PROPERTIES LABELS "e2e;long")

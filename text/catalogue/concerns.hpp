@@ -97,9 +97,11 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
     {"concern_one_copy", "The ledger has one copy, so a lost disk would lose acknowledged orders",
      "Le grand livre n'a qu'une copie : la perte du disque ferait perdre des ordres acquittés"},
     {"remedy_one_copy",
-     "Give PostgreSQL a synchronous standby. If your provider keeps the copy, set cluster.replication to "
+     "Give PostgreSQL a synchronous standby, or bring it back with settled-standby together. If your "
+     "provider keeps the copy, set cluster.replication to "
      "provider.",
-     "Donnez à PostgreSQL une réplique synchrone. Si votre hébergeur tient la copie, mettez "
+     "Donnez à PostgreSQL une réplique synchrone, ou rétablissez-la par settled-standby together. Si votre "
+     "hébergeur tient la copie, mettez "
      "cluster.replication à provider."},
     {"concern_no_backup", "There is no recent backup", "Il n'y a pas de sauvegarde récente"},
     {"remedy_no_backup", "Run settlectl server backup, and enable its timer.",

@@ -49,6 +49,8 @@ test_an_empty_database_and_another_ledger_are_refused_until_the_data_folder_is_n
   ends_with 78 settled --database-url "$empty"
   said "the database is missing or empty"
   [[ $(tables_in "$empty") == 0 ]]
+  ends_with 78 settled --database-url "${empty%/*}/dropped"
+  said "the database is missing or empty"
   ends_with 78 settled --database-url "$other"
   said "the database has the ledger $(sql 'select id from installation' "$other")"
   cmp seen etc/data/high_water
@@ -74,7 +76,10 @@ test_a_running_node_makes_no_ledger_in_a_database_that_was_emptied() {
 }
 
 test_one_copy_is_an_alert_until_the_operator_declares_or_accepts_it() {
-  init_production
+  ends_with 78 settled init --config etc/settled.toml --person awa --person kofi --replication provider
+  said "a private PostgreSQL has no provider"
+  start_postgres
+  init_production --database-url "$(new_database books)"
   start_settled etc/data
   settlectl --api-key @awa.key status >said || true
   said "The ledger has one copy"

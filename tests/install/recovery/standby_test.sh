@@ -9,7 +9,8 @@ on() { nsenter --target "${first_process[$1]}" --mount --net --pid --uts --ipc -
 
 boot() { # machine
   [[ -e $1 ]] || { mkdir -p "$1"/{lib/postgresql,log,run} && cp -a /etc "$1" && rm -rf "$1"/etc/{settled,postgresql/*}; }
-  printf '10.0.0.1 a\n10.0.0.2 b\n127.0.0.1 localhost\n' >"$1/etc/hosts"
+  # Debian gives a machine's own name a loopback address.
+  printf '10.0.0.1 a\n10.0.0.2 b\n127.0.0.1 localhost\n' | sed "s/.* $1\$/127.0.1.1 $1/" >"$1/etc/hosts"
   rm -rf "$1"/run/*
   # shellcheck disable=SC2016 # for the inner shell
   unshare --mount --net --pid --uts --ipc --fork --kill-child --mount-proc bash -ec '
@@ -100,7 +101,10 @@ test_the_standby_has_every_acknowledged_order_when_the_primary_is_destroyed_unde
   said 'Each commit waits for a synchronous standby'
   [[ $(<said) != *'has one copy'* ]]
   ends_with 69 on b settled-standby promote --nothing-lost
-  said 'The primary still runs'
+  said 'is the primary, and two primaries'
+  ends_with 69 on a settled-standby join a
+  ends_with 0 on a settled-standby status
+  ends_with 0 on b settled-standby status
 
   local client clients=()
   for client in 1 2 3 4; do
@@ -133,6 +137,7 @@ test_an_absent_standby_is_named_and_the_primary_pays_alone_until_it_is_back() {
   eventually status_says a "synchronous standby is missing"
   [[ $(<said) != *'Bring PostgreSQL back'* ]]
   ends_with 69 on a settled-standby together
+  ends_with 1 on a settled-standby status
 
   follow a 'if b is away, here:'
   eventually send a FIRST
@@ -174,11 +179,59 @@ test_a_former_primary_pays_nothing_and_can_only_become_the_standby() {
   ends_with 69 on a settled-standby alone
   said 'two primaries would pay the same orders'
   ends_with 69 on b settled-standby join a
-  said 'This machine runs alone'
+  said 'This machine has run alone'
   ends_with 1 grep 'settled ready' former.log
 
   on a bash -c "kill -9 $(<a/lib/settled/settled.lock)"
   ends_with 0 on a settled-standby join b
   ends_with 0 on b settled-standby together
   [[ $(ledger a 'select obligation_id from settlement_transactions') == FIRST ]]
+}
+
+test_a_primary_that_has_run_alone_neither_hands_over_nor_gives_up_its_ledger_unasked() {
+  install_both
+  follow a 'here:'
+  on b pg_ctlcluster 15 main stop
+  follow a 'if b is away, here:'
+  send a ONLY-ON-A >said
+  ends_with 69 on a settled-standby hand-over
+  said 'The standby may lack commits'
+
+  on a pg_ctlcluster 15 main stop
+  ends_with 0 on b settled-standby promote --commits-lost
+  ends_with 69 on a settled-standby join b
+  said 'This machine has run alone'
+  ends_with 0 on a settled-standby join b --discard
+}
+
+test_a_planned_hand_over_loses_nothing_also_if_the_promotion_is_interrupted() {
+  install_both
+  follow a 'here:'
+  send a FIRST >said
+  eventually all_are_paid_once a
+  ends_with 0 on a settled-standby hand-over
+  cut_power a
+  ends_with 1 on b env PATH=/usr/sbin:/usr/bin "$SETTLED_BIN/settled-standby" promote --nothing-lost # It finds no settlectl.
+  ends_with 0 on b settled-standby promote --nothing-lost
+  start_paying b
+  eventually ctl b ready
+  all_are_paid_once b
+  ends_with 69 on b settled-standby promote --nothing-lost
+}
+
+test_a_backup_is_restored_into_a_prepared_database_and_a_standby_with_a_new_address_joins_it() {
+  install_both
+  follow a 'here:'
+  ends_with 0 ctl a backup books.dump
+  on a bash -c "kill $(<a/lib/settled/settled.lock)"
+  eventually test ! -e a/lib/settled/endpoint.json
+  ends_with 73 on a settled-standby prepare b
+  eventually on a runuser -u postgres -- psql -c 'alter database settled rename to damaged'
+  ends_with 0 on a settled-standby prepare 10.0.0.9
+  ends_with 0 ctl a restore books.dump
+  ends_with 69 on b settled-standby join a
+  said 'settled-standby allow b'
+  ends_with 0 on a settled-standby allow b
+  follow b 'on b:'
+  follow a 'here:'
 }
