@@ -2,7 +2,6 @@
 
 #include "actors/settlement_rules.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/settlements/lost_payment.hpp"
 #include "telemetry/failpoint.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/banks/rails.hpp"
@@ -302,8 +301,8 @@ void wait_for_bank(SettlementSelf self) {
   const Micros most = std::chrono::microseconds(settings.transaction_timeout).count();
   const auto& connector = state.settlement->connector;
   const auto hold = state.context->hold();
-  // In quarantine it may have left after the backup.
-  if (customer_has_left(state) && !(hold.held() && state.context->quarantined()))
+  // During a recovery it may have left after the backup.
+  if (customer_has_left(state) && !(hold.held() && state.context->recovering()))
     return give_up(self, say_payment("customer_not_reached", connector, minutes_of(settings.approval_max)));
   if (hold.held()) return stand_in_line(self, false);
   if (state.refused_for >= most)
@@ -331,8 +330,7 @@ void next_step(SettlementSelf self) {
   if (std::exchange(state.untold, false)) self->send(state.intake, AskedOnce{state.settlement->id});
   if (state.unrecorded) return record(self, *state.unrecorded);
   const Status status = state.settlement->status;
-  if (awaits_booked_parts(state.settlement)) return record(self, {.path = {Event::confirm}});
-  if (comes_unasked(state.settlement->order) || asks_before_sending(state.settlement)) return inquire(self);
+  if (comes_unasked(state.settlement->order)) return inquire(self);
   if (status == Status::FUNDS_LOCKED && state.asked) return wait_for_bank(self);
   // For a payment that may have left before a restart, the bank is asked first (below).
   if (status == Status::EXECUTING && state.asked) return send(self);
@@ -355,18 +353,19 @@ SettlementActor::behavior_type settlement(SettlementSelf self,
   const Micros began_at = state.context->steady();
   state.earlier_sends_end_at =
       began_at + micros(state.context->settings.send_begins_max + state.context->settings.send_lasts_max);
-  const bool quarantined = state.context->quarantined();
+  const bool recovering = state.context->recovering();
   const Settlement& recorded = state.settlement;
   // Only the wall clock lasts over a restart. If it was set back, the customer gets the whole time at most.
   const Micros since_send = recorded.last_sent_at == 0 ? 0 : state.context->clock() - recorded.last_sent_at;
   state.approval_began_at = began_at - std::max<Micros>(0, since_send);
-  // It may have left us. A restore's stop outlasts the quarantine, in which the bank may not have answered.
-  const bool left = recorded.status != Status::FUNDS_LOCKED || recorded.accepted_at != 0 || quarantined ||
+  // It may have left us. A restore's stop outlasts the recovery, in which the bank may not have answered.
+  const bool left = recorded.status != Status::FUNDS_LOCKED || recorded.accepted_at != 0 || recovering ||
                     recorded.stopped == Stop::restored;
-  // In quarantine the bank may know even a new order: the restored database lost it, and the client sent it
-  // again.
-  state.asked = start == Start::fresh ? !quarantined : !left;
-  state.untold = start == Start::recovered && (!left || awaits_booked_parts(recorded));
+  // During a recovery the bank may know even a new order: the restored database lost it, and the client sent
+  // it again.
+  state.asked = start == Start::fresh ? !recovering && recorded.stopped != Stop::restored : !left;
+  if (mutant("no_look_up_after_restore")) state.asked = true;
+  state.untold = start == Start::recovered && !left;
   // After a restart, the intake sends NextStep when this settlement may ask its bank.
   // A scheme decides after our yes, and its notice wakes this actor.
   if (start == Start::fresh && comes_unasked(recorded.order))

@@ -78,7 +78,7 @@ struct SettlementContext {
   Clock proven;  // steady: start of the last commit that proved that we own the ledger
   std::function<std::uint64_t()> chance;
   /// True if the database may be older than what the bank has seen. Then the bank is asked before every send.
-  std::function<bool()> quarantined = [] { return false; };
+  std::function<bool()> recovering = [] { return false; };
   /// Whether people hold the connector. Meanwhile none of its orders expires.
   std::function<ConnectorHold()> hold = [] { return ConnectorHold{}; };
   /// Called once per settlement, when its final state is durable.

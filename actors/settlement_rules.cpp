@@ -2,7 +2,6 @@
 
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/settlements/lost_payment.hpp"
 #include "text/catalogue/banks/rails.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
@@ -141,14 +140,6 @@ bool bank_has_it(const SettlementState& state, const RailAnswer& answer) {
   return outcome == Outcome::completed || outcome == Outcome::accepted || s.accepted_at != 0 ||
          (outcome == Outcome::rejected && s.sent_at != 0 && state.gives_up.empty());
 }
-
-/// Nothing has left, so no answer leaves a doubt. Empty: the rail knows the payment.
-std::vector<Event> before_first_send(const SettlementState& state, const RailAnswer& answer) {
-  if (answer.outcome == Outcome::not_found && !customer_has_left(state))
-    return {Event::not_sent, Event::send};
-  if (answer.outcome == Outcome::rejected || answer.needs_people || bank_has_it(state, answer)) return {};
-  return {Event::not_sent};
-}
 }  // namespace
 
 std::chrono::microseconds left_to_approve(const SettlementState& state) {
@@ -196,10 +187,6 @@ void expire(AdvanceSettlement& step, const SettlementState& state, const Text& w
 
 AdvanceSettlement step_for(const SettlementState& state, const Attempt& attempt, Micros asked_at) {
   AdvanceSettlement step{.attempt = attempt};
-  if (asks_before_sending(state.settlement) && state.asked) {
-    step.path = before_first_send(state, attempt.answer);
-    if (!step.path.empty()) return step;
-  }
   if (state.settlement->status == Status::FUNDS_LOCKED) {
     // The bank was asked in quarantine, before the order was given up, or by the circuit breaker.
     if (!bank_has_it(state, attempt.answer)) {

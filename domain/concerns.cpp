@@ -2,8 +2,8 @@
 
 #include "text/catalogue/concerns.hpp"
 #include "text/catalogue/house/compliance.hpp"
-#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/nettings.hpp"
+#include "text/catalogue/house/recovery.hpp"
 
 #include <algorithm>
 #include <array>
@@ -52,8 +52,8 @@ std::span<const ConcernRow> concern_rows() {
        say_compliance("remedy_screening")},
       {K::restore_hold, "restore_hold", attention, "backup", say_netting("concern_restore_hold"),
        say_netting("remedy_restore_hold")},
-      {K::lost_transfers, "lost_transfers", attention, "backup", say_lost("concern_lost_transfers"),
-       say_lost("remedy_lost_transfers")},
+      {K::lost_transfers, "lost_transfers", attention, "backup", say_recovery("concern_lost_transfers"),
+       say_recovery("remedy_lost_transfers")},
       {K::netting, "netting", attention, "netting", say_netting("concern_netting"),
        say_netting("remedy_netting")},
       {K::hub, "hub", attention, "upkeep", say_concern("concern_hub"), say_concern("remedy_hub")},

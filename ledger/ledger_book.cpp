@@ -28,13 +28,14 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       sums_(snapshot.daily_sums),
       customer_book_(core_.accounts(), std::move(snapshot.customers)),
       reopened_(snapshot.netting_runs) {
+  settings_.has_recovery_hold = [this] { return records_.has_recovery_hold(); };
   compliance.load(snapshot.list_contents, snapshot.epoch);
   for (const SettlementPtr& s : snapshot.open) {
     open_.keep(s);
     incidents_.count_doubt(s);
   }
   for (const auto& [beneficiary, slice] : snapshot.refused_slices) open_.note_refused(beneficiary, slice);
-  restore.known = std::move(snapshot.after_restore);
+  recovery.known = std::move(snapshot.after_restore);
   for (const auto& [leg, money] : snapshot.in_transit) {
     transit_.add(leg, money);
     if (const Settlement& s = open_.at(leg); !holds_nothing(s.status)) transit_.holds(leg, s.credit_account);
@@ -52,6 +53,13 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
 RecordsFound LedgerBook::change_record(const ChangeRecord& request, LedgerBatch& batch) {
   return is_of_compliance(request.kind) ? compliance.change_record(request, batch)
                                         : rule_operations.change_record(request, batch);
+}
+
+void LedgerBook::change_record_alone(const ChangeRecord& request, LedgerBatch& batch) {
+  const Micros now = settings_.clock();
+  records_.withdraw(request.kind, request.name, request.reason, now, core_, batch);
+  records_.change_alone(request, request.value.empty() ? "record.removed" : "record.changed", now, core_,
+                        batch);
 }
 
 RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch& batch, BreakFacts known) {

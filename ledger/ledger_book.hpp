@@ -12,18 +12,16 @@
 // discards the book.
 #pragma once
 #include "ledger/books/journal_operations.hpp"
-#include "ledger/books/lost_payments.hpp"
-#include "ledger/checks/restore_check.hpp"
 #include "ledger/compliance/compliance_operations.hpp"
 #include "ledger/operations/account_operations.hpp"
 #include "ledger/operations/fact_operations.hpp"
-#include "ledger/operations/merchant_hold.hpp"
 #include "ledger/operations/netting_operations.hpp"
 #include "ledger/operations/order_opener.hpp"
 #include "ledger/operations/order_queue.hpp"
 #include "ledger/operations/rule_operations.hpp"
 #include "ledger/operations/statement_operations.hpp"
 #include "ledger/operations/two_people.hpp"
+#include "ledger/recovery/recovery.hpp"
 
 namespace settled {
 
@@ -52,7 +50,7 @@ class LedgerBook {
   LedgerBook(const LedgerBook&) = delete;
   LedgerBook& operator=(const LedgerBook&) = delete;
 
-  RestoreCheck restore{settings_, core_, records_.records()};
+  Recovery recovery{settings_, core_, records_.records(), open_};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_, screener_, funds_};
   RouteChooser ways{settings_, core_, records_, rules_};
@@ -60,31 +58,32 @@ class LedgerBook {
   const PlanFacts facts{settings_, core_, records_, open_, funds_, ways, slicer};
 
   SettlementSteps steps{settings_,  core_, records_,  open_,  actions_, breaks_, transit_,
-                        incidents_, risk_, screener_, funds_, facts,    restore};
+                        incidents_, risk_, screener_, funds_, facts,    recovery};
   FactBook fact_book{settings_, core_, breaks_, steps};
   OwnTransfers own{settings_, core_, records_, open_, breaks_, sums_, steps, fact_book};
-  OrderOpener orders{settings_, core_,      open_,   risk_, screener_, funds_,
-                     on_behalf, risk_check, restore, facts, steps,     own};
-  OrderQueue queue{settings_, core_, records_, open_, risk_check, screener_, funds_, restore, steps, own};
-  MerchantHold merchant_hold{settings_, core_, records_, open_, screener_, funds_, restore, queue};
+  OrderOpener orders{settings_, core_,      open_,    risk_, screener_, funds_,
+                     on_behalf, risk_check, recovery, facts, steps,     own};
+  OrderQueue queue{settings_, core_, records_, open_, risk_check, screener_, funds_, recovery, steps, own};
 
   BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,
                                    incidents_, screener_, funds_,   steps, fact_book};
   FactOperations fact_operations{settings_, core_, breaks_, steps, fact_book, break_operations};
-  LostPayments lost_payments{settings_, core_, records_.records(), restore, fact_book, fact_operations};
   TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_operations};
   StatementOperations statements{settings_, core_, records_,  breaks_,
                                  funds_,    steps, fact_book, break_operations};
   JournalOperations journal{settings_, core_, records_, open_, funds_, fact_book, break_operations};
-  NettingOperations netting{settings_, core_, rules_, open_, reopened_, screener_, restore, on_behalf, steps};
+  NettingOperations netting{settings_, core_,    rules_,    open_, reopened_,
+                            screener_, recovery, on_behalf, steps};
   CustomerOperations customers{settings_, core_, records_, customer_book_, screener_, funds_};
-  ComplianceOperations compliance{settings_, core_,     records_, lists_,    customer_book_,
-                                  open_,     screener_, steps,    customers, restore};
+  ComplianceOperations compliance{settings_, core_,     records_, lists_,   customer_book_,
+                                  open_,     screener_, steps,    customers};
   AccountOperations accounts{settings_, core_, records_, open_, breaks_, funds_, sums_, screener_, customers};
   RuleOperations rule_operations{settings_, core_, records_, rules_,   participants_,
                                  risk_,     ways,  open_,    actions_, steps};
 
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
+  /// A change that the ledger makes by itself. It ends a proposal about the same record.
+  void change_record_alone(const ChangeRecord& request, LedgerBatch& batch);
   /// An approved funding, credit line, tier or closing of a break is carried out at once.
   /// REQUIRES: a funding's account has none with its reference; `known` is of the break that is closed.
   RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch, BreakFacts known = {});

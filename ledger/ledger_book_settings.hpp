@@ -41,8 +41,7 @@ struct LedgerBookSettings {
   /// all rules against fraud apply to refunds, near matches of names hold, and participants have shares of
   /// the treasury.
   int controls = 1;
-  /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked
-  /// about it.
+  /// A recovery begins with a quarantine, which a restart lifts.
   std::function<bool()> quarantined = [] { return false; };
   /// The connectors to operators of wallets, as they are now. For each payment the ledger chooses one.
   std::function<std::vector<WalletRail>()> wallet_rails = [] { return std::vector<WalletRail>(); };
@@ -55,8 +54,11 @@ struct LedgerBookSettings {
     return std::make_shared<const std::vector<RailRule>>();
   };
   RailWorks works = [](const std::string&) { return true; };
-  /// True if the connector can be asked about a payment that our books have lost.
-  std::function<bool(const std::string&)> finds_by_reference = [](const std::string&) { return false; };
+  /// The book sets this itself, from its records (domain/recovery/recovery_records.hpp).
+  std::function<bool()> has_recovery_hold = [] { return false; };
+
+  /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked.
+  bool recovering() const { return has_recovery_hold() || quarantined(); }
 
   /// Level 2 in production: two people decide whatever lets one of them move or hide other people's money.
   bool by_effect() const { return two_people && controls >= 2; }

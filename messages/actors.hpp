@@ -3,7 +3,6 @@
 #pragma once
 #include "messages/accounts.hpp"
 #include "messages/bank_watch.hpp"
-#include "messages/books/merchant_hold.hpp"
 #include "messages/books/own_books.hpp"
 #include "messages/compliance.hpp"
 #include "messages/differences.hpp"
@@ -15,6 +14,7 @@
 #include "messages/rails.hpp"
 #include "messages/reading.hpp"
 #include "messages/records.hpp"
+#include "messages/recovery.hpp"
 
 #include <caf/typed_actor.hpp>
 
@@ -69,8 +69,7 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<ChangeCustomer>::with<CustomersFound>,
     caf::replies_to<ReadCustomers>::with<CustomersFound>,
     caf::replies_to<DescribeForCompliance>::with<InWords>, caf::replies_to<OpenNettingRun>::with<RunFound>,
-    caf::replies_to<FollowNettingRun>::with<RunFound>,
-    caf::replies_to<EndMerchantHold>::with<MerchantHoldEnded>,
+    caf::replies_to<FollowNettingRun>::with<RunFound>, caf::replies_to<DecideRecovery>::with<RecoveryDecided>,
     caf::replies_to<ProposeNettingChoice>::with<RecordsFound>>;
 
 /// actors/rails/connector: exchanges messages with one bank.

@@ -73,9 +73,10 @@ struct ChangeBulk {
   bool allow_repeat = false;  // to approve: what other files have paid is due once more
   /// The files that `allow_repeat` is meant for: those that the person has seen. Nothing: any.
   std::optional<std::vector<BulkId>> repeat_of = {};
-  bool checked_unpaid = false;     // to approve or resume: no approval that a restore has lost pays it
+  bool checked_unpaid = false;     // to resume: no file that a restore has lost has paid its rows
   std::int64_t alone_max = 0;      // see BulkView; set by the supervisor
   bool doubts_lost_files = false;  // set by the supervisor
+  bool awaits_sign_off = false;    // the same
   Text note = {};                  // why the program itself pauses the job
 };
 

@@ -86,7 +86,7 @@ settled_tests(storage LINK settled_memory_store settled_storage settled_http)
 # The actors under virtual time and seeded order, with a ledger in memory and a simulated bank.
 add_library(settled_sim STATIC sim/virtual_actors.cpp sim/sim_bank.cpp sim/lossy_rail.cpp sim/sim_process.cpp
             sim/sim_books.cpp sim/sim_clients.cpp sim/sim_payroll.cpp sim/sim_statements.cpp sim/sim_treasury.cpp sim/sim_compliance.cpp sim/sim_file_bank.cpp
-            sim/sim_nettings.cpp sim/sim_merchant.cpp sim/sim_restore.cpp sim/scenario.cpp)
+            sim/sim_nettings.cpp sim/sim_merchant.cpp sim/scenario.cpp)
 target_link_libraries(settled_sim PUBLIC settled_memory_store settled_runtime settled_sandbox)
 add_executable(settled-sim sim/main.cpp)
 target_link_libraries(settled-sim PRIVATE settled_sim)
@@ -161,8 +161,6 @@ set_tests_properties(install_archive install_evidence install_vault install_clus
                      install_own_books install_settling install_restores install_connectors install_cluster
                      install_patroni install_tries install_facts install_database install_standby drill_world
                      PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
-# A plain ./dev test leaves out the cases about restored backups. ./dev check long runs them.
-set_tests_properties(install_restores PROPERTIES LABELS "e2e;long")
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")

@@ -4,10 +4,10 @@ set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 # A row of the matrix needs the program that `mutants` builds.
-names=(lint long sanitize tsan upgrade sim mutants matrix world cluster coverage)
+names=(lint sanitize tsan upgrade sim mutants matrix world cluster coverage)
 declare -A commands=([lint]="lint --all" [tsan]="tsan" [upgrade]="upgrade-check" [sim]="sim --seeds 10000"
   [matrix]="drill --matrix" [world]="drill --world --seeds 200" [cluster]="drill --cluster"
-  [long]="test -L long" [sanitize]="test --sanitize" [mutants]="mutants --check" [coverage]="coverage")
+  [sanitize]="test --sanitize" [mutants]="mutants --check" [coverage]="coverage")
 
 again='' wanted=()
 for word in "$@"; do

@@ -1,7 +1,6 @@
 #include "actors/bulk/bulk_job.hpp"
 
 #include "domain/bulk/bulk_check.hpp"
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/bulk.hpp"
 
@@ -56,16 +55,14 @@ void read(JobSelf self) {
 
 /// An error may stop the job. Without money, all other rows would fail, too.
 void note_failure(BulkJobState& state, const BulkRow& row, std::string_view code, const Text& why) {
-  if (!state.trouble.empty()) return;
+  if (!state.trouble.empty() || code == to_string(Errc::already_resolved)) return;  // The second is paid.
   if (state.job.policy != BulkPolicy::go_on || code == to_string(Errc::insufficient_funds))
     state.trouble = say_bulk("bulk_row_failed", row.number, why);
 }
 
-/// A bank may take days, and has a limit of its own. The merchant_hold ends only when all transfers have
-/// come.
+/// A bank may take days, and has a limit of its own.
 bool delays_later_rows(const Settlement& payment) {
-  return !final_status(payment.status) && !from_treasury(payment.order) &&
-         !(stays_inside(payment.order) && awaits_only_the_hold(payment));
+  return !final_status(payment.status) && !from_treasury(payment.order);
 }
 
 void take_answer(JobSelf self, std::int64_t begun, std::vector<BulkRow>& rows, const Submissions& answer) {
@@ -188,7 +185,7 @@ bool all_sent(const BulkJobState& s) {
 }
 
 void take_counts(BulkJobState& s, const BulkCounts& counts) {
-  s.open = counts.open - counts.at_banks - counts.with_the_hold;  // as in delays_later_rows
+  s.open = counts.open - counts.at_banks;  // as in delays_later_rows
   if (s.job.policy != BulkPolicy::go_on && s.trouble.empty() && counts.failed > s.job.failures_seen)
     s.trouble = say_bulk("bulk_more_failed", counts.failed - s.job.failures_seen);
 }

@@ -34,8 +34,10 @@ struct BulkSupervisorSettings {
   BulkJobSettings job;
   /// The largest sum, in minor units, that the person who has uploaded a file may approve alone.
   std::function<std::int64_t(Currency)> alone_max;
-  /// True if rows that a restore may have lost leave only with `checked_unpaid`.
+  /// True if an approval must name each lost file that it repeats.
   bool doubts_lost_files = false;
+  /// True while a recovery waits for its sign-off. No file begins or goes on then.
+  std::function<bool()> awaits_sign_off = [] { return false; };
   /// True if the database may be older than what the operators have seen.
   std::function<bool()> quarantined = [] { return false; };
   /// Drafts that were uploaded before this time are stopped.

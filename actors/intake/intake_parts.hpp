@@ -58,7 +58,7 @@ void ended_in_ledger(IntakeState& state, const std::vector<SettlementPtr>& settl
 /// Orders that a netting by window has settled do not wait any more.
 caf::result<NettingBooked> book_netting(IntakeSelf self, BookNetting& request);
 caf::result<RulesFound> change_rules(IntakeSelf self, const ChangeRules& request);
-/// A second person approves or rejects a change of the rules, or the end of a merchant_hold.
+/// A second person approves or rejects a change of the rules, or what ends a recovery.
 caf::result<RecordsFound> decide_record(IntakeSelf self, const DecideRecord& request);
 /// The calendars that lack next year's announced holidays, as a text for health; empty if there are none.
 std::string calendars_to_look_at(const IntakeState& state);

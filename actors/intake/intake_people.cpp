@@ -31,7 +31,7 @@ void withdraw(IntakeSelf self, const CancelSettlement& request, const ActionAnsw
   const auto context = context_of(self->state, refused.settlement);
   const auto actor = self->state.in_flight.actor_of(request.id);
   const Refusal why{Errc::cancelled, "", say_order("cancelled_by", request.caller.client, request.reason)};
-  if (!context || !actor || context->quarantined() || !context->withdraw(refused.settlement, why)) {
+  if (!context || !actor || context->recovering() || !context->withdraw(refused.settlement, why)) {
     promise.deliver(refused);
     return;
   }
@@ -70,7 +70,7 @@ caf::result<ActionAnswered> approve(IntakeSelf self, const ApproveAction& reques
   return ask_ledger(self, request, [=](const ActionAnswered& answer) {
     if (answer.action.kind == ActionKind::recall) {
       // Its file sender would keep it out of the next file, too. This does not wait for that file.
-      if (const auto context = context_of(self->state, answer.settlement); context && !context->quarantined())
+      if (const auto context = context_of(self->state, answer.settlement); context && !context->recovering())
         context->withdraw(answer.settlement, refusal_of(Stop::recalled));
       return;
     }

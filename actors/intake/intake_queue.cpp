@@ -1,5 +1,5 @@
 #include "actors/intake/intake_parts.hpp"
-#include "domain/merchants/restored_merchants.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/windows.hpp"
 
@@ -39,13 +39,14 @@ WindowGates gates_now(IntakeState& state) {
   return gates;
 }
 
-caf::result<RecordsFound> end_merchant_hold(IntakeSelf self, const DecideRecord& approval) {
+caf::result<RecordsFound> decide_recovery(IntakeSelf self, const DecideRecord& approval) {
   auto promise = self->make_response_promise<RecordsFound>();
-  self->request(self->state.settings.ledger, caf::infinite, EndMerchantHold{approval, gates_now(self->state)})
+  self->request(self->state.settings.ledger, caf::infinite, DecideRecovery{approval})
       .then(
-          [=](MerchantHoldEnded& ended) mutable {
-            ended_in_ledger(self->state, ended.paid);  // the next look at the queue counts what still waits
-            promise.deliver(std::move(ended.hold));
+          [=](RecoveryDecided& decided) mutable {
+            ended_in_ledger(self->state,
+                            decided.ended);  // the next look at the queue counts what still waits
+            promise.deliver(std::move(decided.record));
           },
           [=](caf::error& why) mutable {
             promise.deliver(std::move(why));
@@ -181,7 +182,7 @@ caf::result<NettingBooked> book_netting(IntakeSelf self, BookNetting& request) {
   // A restored ledger may show as waiting what a bank has executed since. That money must not move a second
   // time.
   if (std::any_of(state.settings.rails.begin(), state.settings.rails.end(),
-                  [](const auto& rail) { return rail && rail->quarantined(); }))
+                  [](const auto& rail) { return rail && rail->recovering(); }))
     return NettingBooked{.refusal = {Errc::illegal_transition, "", say_decision("no_netting_in_quarantine"),
                                      say_decision("after_quarantine")}};
   auto promise = self->make_response_promise<NettingBooked>();
@@ -221,7 +222,7 @@ caf::result<RulesFound> change_rules(IntakeSelf self, const ChangeRules& request
 }
 
 caf::result<RecordsFound> decide_record(IntakeSelf self, const DecideRecord& request) {
-  if (request.approve && request.kind == merchant_hold_type.name) return end_merchant_hold(self, request);
+  if (request.approve && is_decided_by_recovery(request.kind)) return decide_recovery(self, request);
   // Whoever has the answer may order at once, and that order must meet the new windows.
   auto promise = self->make_response_promise<RecordsFound>();
   self->request(self->state.settings.ledger, caf::infinite, request)

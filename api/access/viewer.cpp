@@ -4,7 +4,6 @@
 #include "domain/bank.hpp"
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/settlements/lost_payment.hpp"
 #include "domain/settlements/tries.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/encoding/utf8.hpp"
@@ -160,8 +159,6 @@ std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settle
   }
   if (viewer.scopes.has(Scope::operations_write) && !cannot_decide(ActionKind::resolve, "executed", s, after))
     allowed.emplace_back(final_status(s.status) ? "book" : "resolve");
-  if (viewer.scopes.has(lost_payment_type.changed_with) && awaits_booked_parts(s))
-    allowed.emplace_back("say_booked");
   for (const auto& [kind, scope] : {std::pair(ActionKind::compensate, Scope::operations_write),
                                     {ActionKind::decide, Scope::compliance_write}})
     if (viewer.scopes.has(scope) && !cannot_decide(kind, "", s, after)) allowed.push_back(to_string(kind));

@@ -55,6 +55,7 @@ void add_office(CLI::App& app, Line& line);
 void add_connectors(CLI::App& app, Line& line);
 void add_directory(CLI::App& app, Line& line);
 void add_checks(CLI::App& app, Line& line);
+void add_recovery(CLI::App& app, Line& line);
 void add_rules(CLI::App& app, Line& line);
 void add_records(CLI::App& app, Line& line);
 void add_keys(CLI::App& app, Line& line);

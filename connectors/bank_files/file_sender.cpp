@@ -28,7 +28,7 @@ void FileSender::answer(const FileQueue::Requests& requests) {
   asked.reserve(requests.inquiries.size());
   for (const auto& [payment, done] : requests.inquiries) {
     asked.push_back(payment->reference);
-    if (links_.quarantined() && !final_status(payment->status))
+    if (links_.recovering() && !final_status(payment->status))
       lost.push_back({.settlement = payment, .status = FiledStatus::lost});
   }
   std::vector<FiledPayment> stored;

@@ -22,7 +22,7 @@ struct FileSenderLinks {
   Ids ids;
   /// Meanwhile no file is written or delivered. The bank's files are still read.
   std::function<bool()> sends_stopped = [] { return false; };
-  std::function<bool()> quarantined = [] { return false; };
+  std::function<bool()> recovering = [] { return false; };
   /// It leads to a test system, whose files are no evidence.
   std::function<bool()> testing = [] { return false; };
   std::function<bool(const std::string& calendar, Micros at)> is_closed = [](const std::string&, Micros) {

@@ -252,7 +252,7 @@ void FileSender::deliver_all() {
   auto files = store_->undelivered();
   // The restored backup may not know that they have left.
   for (BankFile& file : files)
-    if (links_.quarantined() && file.state == FileState::written)
+    if (links_.recovering() && file.state == FileState::written)
       move(file, in_state(file, FileState::in_doubt));
   // Old doubts must not keep new files waiting.
   std::stable_partition(files.begin(), files.end(),

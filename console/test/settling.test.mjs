@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { Door, freePort } from "./door.mjs";
-import { launchBrowser, until } from "./night.mjs";
+import { launchBrowser } from "./night.mjs";
 import { barriers, handsOn, openPage } from "./people.mjs";
 
 const door = new Door(await freePort());
@@ -46,31 +46,37 @@ test("an operator sees who holds a netting up, and two people settle what can be
   assert.equal((await get(`netting-runs/${id}`)).settled, "255");
 });
 
-test("two people say what they have booked of a lost payment, and it completes", async () => {
-  await door.openAccount({ kind: "vostro", bank: "NIAMNENI", currency: "XOF" }, "700");
-  await door.openAccount({ kind: "nostro", bank: "DAKRSNDA", currency: "XOF" }, "700");
-  await door.sandbox("/sandbox/faults", { kind: "pending", ms: 600_000, count: 1 });
-  const order = { obligation_id: "lost", from_bank: "NIAMNENI", to_bank: "DAKRSNDA", amount: "700", currency: "XOF" };
-  const { id } = await post("settlements", order);
-  const hasStatus = (status) => until(status, async () => (await get(`settlements/${id}`)).status === status);
-  await hasStatus("CONFIRMING");
-  // The row that a restore in production leads to.
-  const asLost = "update settlement_transactions set last_outcome = 'completed' where obligation_id = 'lost'";
-  execFileSync("psql", [door.endpoint().database_url, "-qc", asLost]);
-  await door.stop("SIGTERM");
-  await door.start();
+test("two people replay a lost transfer and sign off the recovery", async () => {
+  const [payer, payee] = [
+    ["+221775550201", "700"],
+    ["+221775550202", "1"],
+  ];
+  const ids = [];
+  for (const [msisdn, funds] of [payer, payee]) ids.push(await door.openAccount({ kind: "wallet", msisdn, currency: "XOF" }, funds));
+  // What a restore in production leads to: the hold, and a transfer that only the data folder has kept.
+  await door.ask(door.first, "PUT", "records/merchant_hold/restore-1", { value: {} });
+  const account = (id) => `(select id from accounts where type_id('acc', id) = '${id}')`;
+  const none = "'00000000-0000-0000-0000-000000000000'";
+  const kept = `insert into lost_payments values ('transfer', gen_random_uuid(), 1, 0, 0, ${none}, 0, '', 'LOST', '', 'till', 'lost', '',
+    ${account(ids[0])}, ${account(ids[1])}, '+221*****0201', '+221*****0202', 300, 'XOF', 1, 1)`;
+  execFileSync("psql", [door.endpoint().database_url, "-qc", kept]);
 
-  await visit(`payments/${id}`);
-  await sees(/paid before a backup was restored/);
-  await press(/^Say what is booked/);
-  await field("Its amount").selectOption("Booked by hand already");
-  await field("Its fee and tax").selectOption("Not booked yet");
-  await field("Reason").fill("funded on Monday");
+  await visit("breaks");
+  await sees(/300.XOF went from/);
+  await press(/^Replay and book/);
+  await field("Reason").fill("the restore of Monday");
   assert.deepEqual(await barriers(page), []);
   await submit();
-  await sees(/Its amount: booked by hand already.*Its fee and tax: to be booked now/);
-  await approve(`lost_payment/${id}`);
-  await hasStatus("COMPLETED");
+  await sees(/These lost transfers are made again/);
+  await approve(`recovery_decision/${(await get("proposals")).records.find(({ kind }) => kind === "recovery_decision").name}`);
+  assert.equal((await get(`accounts/${ids[1]}`)).balance, "301");
+
+  await visit("breaks");
+  await press(/^Sign off the recovery/);
+  await submit();
+  await sees(/The recovery ends/);
+  await approve("merchant_hold/restore-1");
+  assert.equal((await get("lost-payments")).hold, null);
 });
 
 test("the house gives a merchant a plan and settles it, and the merchant reads that", async () => {

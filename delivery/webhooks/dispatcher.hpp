@@ -6,7 +6,7 @@
 // and it costs no rows.
 #pragma once
 #include "delivery/webhooks/receiver.hpp"
-#include "messages/delivery_store.hpp"
+#include "messages/delivery/delivery_store.hpp"
 #include "messages/records.hpp"
 #include "telemetry/log_readers.hpp"
 

@@ -23,7 +23,6 @@ InWords entry_in_words(const JournalEntry& entry, const AccountOf& account_of) {
   if (entry.item) all.push_back(say_books("words_item", entry.item.text()));
   if (entry.payment) all.push_back(say_books("words_payment", entry.payment.text()));
   if (entry.unrelated) all.push_back(say_books("words_unrelated"));
-  if (entry.no_transfer) all.push_back(say_books("words_no_transfer"));
   return {std::move(all), Money{entry.debits(), entry.currency}};
 }
 

@@ -203,7 +203,7 @@ struct BulkCounts {
   std::int64_t had_left = 0;              // of all: paid in this ledger, or handed to an operator
   std::int64_t paid_amount = 0, fee = 0;  // minor units
   std::int64_t at_banks = 0;              // of the open ones: payouts
-  std::int64_t with_the_hold = 0;         // of the open ones: transfers that the merchant_hold's end pays
+
   std::int64_t all() const { return open + paid + failed; }
   friend bool operator==(const BulkCounts&, const BulkCounts&) = default;
 };

@@ -81,13 +81,6 @@ const RecordType freeze_type{.name = "freeze",
                              .widens = [](const Record& change, const Records&) { return change.removed(); },
                              .is_a_limit = true,
                              .changed_at = "/api/v1/freezes"};
-const RecordType lost_request_type{
-    .name = "lost_request",
-    .purpose = "a refund or netting that was booked before a freeze, and lost in a restore",
-    .check = [](const RecordCheck&) {},  // its name says all
-    .changed_with = Scope::compliance_write,
-    .two_people = true,
-    .at_once = true};
 const RecordType customer_terms_type{.name = "customer_terms",
                                      .purpose = "a change of a customer that two people decide",
                                      .check = made_by_its_route,
@@ -151,13 +144,6 @@ Freeze freeze_from(const Record& record) {
           currency ? *positive_amount(text_of(value, "amount"), *currency) : Money{}};
 }
 
-const Record* freeze_of_all(const Records& records) {
-  const Record* found = nullptr;
-  for (const Record* one : records.in_force(freeze_type.name, at_any_time))
-    if (one->name.starts_with(restore_freeze_prefix) && (!found || freeze_from(*one).both_ways)) found = one;
-  return found;
-}
-
 std::string value_of(const CustomerTerms& terms) {
   JsonObject json;
   if (terms.tier) json.number("tier", *terms.tier);
@@ -191,8 +177,7 @@ InWords compliance_in_words(const Record& proposal, const Records& records, cons
   }
   const Record& frozen = records.history(proposal.kind, proposal.name).front();
   const Freeze freeze = freeze_from(frozen);
-  if (freeze.is_of_all())
-    return {{freeze.both_ways ? say_compliance("words_lift_inside") : say_compliance("words_lift_all")}};
+  if (freeze.is_of_all()) return {{say_compliance("words_lift_all")}};
   return {{say_compliance("words_lift",
                           freeze.account ? account_in_words(freeze.account, account_of)
                                          : verbatim(name_of(freeze.customer)),

@@ -9,8 +9,7 @@
 
 namespace settled {
 
-extern const RecordType screening_list_type, namesake_type, freeze_type, lost_request_type,
-    customer_terms_type;
+extern const RecordType screening_list_type, namesake_type, freeze_type, customer_terms_type;
 bool is_of_compliance(std::string_view kind);
 /// For Records::in_force. These records hold at once, also on a node whose clock is behind.
 inline constexpr Micros at_any_time = std::numeric_limits<Micros>::max();
@@ -39,14 +38,12 @@ struct Freeze {
   bool both_ways = false;
   Money sum = {};  // 0: all of it
 
-  /// After a restore, which may have lost any freeze or list. With `both_ways`, nothing moves inside either.
+  /// A restore may have lost any freeze or list. Such a freeze keeps the ledger recovering.
   bool is_of_all() const { return !account && !customer; }
 };
 std::string value_of(const Freeze& freeze);
 Freeze freeze_from(const Record& record);
 inline constexpr const char* restore_freeze_prefix = "frz_restore_";
-/// The one to lift first. Null if none is in force.
-const Record* freeze_of_all(const Records& records);
 
 std::string value_of(const CustomerTerms& terms);
 CustomerTerms customer_terms_from(const Record& record);

@@ -1,8 +1,8 @@
 #include "domain/nettings/netting_decision.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/nettings/restored_nettings.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/recovery/restored_nettings.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/windows.hpp"

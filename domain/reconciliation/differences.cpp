@@ -40,8 +40,7 @@ class Explainer {
         add(difference::unexplained, item,
             "the bank's balance of " + day_text(item.day) + " is " + money(item.amount) +
                 (item.amount > 0 ? " more" : " less") +
-                " than its lines explain. A statement is missing or wrong: import it before you book this.")
-            .book_to = item.beneficiary.account;
+                " than its lines explain. A statement is missing or wrong: import it before you book this.");
       else if (item.name.of == ItemName::Of::opening)
         add(difference::opening_differs, item,
             "the first statement opens with " + money(item.amount) + (item.amount > 0 ? " more" : " less") +
@@ -399,7 +398,6 @@ class Explainer {
       if (line.amount != payment.posting) explain_amount(line, line.amount - payment.posting);
       return;
     }
-    if (line.taken_back) return explain_late_line(line);
     if (payment.status == Status::COMPLETED) return explain_completed(line, same_way);
     // The bank may have put its charges into the debit.
     const bool is_whole = line.amount == payment.posting ||
@@ -420,18 +418,6 @@ class Explainer {
     if (ended && payment.late_break != open && !(proves && payment.status == Status::ROLLED_BACK))
       add(difference::unknown_to_us, line,
           booking(line) + name + " has this reference, and ended here unpaid.");
-  }
-
-  /// Its payment has changed no balance, so the break is none of that payment's facts.
-  void explain_late_line(const LeftItem& line) {
-    StatementBreak& found = add(difference::unknown_to_us, line,
-                                booking(line) + "It is " + line.payment.id.text() +
-                                    ", which people had booked by hand after a restore. If that was a "
-                                    "journal entry, match the two by hand. Otherwise close it to the "
-                                    "customer together with the break that takes that booking back.");
-    found.payment = {};
-    found.reference = line.name.text();
-    found.book_to = line.beneficiary.account;
   }
 
   bool was_missed(SettlementId id) const {

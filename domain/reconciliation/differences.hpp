@@ -81,7 +81,7 @@ struct LeftItem {
   bool is_like_a_credit = false;      // of a charge, at level 2: a customer has lately paid in about so much
   SettlementId own_transfer = {};     // to this account, whose reference it has
 
-  bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem; or of a line's payment
+  bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
   bool was_opening = false;  // an entry that has booked an opening difference, which no longer fits
   bool by_hand = false;      // a journal entry of people; `beneficiary` has its whole other side, or is none
 };

@@ -13,19 +13,16 @@
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/nettings/netting_decision.hpp"
-#include "domain/nettings/restored_nettings.hpp"
 #include "domain/rails/connector_hold.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "domain/rules/wallet_limits.hpp"
-#include "domain/settlements/lost_payment.hpp"
-#include "domain/settlements/seen_payment.hpp"
 #include "domain/wallets/fees.hpp"
 #include "domain/wallets/operators.hpp"
 #include "domain/wallets/payment_route.hpp"
@@ -83,7 +80,8 @@ std::span<const RecordType> record_types() {
                               netting_hold_type,
                               merchant_hold_type,
                               lost_payment_type,
-                              lost_transfers_type};
+                              lost_transfers_type,
+                              recovery_decision_type};
   return all;
 }
 

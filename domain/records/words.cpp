@@ -6,21 +6,18 @@
 #include "domain/access/mandate.hpp"
 #include "domain/books/own_words.hpp"
 #include "domain/merchants/merchant_plan.hpp"
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/nettings/netting_decision.hpp"
-#include "domain/nettings/restored_nettings.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/settlements/lost_payment.hpp"
-#include "domain/settlements/seen_payment.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
-#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
+#include "text/catalogue/house/recovery.hpp"
 
 namespace settled {
 namespace {
@@ -201,6 +198,7 @@ InWords action_in_words(const OperatorAction& action, const std::vector<Settleme
 }
 
 bool is_about_the_books(const Record& proposal) {
+  if (is_of_recovery(proposal)) return true;
   return !proposal.removed() &&
          (is_of_own_books(proposal) || proposal.kind == funding_type.name ||
           proposal.kind == account_terms_type.name || proposal.kind == break_closing_type.name ||
@@ -219,29 +217,19 @@ InWords booking_in_words(const Record& proposal, const AccountOf& account_of) {
           funding.amount};
 }
 
-InWords lost_payment_in_words(const Record& proposal) {
-  const BookedParts booked = booked_parts_from(proposal);
-  const auto effect = [](bool is_booked) {
-    return is_booked ? say_merchant("part_is_booked") : say_merchant("part_is_not_booked");
-  };
-  return {{say_merchant("lost_payment_completes", proposal.name, effect(booked.amount), effect(booked.fee))}};
-}
-
 InWords lost_transfers_in_words(const JsonValue& ids) {
   std::string all;
   for (const JsonValue& id : ids.below) all.append(all.empty() ? "" : ", ").append(id.text);
-  return {{say_lost("transfers_are_waived", ids.below.size(), all)}};
+  return {{say_recovery("transfers_are_waived", ids.below.size(), all)}};
 }
 
 InWords setting_in_words(const Record& proposal, const Records& records) {
   const std::string& kind = proposal.kind;
   if (kind == netting_hold_type.name && proposal.removed()) return {{say_netting("end_netting_hold")}};
-  if (kind == merchant_hold_type.name && proposal.removed()) return {{say_merchant("end_merchant_hold")}};
   if (kind == merchant_plan_type.name) return merchant_plan_in_words(proposal, records);
   if (proposal.removed()) return {{say_approval("setting_removed", kind, proposal.name)}};
   const auto value = json_value_from(proposal.value).value_or(JsonValue{});
   if (kind == netting_decision_type.name) return netting_decision_in_words(proposal);
-  if (kind == lost_payment_type.name) return lost_payment_in_words(proposal);
   if (kind == lost_transfers_type.name) return lost_transfers_in_words(*value.member("ids"));
   if (kind == client_type.name)
     return {{say_approval("client_becomes", client_in_words(proposal.name, value))}};

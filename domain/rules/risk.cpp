@@ -134,7 +134,6 @@ RiskPayment as_counted(RiskPayment payment, const Settlement& s) {
   payment.ordered_at = is_next_banks_try(s.order) ? 0 : s.created_at;
   payment.at = needs_approval(s.order) ? s.created_at : std::max(s.created_at, s.locked_at);
   if (fills_a_float(s.order) ? s.status == Status::COMPLETED : s.locked_at != 0) payment.asker = 0;
-  if (awaits_only_the_hold(s)) payment.asker = 0;  // it would have left, and no rule judges it again
   return payment;
 }
 

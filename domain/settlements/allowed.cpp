@@ -2,7 +2,6 @@
 
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/settlements/lost_payment.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/books.hpp"
@@ -25,8 +24,6 @@ std::optional<Refusal> cannot_cancel(const Settlement& s) {
   if (reverses(s.order))
     return Refusal{Errc::illegal_transition, input::subject, say_order("reversal_stays", id()),
                    say_order("order_of_a_client")};
-  if (awaits_first_answer(s))
-    return Refusal{Errc::illegal_transition, input::subject, say_merchant("rail_must_answer_first", id())};
   // In FUNDS_LOCKED each send has provably paid nothing.
   if (holds_nothing(s.status) || (s.accepted_at == 0 && next(s.status, Event::cancel))) return std::nullopt;
   return Refusal{Errc::illegal_transition, input::subject,
@@ -68,7 +65,6 @@ std::optional<Refusal> cannot_decide(ActionKind kind, std::string_view verdict, 
   const auto status = to_string(s.status);
   switch (kind) {
     case ActionKind::resolve:
-      if (awaits_booked_parts(s)) return ask_for_booked_parts(s);
       if (next(s.status, Event::book) && after.may_be_paid) {
         if (verdict == "executed") return std::nullopt;
         return Refusal{Errc::illegal_transition, "/verdict", say_decision("bank_says_paid", id, status),

@@ -31,8 +31,6 @@ bool is_held_only_for(const Settlement& s, std::string_view phrase) {
          s.phrase.starts_with(R"({"phrase":")" + std::string(phrase) + '"');
 }
 
-bool awaits_only_the_hold(const Settlement& s) { return is_held_only_for(s, "until_hold_ends"); }
-
 // It follows the line of the status (TwoPeople::shown_text).
 std::string_view reasons_in(std::string_view shown) {
   const auto status = shown.find("\nstatus VALIDATING, sent ");

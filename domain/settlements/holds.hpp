@@ -10,8 +10,6 @@ Text and_also(Text first, Text second);
 bool is_held_for(const Settlement& s, std::string_view phrase);
 /// True if it is its only one.
 bool is_held_only_for(const Settlement& s, std::string_view phrase);
-/// True if it is in review for the merchant_hold, and may still leave without two people.
-bool awaits_only_the_hold(const Settlement& s);
 /// The line of an approved text that says why the order is held. Its other lines have words of clients.
 std::string_view reasons_in(std::string_view shown);
 /// True if the hit stands in a text that two people have approved. Its line in the list may have changed.

@@ -44,7 +44,6 @@ std::optional<Refusal> check_purpose(const JournalEntry& entry, const EntryFacts
     return Refusal{Errc::missing_field, input::payment,
                    say_books("entry_like_refund", known.like_refund_of.text()),
                    say_books("payment_or_unrelated")};
-  if (known.may_be_a_transfer) return known.may_be_a_transfer;
   auto taken = known.reference_taken;
   if (taken) taken->allowed = say_books("reference_with_suffix", entry.reference);
   return taken;

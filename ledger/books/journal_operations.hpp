@@ -16,7 +16,6 @@ struct EntryFacts {
   std::int64_t suspense_rest = 0;    // the part of its balance that no item explains
   SettlementId like_refund_of = {};  // a customer gets what it has paid with this
   std::optional<Refusal> reference_taken = {};
-  std::optional<Refusal> may_be_a_transfer = {};
   bool undoes_entry_without_line = false;  // so it brings no money in
 };
 

@@ -65,7 +65,6 @@ class FundsCheck {
   std::int64_t reserve_of(const AccountRow& account) const;
   bool refunds_another(const Settlement& s) const;
   std::int64_t asked_of(const AccountRow& account, const Settlement& s) const;
-  bool is_under_hold() const;
   const WalletLimits& limits_of(const AccountRow& wallet) const;
   std::optional<Refusal> beyond_day_or_month(const Settlement& s, std::int64_t more) const;
 

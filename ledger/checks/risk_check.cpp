@@ -16,10 +16,6 @@ RiskVerdict of_listed_numbers(RiskVerdict verdict) {
 }
 }  // namespace
 
-bool RiskCheck::may_be_a_lost_transfer(const Settlement& s) const {
-  return s.order.flow == Flow::transfer && screener_.doubts_balance_of(s.debit_account);
-}
-
 std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const Admission& admission) {
   const bool refunds = gives_back(s.order);
   if (!(has_risk(s.order) || refunds) || !risk_.has_rules(records_.records(), s.created_at))
@@ -30,8 +26,8 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
   if (refunds && settings_.controls < 2) verdict = of_listed_numbers(std::move(verdict));
   if (verdict.fired.empty()) return found;
   found.event = explained(verdict);
-  // In quarantine the operator may have paid it already.
-  if (verdict.action == RiskRule::Action::refuse && !settings_.quarantined() && !may_be_a_lost_transfer(s)) {
+  // During a recovery it may have been paid already.
+  if (verdict.action == RiskRule::Action::refuse && !settings_.recovering()) {
     found.refusal = Refusal{Errc::risk_refused, "", why(verdict)};
     return found;
   }
@@ -46,7 +42,7 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_risk(Settlement& s, const A
 
 bool RiskCheck::is_added_up_at_its_turn(const Settlement& s) {
   return has_risk(s.order) && settings_.controls >= 2 && !needs_approval(s.order) &&
-         !settings_.quarantined() && risk_.has_rules(records_.records(), settings_.clock());
+         !settings_.recovering() && risk_.has_rules(records_.records(), settings_.clock());
 }
 
 RiskPayment RiskCheck::payment_at_its_turn(const Settlement& s) const {
@@ -58,8 +54,7 @@ RiskPayment RiskCheck::payment_at_its_turn(const Settlement& s) const {
 }
 
 std::optional<RiskCheck::Held> RiskCheck::held_at_its_turn(const Settlement& s, std::string_view approved) {
-  // Such an order has a turn only at the hold's end, which pays all of them. It has counted for everybody.
-  if (!is_added_up_at_its_turn(s) || awaits_only_the_hold(s)) return std::nullopt;
+  if (!is_added_up_at_its_turn(s)) return std::nullopt;
   const auto payment = payment_at_its_turn(s);
   auto verdict = risk_.judge_again(payment, tier_of_payer(payment));
   std::erase_if(verdict.fired, [&](const auto& fired) {
@@ -78,14 +73,12 @@ void RiskCheck::count_at_its_turn(const Settlement& s) {
 }
 
 std::optional<Refusal> RiskCheck::barred_row(const Settlement& s, std::int64_t before) const {
-  if (auto refusal = screener_.before_the_freezes()) return refusal;
   if (auto refusal = screener_.barred_party(s)) return refusal;
   if (!core_.accounts().find(s.debit_account)) return std::nullopt;
-  if (auto refusal = screener_.frozen({s.debit_account, must_add(before, s.order.amount.minor)});
-      refusal && !screener_.is_being_restored())
+  if (auto refusal = screener_.frozen({s.debit_account, must_add(before, s.order.amount.minor)}))
     return refusal;
   if (auto refusal = funds_.beyond_senders_tier(s, before)) return refusal;
-  return s.credit_account && !may_be_a_lost_transfer(s) ? funds_.beyond_receivers_tier(s, "") : std::nullopt;
+  return s.credit_account ? funds_.beyond_receivers_tier(s, "") : std::nullopt;
 }
 
 OrdersTried RiskCheck::try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs) {
@@ -107,7 +100,7 @@ OrdersTried RiskCheck::try_orders(const TryOrders& request, std::vector<RiskPair
       auto payment = risk_payment(order, now, phone_of(named_account(order)));
       payment.asker = asker_of(core_.accounts().owner(core_.accounts().find(s.debit_account)));
       const auto verdict = risk_.try_after(tried, payment, tier_of_payer(payment));
-      if (verdict.action == RiskRule::Action::refuse && !may_be_a_lost_transfer(s))
+      if (verdict.action == RiskRule::Action::refuse)
         said.refusal = {Errc::risk_refused, "", why(verdict)};
       else if (verdict.action != RiskRule::Action::pass && said.held.empty())
         said.held = why(verdict);

@@ -51,8 +51,6 @@ class RiskCheck {
   bool is_added_up_at_its_turn(const Settlement& s);
   /// The whole order, as of now and for everybody.
   RiskPayment payment_at_its_turn(const Settlement& s) const;
-  /// It may have passed the rules and ceilings before a restore. So they do not end it: people decide.
-  bool may_be_a_lost_transfer(const Settlement& s) const;
   /// What freezes, suspensions and ceilings say of a row, after rows with this sum.
   std::optional<Refusal> barred_row(const Settlement& s, std::int64_t before) const;
   /// The phone number of a wallet. Empty: the account is none.

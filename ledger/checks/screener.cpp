@@ -1,15 +1,12 @@
 #include "ledger/checks/screener.hpp"
 
 #include "domain/bank.hpp"
-#include "domain/merchants/restored_merchants.hpp"
-#include "domain/nettings/restored_nettings.hpp"
 #include "domain/payouts/beneficiary.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "security/digest.hpp"
-#include "text/catalogue/house/compliance.hpp"
-#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/encoding/hex.hpp"
@@ -44,21 +41,6 @@ Digest digest_of_party(const ScreenedName& name) {
   auto words = words_of_name(name.text);
   std::ranges::sort(words);
   return sha256(json_string(name.party) + json_strings(words));
-}
-
-/// A release is known by a sentence with this id. No text of the order can quote it, because it is made
-/// later.
-std::string id_in_review(const Settlement& s) {
-  return is_slice(s.order) ? s.order.payout.id.text() : s.id.text();
-}
-
-Text frozen_after_restore(const Settlement& s) {
-  return say_compliance("frozen_lost_order", id_in_review(s));
-}
-
-Refusal not_before_the_freezes() {
-  return {Errc::account_unavailable, "", say_compliance("nothing_moves_yet"),
-          say_compliance("same_key_later")};
 }
 }  // namespace
 
@@ -182,13 +164,8 @@ HitsFound Screener::hits_of(const Settlement& s) const {
   return {hits_of(names_of(s)), in_words(true), in_words(false), s.order.purpose};
 }
 
-bool Screener::is_frozen(const Settlement& s, std::string_view approved) const {
-  return customers_.frozen(s) && !was_shown(frozen_after_restore(s), approved);
-}
-
 Text Screener::held_because(const Settlement& s, std::string_view approved) const {
   Text all;
-  if (customers_.is_being_restored() && is_frozen(s, approved)) all = frozen_after_restore(s);
   if (!has_lists()) return all;
   // Any further ones hold it again after its release.
   constexpr int shown_max = 8;
@@ -201,10 +178,6 @@ Text Screener::held_because(const Settlement& s, std::string_view approved) cons
   return all;
 }
 
-std::optional<Refusal> Screener::before_the_freezes() const {
-  return customers_.lacks_freezes() ? std::optional(not_before_the_freezes()) : std::nullopt;
-}
-
 std::optional<Refusal> Screener::before_the_lost_nettings() const { return netting_hold(records_); }
 
 std::optional<Refusal> Screener::claimed(const Obligation& owed) const {
@@ -212,41 +185,6 @@ std::optional<Refusal> Screener::claimed(const Obligation& owed) const {
   if (!run) return std::nullopt;
   return Refusal{Errc::already_resolved, "",
                  say_netting("claimed_by_run", run.text(), owed.id, owed.from, owed.to)};
-}
-
-bool Screener::is_of_a_customer(AccountId id) const {
-  const AccountRow* account = core_.accounts().find(id);
-  return account && of_a_customer(account->kind);
-}
-
-bool Screener::doubts_balance_of(AccountId id) const {
-  return !merchant_hold(records_).empty() && is_of_a_customer(id);
-}
-
-Text Screener::funds_may_be_spent(const Settlement& s, std::string_view approved) const {
-  return doubts_balance_of(s.debit_account) ? kept_by(merchant_hold(records_), s, approved) : Text();
-}
-
-Text Screener::has_outlasted_its_hold(const Settlement& s, std::string_view approved) const {
-  const std::string hold = hold_of_restore_since(records_, s.created_at);
-  return hold.empty() || !is_of_a_customer(s.debit_account) ? Text() : kept_by(hold, s, approved);
-}
-
-Text Screener::kept_by(const std::string& hold, const Settlement& s, std::string_view approved) const {
-  const Text why = say_merchant("wallet_may_be_paid_out", id_in_review(s), hold);
-  return was_shown(why, approved) ? Text() : why;
-}
-
-std::optional<Refusal> Screener::unless_lost(const std::string& what, const std::string& identity) const {
-  const auto code = what + '-' + hex_of(sha256(identity)).substr(0, 16);
-  if (records_.in_force(lost_request_type.name, code, at_any_time)) return std::nullopt;
-  return Refusal{Errc::account_unavailable, "", say_compliance("only_if_lost", code),
-                 say_compliance("same_key_later")};
-}
-
-std::optional<Refusal> Screener::unless_lost(const Settlement& refund) const {
-  return unless_lost(refund.order.parent.text() + '-' + std::to_string(refund.order.amount.minor),
-                     refund.reference);
 }
 
 std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
@@ -258,13 +196,7 @@ std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
 }
 
 std::optional<Refusal> Screener::frozen_or_suspended(const Settlement& s) const {
-  const auto is_a_customers = [this](AccountId id) {
-    const AccountRow* account = core_.accounts().find(id);
-    return account && of_a_customer(account->kind);
-  };
-  if (customers_.lacks_freezes() && is_a_customers(s.debit_account) && is_a_customers(s.credit_account))
-    return not_before_the_freezes();
-  if (auto refusal = customers_.is_being_restored() ? std::nullopt : customers_.frozen(s)) return refusal;
+  if (auto refusal = customers_.frozen(s)) return refusal;
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))
     if (suspended(rules_, party.bank))

@@ -33,33 +33,15 @@ class Screener {
   /// Why compliance must review it: the order's texts or its parties are listed. Empty: it need not. Hits
   /// that stand in a text of `approved` are left out.
   Text held_because(const Settlement& s, std::string_view approved = {}) const;
-  /// Not if two people have released it as a lost order.
-  bool is_frozen(const Settlement& s, std::string_view approved) const;
-  /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen. After a restore a
-  /// frozen one is held instead, because it may have been paid before its freeze.
+  /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen.
   std::optional<Refusal> barred_party(const Settlement& s) const;
   /// The same without what a netting at a settlement bank may have settled.
   std::optional<Refusal> frozen_or_suspended(const Settlement& s) const;
   std::optional<Refusal> frozen(const Posting& posting) const { return customers_.frozen(posting); }
-  bool is_being_restored() const { return customers_.is_being_restored(); }
-  /// Lost orders depend on one another, so none is taken until all can be.
-  std::optional<Refusal> before_the_freezes() const;
   /// No obligation is settled while a settlement bank may have settled it.
   std::optional<Refusal> before_the_lost_nettings() const;
   /// Nor one that a reopened run claims.
   std::optional<Refusal> claimed(const Obligation& owed) const;
-  /// True for a customer's account under the merchant_hold.
-  bool doubts_balance_of(AccountId id) const;
-  /// Why it must not leave under that hold. Empty: it takes no customer's money, or two people have read this
-  /// in `approved`.
-  Text funds_may_be_spent(const Settlement& s, std::string_view approved = {}) const;
-  /// The same for an order from the backup that a review or its date has kept beyond the hold. People may
-  /// have ended and replaced it since the backup.
-  Text has_outlasted_its_hold(const Settlement& s, std::string_view approved) const;
-  /// For a request that cannot wait for a review after a restore: two people must have recorded it as lost.
-  /// They read `what`; `identity` tells it from each other request.
-  std::optional<Refusal> unless_lost(const std::string& what, const std::string& identity) const;
-  std::optional<Refusal> unless_lost(const Settlement& refund) const;
   /// An order that is only tried, with the accounts that it names.
   Settlement with_known_accounts(const SettlementOrder& order) const;
 
@@ -91,8 +73,6 @@ class Screener {
   std::vector<PaymentSide> parties_of(const Settlement& s) const;
   void add_names(const PaymentSide& side, std::vector<ScreenedName>& names) const;
   std::vector<ListHit> look_up(const ScreenedName& name) const;
-  bool is_of_a_customer(AccountId id) const;
-  Text kept_by(const std::string& hold, const Settlement& s, std::string_view approved) const;
 
   const ScreeningLists& lists_;
   const LedgerCore& core_;

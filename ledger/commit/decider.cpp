@@ -3,14 +3,16 @@
 #include "domain/access/access_key.hpp"
 #include "domain/archived.hpp"
 #include "domain/books/own_words.hpp"
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/funding.hpp"
+#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/settlements/lost_payment.hpp"
 #include "ledger/commit/run_decider.hpp"
+#include "ledger/recovery/recovery_operations.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -20,16 +22,6 @@
 
 namespace settled {
 namespace {
-/// A funding credits a customer's account, and debits one of ours at a bank.
-std::optional<Refusal> funds_a_found_payment(LedgerBook& book, LedgerStore& store, AccountId id,
-                                             const Money& amount, const std::string& reference,
-                                             Micros proposed_at = 0) {
-  const auto account = book.restore.booked ? book.accounts.account(id) : std::nullopt;
-  if (!account) return std::nullopt;
-  return book.restore.booked_by_its_order(
-      reference, {{id, debit_normal(account->kind) ? amount.minor : -amount.minor}}, proposed_at, store);
-}
-
 /// Calls `decide`, and adds to its answer each settlement that it has opened and that has not ended.
 auto with_successors(const LedgerBatch& batch, auto decide) {
   const auto before = batch.opened.size();
@@ -60,41 +52,17 @@ QueuedRequests Decider::decide_all() {
   batch_.opened.reserve(orders);
   orders_.find_known_keys(with_orders);
   std::vector<std::unique_ptr<QueuedRequest>*> waiting;
-  for (auto& request : batch_.requests)
-    if (!(book_.restore.known.was_restored ? decide_after_restore(*request) : request->decide(*this)))
-      waiting.push_back(&request);
+  for (auto& request : batch_.requests) {
+    const auto booked = batch_.rows.fundings.size();
+    if (is_closed_ || !request->decide(*this)) waiting.push_back(&request);
+    for (const FundingRow& row : std::span(batch_.rows.fundings).subspan(booked))
+      if (row.caller != runtime_client) book_.recovery.use_up(row.reference);
+  }
   QueuedRequests for_next_batch;
   if (waiting.empty()) return for_next_batch;
   for (auto* request : waiting) for_next_batch.push_back(std::move(*request));
   std::erase(batch_.requests, nullptr);
   return for_next_batch;
-}
-
-bool Decider::decide_after_restore(QueuedRequest& request) {
-  LostPayments& lost = book_.lost_payments;
-  auto& booked = book_.restore.booked;
-  if (!booked) {
-    bool are_stored = true;
-    each_pending(
-        [&](const RequestBatch& pending) { are_stored = are_stored && pending.rows.fundings.empty(); });
-    if (!are_stored) return false;
-    booked = store_.hand_bookings();
-  }
-  LedgerBatch& rows = batch_.rows;
-  const auto opened = rows.opened.size(), changed = rows.changed.size(), journals = rows.fundings.size(),
-             records = rows.records.size();
-  if (!request.decide(*this)) return false;
-  std::vector<SettlementPtr> moved;
-  for (const auto& row : std::span(rows.changed).subspan(changed))
-    if (row.from != row.settlement->status) moved.push_back(row.settlement);
-  for (const auto& row : std::span(rows.opened).subspan(opened)) moved.push_back(row.settlement);
-  for (const SettlementPtr& s : moved)
-    if (s->status == Status::COMPLETED)
-      lost.replace_bookings(
-          s, [&] { return past_of(as_changed(s)); }, rows);
-  for (auto n = journals; n < rows.fundings.size(); ++n) lost.note_funding(rows.fundings[n]);
-  if (rows.fundings.size() > journals && rows.records.size() > records) booked.reset();
-  return true;
 }
 
 std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request) {
@@ -120,9 +88,14 @@ std::optional<SettlementFound> Decider::advance(const AdvanceSettlement& request
 std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
   if (!may_step(request.id)) return std::nullopt;
   if (request.dismisses) return dismiss(request);
-  if (const auto* s = book_.open_orders().find(request.id))
-    if (auto refusal = book_.restore.cannot_cancel(*s, store_))
-      return ActionAnswered{.settlement = *s, .refusal = std::move(*refusal)};
+  if (const auto* s = book_.open_orders().find(request.id);
+      s && book_.recovery.known.was_restored && holds_nothing((*s)->status)) {
+    store_.bring_up_to_date(book_.recovery.known);
+    if (book_.recovery.paid_before(*s))
+      return ActionAnswered{.settlement = *s,
+                            .refusal = {Errc::illegal_transition, "",
+                                        and_also(verbatim(request.id.text()), say_try("a_bank_shows_it"))}};
+  }
   return with_successors(batch_.rows, [&] { return book_.queue.cancel(request, batch_.rows); });
 }
 
@@ -136,7 +109,7 @@ std::optional<KeyRevoked> Decider::revoke_stolen_key(const RevokeStolenKey& requ
 
 std::optional<Released> Decider::release_waiting(const ReleaseWaiting& request) {
   if (request.plan) return book_.queue.plan_waiting(request, batch_.rows);
-  if (book_.restore.known.was_restored) store_.bring_up_to_date(book_.restore.known);
+  if (book_.recovery.known.was_restored) store_.bring_up_to_date(book_.recovery.known);
   return with_successors(batch_.rows, [&] { return book_.queue.release_waiting(request, batch_.rows); });
 }
 
@@ -145,7 +118,7 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
     return ActionAnswered{.refusal = std::move(*refusal)};
   // People may have charged a payment by hand while a restored backup had lost it.
   if (request.kind == ActionKind::resolve && request.verdict == "executed" &&
-      book_.restore.known.was_restored)
+      book_.recovery.known.was_restored)
     for (const SettlementId id :
          request.settlements.empty() ? std::vector{request.settlement} : request.settlements)
       if (book_.open_orders().find(id) && set_aside(store_.history_of(id).facts, false) != 0)
@@ -172,7 +145,7 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
 std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   if (auto refusal = revoked_meanwhile(book_.records().records(), request.caller))
     return ActionAnswered{.refusal = std::move(*refusal)};
-  if (book_.restore.known.was_restored) store_.bring_up_to_date(book_.restore.known);
+  if (book_.recovery.known.was_restored) store_.bring_up_to_date(book_.recovery.known);
   if (!request.caller.participant.empty()) {
     if (!may_step(request.settlement)) return std::nullopt;
     return book_.people.decide_own({new_id_()}, request, batch_.rows);
@@ -204,10 +177,19 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   });
 }
 
+std::optional<Refusal> Decider::has_come_again(const std::vector<std::string>& references) const {
+  const References of_line(references.begin(), references.end());
+  for (const auto& [id, s] : book_.open_orders().all())
+    if (names_payment(of_line, s->reference))
+      return Refusal{Errc::illegal_transition, input::subject,
+                     say_merchant("lost_order_is_booked", id.text()), say_try("compare_again")};
+  return std::nullopt;
+}
+
 std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   // The database does not show yet what this batch has booked.
   if (!batch_.rows.fundings.empty() || !batch_.rows.breaks.empty()) return std::nullopt;
-  if (book_.restore.known.was_restored && !batch_.rows.changed.empty()) return std::nullopt;
+  if (book_.recovery.known.was_restored && !batch_.rows.changed.empty()) return std::nullopt;
   BreakFacts known{.funded_before = [this](AccountId account, const std::string& reference) {
     return funded_before(account, reference);
   }};
@@ -221,10 +203,11 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   const auto& line = open->subject.difference;
   known.may_be_booked = !known.closed && line.posting > 0 && !line.payment && line.item.starts_with("line") &&
                         store_.returned_since_comparison(line.account, line.posting);
-  if (!known.closed && open->subject.kind == BreakSubject::Kind::statement && book_.settings().by_effect()) {
+  if (!known.closed && open->subject.kind == BreakSubject::Kind::statement && book_.settings().by_effect())
     known.undecided = store_.undecided_about(line.account, id);
-    if (!known.undecided) known.undecided = book_.restore.cannot_undo(id, store_);
-    known.leaves_entry = [this, id](AccountId to) { return store_.entry_left_standing(id, to); };
+  if (!known.closed && !known.undecided && book_.recovery.known.was_restored) {
+    known.references = store_.references_of_break(id);
+    known.undecided = has_come_again(known.references);
   }
   if (!known.closed && !known.undecided && line.account) known.undecided = store_.booked_by_hand(id);
   known.doubled_for = [this, id](AccountId owner) {
@@ -259,11 +242,6 @@ std::optional<ActionAnswered> Decider::close_break(const CloseBreak& request) {
   if (!known) return std::nullopt;
   const SettlementPtr& s = known->payment.settlement;
   const auto open = book_.breaks().find(request.id);
-  if (const auto* waits = open && open->kind == Breaks::contradiction
-                              ? book_.open_orders().find(open->subject.settlement())
-                              : nullptr;
-      waits && awaits_booked_parts(*waits))
-    return ActionAnswered{.refusal = ask_for_booked_parts(*waits)};
   const AccountId proposed = open ? open->subject.difference.book_to : AccountId{};
   const AccountId to =
       request.book_to.empty() ? proposed : AccountId::from(request.book_to).value_or(AccountId{});
@@ -321,8 +299,6 @@ std::optional<AccountChanged> Decider::open_account(const OpenAccount& request) 
 }
 
 std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
-  if (book_.restore.booked && !batch_.rows.changed.empty())
-    return std::nullopt;  // a lost payment may be among them
   const auto key = key_of(request.caller.client, request.idempotency_key);
   const auto* known = find_key(
       key, fundings_, [&] { return store_.find_funding(request.caller.client, request.idempotency_key); });
@@ -336,8 +312,6 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
   }
   if (auto refusal = funded_before(request.account, request.reference))
     return AccountChanged{.refusal = std::move(*refusal)};
-  if (auto refusal = funds_a_found_payment(book_, store_, request.account, request.amount, request.reference))
-    return AccountChanged{.refusal = std::move(*refusal)};
   auto answer = book_.accounts.fund(request, batch_.rows);
   if (answer.journal) fundings_.emplace(key, KnownFunding{request.request_digest, answer.journal});
   return answer;
@@ -346,35 +320,35 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
 std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) {
   const Record* open =
       request.approve ? book_.records().records().proposed(request.kind, request.name) : nullptr;
-  if (open && book_.restore.booked && !batch_.rows.changed.empty())
-    return std::nullopt;  // a lost payment may be among them
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
-  ensure(!open || request.kind != merchant_hold_type.name, "a merchant_hold ends by EndMerchantHold");
-  if (open && request.kind == lost_payment_type.name)
-    if (auto refusal = book_.restore.cannot_approve(*open, book_.open_orders()))
-      return RecordsFound{{}, {std::move(*refusal)}};
+  ensure(!open || !is_decided_by_recovery(request.kind), "a recovery is approved by DecideRecovery");
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
-  if (const auto funding = book_.accounts.funding_to_approve(request)) {
-    auto refusal = funded_before(funding->account, funding->reference);
-    if (!refusal)
-      refusal = funds_a_found_payment(book_, store_, funding->account, funding->amount, funding->reference,
-                                      open ? open->at : 0);
-    if (refusal) return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
-  }
+  if (const auto funding = book_.accounts.funding_to_approve(request))
+    if (auto refusal = funded_before(funding->account, funding->reference))
+      return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
   auto known = request.kind == break_closing_type.name
                    ? facts_of(BreakId::from(request.name).value_or(BreakId{}))
                    : BreakFacts{};
   if (!known) return std::nullopt;
-  return book_.decide_record(request, batch_.rows, std::move(*known));
+  const auto references = known->references;
+  auto decided = book_.decide_record(request, batch_.rows, std::move(*known));
+  if (open && decided.refusals.empty())
+    for (const std::string& reference : references) book_.recovery.use_up(reference);
+  return decided;
 }
 
-std::optional<MerchantHoldEnded> Decider::end_merchant_hold(const EndMerchantHold& request) {
+std::optional<RecoveryDecided> Decider::decide_recovery(const DecideRecovery& request) {
   if (!batch_.rows.empty()) return std::nullopt;
   batch_.rows.cause = &request.approval.caller;
-  auto ended = book_.merchant_hold.end(request, store_, batch_.rows);
-  for (const Settlement& s : ended.paid) batch_.stepped.insert(s.id);
-  return ended;
+  // The orders that follow must find the keys of the replayed transfers.
+  is_closed_ = true;
+  auto decided =
+      RecoveryOperations(*this, [this](BreakId id) { return facts_of(id).value(); }).decide(request.approval);
+  for (std::size_t place = 0; const OpenedRow& row : batch_.rows.opened)
+    batch_.opened.emplace(ClientKey{row.settlement->caller, row.idempotency_key}, place++);
+  for (const ChangedRow& row : batch_.rows.changed) batch_.stepped.insert(row.settlement->id);
+  return decided;
 }
 
 std::optional<NettingBooked> Decider::book_netting(const BookNetting& request) {

@@ -6,6 +6,7 @@
 #pragma once
 #include "ledger/commit/order_decider.hpp"
 #include "messages/nettings.hpp"
+#include "messages/recovery.hpp"
 
 namespace settled {
 
@@ -43,7 +44,7 @@ class Decider : BatchView {
   std::optional<AccountChanged> open_account(const OpenAccount& request);
   std::optional<AccountChanged> fund(const FundAccount& request);
   std::optional<RecordsFound> decide_record(const DecideRecord& request);
-  std::optional<MerchantHoldEnded> end_merchant_hold(const EndMerchantHold& request);
+  std::optional<RecoveryDecided> decide_recovery(const DecideRecovery& request);
   std::optional<NettingBooked> book_netting(const BookNetting& request);
   std::optional<RunFound> open_run(const OpenNettingRun& request);
   std::optional<RunFound> follow_run(const FollowNettingRun& request);
@@ -58,12 +59,12 @@ class Decider : BatchView {
   std::optional<UnderWay> follow_own_transfers(const FollowOwnTransfers&);
 
  private:
-  /// False: not in this batch.
-  bool decide_after_restore(QueuedRequest& request);
   ActionAnswered dismiss(const CancelSettlement& request);
 
   /// What the closing of this break needs from the database. Nothing: not in this batch.
   std::optional<BreakFacts> facts_of(BreakId id);
+  /// Refuses to book the line of a lost payment while its order is open again.
+  std::optional<Refusal> has_come_again(const std::vector<std::string>& references) const;
 
   std::optional<EntryFacts> facts_of(const JournalEntry& entry, const std::string& reason);
   /// The transfer, if its arrival can be booked.
@@ -74,6 +75,7 @@ class Decider : BatchView {
 
   const Ids& new_id_;
   OrderDecider orders_;
+  bool is_closed_ = false;  // All further requests wait for the next batch.
   // By client and key: what the database has, and what this batch records.
   std::unordered_map<std::string, KnownFunding> fundings_;
   std::unordered_map<std::string, KnownNetting> nettings_;

@@ -43,7 +43,6 @@ std::optional<EntryFacts> Decider::facts_of(const JournalEntry& entry, const std
     const SettlementId named = payment_named_in(reason + entry.reference);
     known.like_refund_of = named ? named : store_.payment_like(line.account, -line.amount);
   }
-  known.may_be_a_transfer = book_.restore.may_book_a_transfer(entry);
   known.undoes_entry_without_line = entry.reverses && store_.lacks_its_line(entry.reverses);
   if (!entry.item)
     known.reference_taken = funded_before(JournalOperations::main_line(entry).account, entry.reference);
@@ -105,8 +104,6 @@ std::optional<RecordsFound> Decider::approve_in_own_books(const DecideRecord& re
   if (!own_books_are_stored()) return std::nullopt;
   if (request.kind == journal_entry_type.name) {
     const JournalEntry entry = journal_entry_from(proposal);
-    if (auto refusal = book_.restore.cannot_approve(entry, proposal.at, store_))
-      return RecordsFound{{}, {std::move(*refusal)}};
     auto known = facts_of(entry, proposal.reason);
     if (!known) return std::nullopt;
     return book_.journal.approve(request, entry, std::move(*known), batch_.rows);

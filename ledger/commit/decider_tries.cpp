@@ -1,5 +1,4 @@
 // What the decider looks up about the other tries of an obligation, and about the facts of a payment.
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/settlements/holds.hpp"
 #include "ledger/bank_reference.hpp"
@@ -8,6 +7,7 @@
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/house/merchants.hpp"
+#include "text/catalogue/house/recovery.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
@@ -107,8 +107,8 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
                                                           book_.settings().clock());
   if (!plan || plan->version != made.plan_version)
     return {.refusal = {Errc::changed_meanwhile, "", say_merchant("plan_has_changed")}};
-  if (const auto hold = merchant_hold(book_.records().records()); !hold.empty())
-    return {.refusal = {Errc::illegal_transition, "", say_merchant("settlements_may_be_lost", hold)}};
+  if (book_.settings().has_recovery_hold())
+    return {.refusal = {Errc::illegal_transition, "", say_recovery("waits_for_sign_off")}};
   Text doubt;
   for (const SettlementId id : made.carries)
     if (const auto slice = recorded(id))

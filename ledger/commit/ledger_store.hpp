@@ -4,12 +4,12 @@
 #include "domain/bank.hpp"
 #include "domain/books/cover.hpp"
 #include "domain/books/journal_entry.hpp"
+#include "domain/recovery/lost_item.hpp"
+#include "domain/recovery/references.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/facts.hpp"
-#include "domain/settlements/seen_payment.hpp"
 #include "domain/settlements/tries.hpp"
 #include "ledger/state/account_table.hpp"
-#include "ledger/state/hand_bookings.hpp"
 #include "ledger/state/ledger_batch.hpp"
 #include "ledger/state/transit.hpp"
 #include "text/encoding/plain_text.hpp"
@@ -41,35 +41,23 @@ struct SuspenseItem {
   std::int64_t credited = 0;  // by lines that name its payment and have breaks of their own
 };
 
-/// A debit that a statement has shown since a restore, and that no payment explains.
-struct ShownDebit {
-  BreakId id;
-  Micros shown_at = 0;
-  AccountId payer;  // the customer to whom people have booked it, if any
-};
-
-/// What a restored backup leaves open after its quarantine.
+/// What the ledger knows of a restore.
 struct AfterRestore {
   bool was_restored = false;
-  Micros restored_at = 0;  // the last time
-  /// Our accounts at banks of which no statement has come since. A lost payment may be on it.
+  /// Our accounts at banks whose statements do not cover the lost period yet.
   std::set<AccountId> without_statement = {};
-  /// References of ours that banks have shown while the books had no payment with them. Some formats keep
-  /// only their first 16 characters, and so does this. None is ever taken out.
-  std::set<std::string> lost_references = {};
-  /// Those that may be lost payments, the latest first. They are read again when `debits_as_of` changes.
-  std::vector<ShownDebit> debits = {};
-  std::string debits_as_of = {};
-  std::multimap<std::string, LostPayment> lost_rows = {};  // that have left, by their mark
+  /// Our references that banks have shown while the books had no payment with them. None is ever taken out.
+  References lost_references = {};
+  /// Those of the lost payments that, as the data folder knows, have left for a bank or an operator.
+  References kept_references = {};
+  /// Those of the lines that people have booked without a payment.
+  References used_up = {};
+  /// Those of the debits that match no entry yet, each with our account that shows it.
+  std::map<std::string, AccountId> open_lines = {};
 };
 /// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
 inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {
   return std::string(kind) + " of " + settlement.text();
-}
-/// That of the adjustment which takes a booking by hand back from one account. Queries read its first and
-/// last word.
-inline std::string take_back_key(JournalId booking, AccountId account, SettlementId paid) {
-  return adjustment_key(booking.text() + " on " + account.text() + " taken back because", paid);
 }
 
 /// How many orders may wait without a hold. One client must not use up the room of the others.
@@ -212,17 +200,9 @@ class LedgerStore {
   virtual std::optional<Refusal> booked_by_hand(BreakId) { return std::nullopt; }
   virtual std::optional<Refusal> undone_credit(BreakId, AccountId) { return std::nullopt; }
   virtual void bring_up_to_date(AfterRestore&) {}
-  virtual HandBookings hand_bookings() { return {}; }
-  /// Why the break of a journal entry from after a restore cannot go to that account.
-  virtual std::optional<Refusal> entry_left_standing(BreakId, AccountId) { return std::nullopt; }
-  /// The lost payment with this reference that has come again, and has made about this posting.
-  virtual SettlementId found_payment(const std::string& /*reference*/, const Posting&) { return {}; }
-  /// A lost payment that has come again, and has been booked on this account since then.
-  virtual SettlementId found_since(AccountId, Micros) { return {}; }
-  /// The journal entry that this break would undo.
-  virtual EntryId entry_of_break(BreakId) { return {}; }
-  /// Why customers may have paid more before a restore than the books and their waiting orders show.
-  virtual Text unaccounted_for(Micros /*held_since*/) { return {}; }
+  virtual LostItems lost_items() { return {}; }
+  /// The references that the booking of this break uses up.
+  virtual std::vector<std::string> references_of_break(BreakId) { return {}; }
 
   // The house's own books.
   virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros /*now*/) { return {}; }

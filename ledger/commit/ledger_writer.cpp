@@ -409,7 +409,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &LedgerBook::compliance, &ComplianceOperations::clear_namesake),
       operation(self, &LedgerBook::compliance, &ComplianceOperations::change_customer),
       operation(self, &Decider::decide_record),
-      operation(self, &Decider::end_merchant_hold),
+      operation(self, &Decider::decide_recovery),
       operation(self, &LedgerBook::on_behalf, &OnBehalf::record_notice),
       operation(self, &LedgerBook::report_connector),
       operation(self, &LedgerBook::change_incident),

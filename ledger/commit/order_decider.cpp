@@ -30,12 +30,24 @@ bool differs_in_order_alone(const Settlement& first, const Digest& first_digest,
          asked.digest_with(first.order.metadata) == first_digest;
 }
 
+/// A transfer that a recovery has made again has no digest, because the data folder keeps no request. A
+/// refund of the whole rest names no amount.
+bool is_replayed_transfer(const Settlement& first, const SettlementOrder& asked) {
+  const SettlementOrder& made = first.order;
+  if (!stays_inside(made) || made.flow != asked.flow) return false;
+  if (gives_back(made)) return asked.amount.minor == 0 || asked.amount.minor == made.amount.minor;
+  const bool has_its_payer = asked.payer.account ? asked.payer.account == first.debit_account
+                                                 : asked.payer.phone == made.payer.phone;
+  return has_its_payer && asked.payee.phone == made.payee.phone && asked.amount == made.amount;
+}
+
 /// The key was used before: the same order gets the first answer again, another order is refused.
 Submission replay_or_mismatch(const SettlementPtr& first, const Digest& first_digest,
                               const NewSettlement& order) {
   const Settlement& s = first;
   if (s.archived) return ordered_before_the_archive(s);
-  if (first_digest == order.request_digest || differs_in_order_alone(s, first_digest, order))
+  if (first_digest == order.request_digest || differs_in_order_alone(s, first_digest, order) ||
+      (first_digest == Digest{} && is_replayed_transfer(s, order.order)))
     return {.kind = Submission::Kind::replayed, .settlement = first, .refusal = {}};
   const auto date = rfc3339(s.created_at).substr(0, 10), time = clock_time(s.created_at);
   const bool payout = is_slice(s.order);
@@ -142,11 +154,10 @@ std::optional<Submissions> OrderDecider::open_settlements(const OpenSettlements&
     transfers.emplace(named, std::move(found));
   }
   if (!may_open_tries(request) || !may_open_own(request)) return std::nullopt;
-  if (book_.restore.known.was_restored &&
-      (book_.restore.lacks_statements() || std::ranges::any_of(request.items, [](const auto& item) {
-         return from_treasury(item.order.order) || item.order.order.job;
-       })))
-    store_.bring_up_to_date(book_.restore.known);
+  const auto is_payout = [](const auto& item) { return from_treasury(item.order.order); };
+  if (book_.recovery.known.was_restored &&
+      (book_.settings().recovering() || std::ranges::any_of(request.items, is_payout)))
+    store_.bring_up_to_date(book_.recovery.known);
 
   Submissions answer;
   answer.results.reserve(request.items.size());

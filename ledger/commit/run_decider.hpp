@@ -1,7 +1,7 @@
 // Decides about nettings that take several steps. A run is read from the database for each request.
 #pragma once
 
-#include "domain/nettings/restored_nettings.hpp"
+#include "domain/recovery/restored_nettings.hpp"
 #include "ledger/commit/decider.hpp"
 #include "messages/nettings.hpp"
 

@@ -1,8 +1,6 @@
 // Ceilings. A payment counts from its order on, and then on the day on which it is made. So the payments that
 // are made on one day never pass the ceiling of a day, however long each has waited.
-// Under the merchant_hold a waiting order counts only at its turn, or a new one would keep a lost one out.
 #include "domain/input.hpp"
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/funds_check.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -28,8 +26,6 @@ const WalletLimits& FundsCheck::limits_of(const AccountRow& wallet) const {
   return known->second;
 }
 
-bool FundsCheck::is_under_hold() const { return !merchant_hold(records_.records()).empty(); }
-
 CeilingsUsed FundsCheck::ceilings_used(const AccountRow& wallet) const {
   const Date today = utc_day_of(settings_.clock());
   __extension__ __int128 balance = 0, day = 0, month = 0, received = 0;
@@ -38,8 +34,7 @@ CeilingsUsed FundsCheck::ceilings_used(const AccountRow& wallet) const {
     if (one.currency != wallet.currency) continue;
     const WalletTurnover past = core_.accounts().turnover(id).on(today);
     const auto incoming = open_.incoming_to(id);
-    auto outgoing = open_.outgoing_from(id);
-    if (outgoing > one.held && is_under_hold()) outgoing = one.held;
+    const auto outgoing = open_.outgoing_from(id);
     balance += one.balance + incoming;
     day += past.sent_in_day + outgoing;
     month += past.sent_in_month + outgoing;
@@ -68,13 +63,11 @@ std::optional<Refusal> FundsCheck::beyond_senders_tier(const Settlement& s, std:
   const AccountRow& sender = core_.accounts().at(s.debit_account);
   if (sender.kind != AccountKind::wallet) return std::nullopt;
   if (auto refusal = sends_too_much(limits_of(sender), sender.tier(), s.order.amount)) return refusal;
-  if (s.order.flow == Flow::transfer && is_under_hold()) return std::nullopt;
   return beyond_day_or_month(s, must_add(s.order.amount.minor, besides));
 }
 
 std::optional<Refusal> FundsCheck::beyond_ceilings_now(const Settlement& s) const {
-  return is_spending(s.order) ? beyond_day_or_month(s, is_under_hold() ? s.order.amount.minor : 0)
-                              : std::nullopt;
+  return is_spending(s.order) ? beyond_day_or_month(s, 0) : std::nullopt;
 }
 
 std::optional<Refusal> FundsCheck::beyond_receivers_tier(const Settlement& s, const char* field) const {

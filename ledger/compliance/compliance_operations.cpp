@@ -69,10 +69,7 @@ void ComplianceOperations::stop_payments(const OpenHits& before, LedgerBatch& ba
     if (!before.contains(hit)) listed.insert(hit.first);
   if (listed.empty() && !book_.has_freezes()) return;
   stop_where(
-      [&](const Settlement& s) {
-        return can_be_stopped(s) &&
-               (listed.contains(s.id) || screener_.is_frozen(s, open_.approved_of(s.id)));
-      },
+      [&](const Settlement& s) { return can_be_stopped(s) && (listed.contains(s.id) || book_.frozen(s)); },
       batch);
 }
 
@@ -86,15 +83,9 @@ RecordsFound ComplianceOperations::following(const std::function<RecordsFound()>
 }
 
 Count ComplianceOperations::screen_again(const ScreenAgain&, LedgerBatch& batch) {
-  // In the quarantine, as for the legs that open in it (ledger/operations/successors.cpp). Afterwards: a
-  // customer's unsent order may have ended in the lost time, and a lost payment may have spent its money.
-  const auto may_be_replaced = [this, quarantined = settings_.quarantined()](const Settlement& s) {
-    if (s.stopped != Stop::no) return false;
-    if (quarantined) return is_second_leg(s);
-    if (holds_nothing(s.status)) return false;
-    const auto approved = open_.approved_of(s.id);
-    return !screener_.funds_may_be_spent(s, approved).empty() ||
-           !restore_.repeats_a_lost_row(s, s.connector, approved).empty();
+  // As for the legs that open during a recovery (ledger/operations/successors.cpp).
+  const auto may_be_replaced = [recovering = settings_.recovering()](const Settlement& s) {
+    return recovering && s.stopped == Stop::no && is_second_leg(s);
   };
   for (const SettlementId id : steps_.stop_quietly(may_be_replaced, Stop::restored, batch))
     steps_.note_stop(open_.at(id), batch);
@@ -211,11 +202,6 @@ RecordsFound ComplianceOperations::change_record(const ChangeRecord& request, Le
   if (const Freeze freeze = freeze_from({.value = request.value});
       !request.value.empty() && !(freeze.is_of_all() && request.caller.client == runtime_client))
     if (auto refusal = cannot_freeze(freeze)) return {{}, {std::move(*refusal)}};
-  // Without it, the lost orders of a frozen account would be refused.
-  if (const Record* first = freeze_of_all(records_.records());
-      first && request.value.empty() && request.name.starts_with(restore_freeze_prefix) &&
-      !request.name.ends_with("_inside") && (freeze_from(*first).both_ways || settings_.quarantined()))
-    return {{}, {{Errc::invalid_value, input::subject, say_compliance("lift_it_last", request.name)}}};
   return following([&] { return records_.change(request, settings_.clock(), core_, batch); }, batch);
 }
 

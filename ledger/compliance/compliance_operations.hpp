@@ -13,8 +13,7 @@ class ComplianceOperations {
  public:
   ComplianceOperations(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records,
                        ScreeningLists& lists, CustomerBook& book, const OpenOrders& open,
-                       const Screener& screener, SettlementSteps& steps, CustomerOperations& customers,
-                       const RestoreCheck& restore)
+                       const Screener& screener, SettlementSteps& steps, CustomerOperations& customers)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -23,8 +22,7 @@ class ComplianceOperations {
         open_(open),
         screener_(screener),
         steps_(steps),
-        customers_(customers),
-        restore_(restore) {}
+        customers_(customers) {}
   /// Throws if a stored list is missing, or is not the one that its record names.
   void load(const std::map<std::string, std::string>& contents, std::int64_t epoch);
 
@@ -62,7 +60,6 @@ class ComplianceOperations {
   const Screener& screener_;
   SettlementSteps& steps_;
   CustomerOperations& customers_;
-  const RestoreCheck& restore_;
   std::map<std::string, ListPtr> contents_;  // in force or proposed, by their SHA-256
   std::int64_t epoch_ = 0, revision_ = 0;
 };

@@ -48,13 +48,9 @@ void CustomerBook::read_freezes(const Records& records) {
   freezes_.clear();
   for (const Record* record : records.in_force(freeze_type.name, at_any_time)) {
     const Freeze freeze = freeze_from(*record);
-    freezes_.emplace(freeze.account ? freeze.account.uuid : freeze.customer.uuid, freeze);
+    if (!freeze.is_of_all())
+      freezes_.emplace(freeze.account ? freeze.account.uuid : freeze.customer.uuid, freeze);
   }
-}
-
-bool CustomerBook::lacks_freezes() const {
-  const auto [first, last] = freezes_.equal_range(Uuid{});
-  return std::any_of(first, last, [](const auto& one) { return one.second.both_ways; });
 }
 
 bool CustomerBook::is_frozen(const Customer& customer) const {

@@ -30,10 +30,6 @@ class CustomerBook {
 
   void read_freezes(const Records& records);
   bool has_freezes() const { return !freezes_.empty(); }
-  /// The freeze of all stands: nothing is sent, and lost orders are entered again.
-  bool is_being_restored() const { return freezes_.contains(Uuid{}); }
-  /// Its first stage: the lost freezes and lists are still missing, so no money moves inside either.
-  bool lacks_freezes() const;
   /// It, or one of its wallets.
   bool is_frozen(const Customer& customer) const;
   /// Why a freeze forbids this entry. `is_held`: the money of a debit is among the account's holds.
@@ -49,7 +45,7 @@ class CustomerBook {
   std::map<CustomerId, Customer> all_;
   std::unordered_map<AccountId, const Customer*> by_wallet_;
   std::unordered_map<std::string_view, const Customer*> by_reference_;
-  std::multimap<Uuid, Freeze> freezes_;  // by account or customer; the freeze of all has no id
+  std::multimap<Uuid, Freeze> freezes_;  // by account or customer
 };
 
 /// It names no reason, so a merchant may read it.

@@ -128,8 +128,8 @@ Objection no_way_on(const PlanFacts& facts, const Settlement& collection) {
   on.order.flow = row_of(on.order.flow).if_paid.value();
   Draft draft{on};
   if (auto refusal = plan(facts, draft)) return refusal;
-  // At the same operator the payer's own money pays. In quarantine the payer may have been asked already.
-  if (on.order.payee.bank == on.order.payer.bank || facts.settings.quarantined()) return std::nullopt;
+  // At the same operator the payer's own money pays. During a recovery the payer may have been asked already.
+  if (on.order.payee.bank == on.order.payer.bank || facts.settings.recovering()) return std::nullopt;
   // A refund, too, must fit into the participant's share. Once it is collected, it is paid in any case.
   on.order.flow = Flow::operator_payout;
   if (facts.funds.spendable(facts.core.accounts().at(on.credit_account), on) >= on.order.amount.minor)

@@ -1,7 +1,6 @@
 // Changes of an account. A credit line makes money available without an entry, and a tier changes limits.
 // With another external id, the bank's statements would count for another account. So in production each
 // waits for a second person; all else holds at once.
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/statements/account_number.hpp"
@@ -70,7 +69,7 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
       return refuse(Errc::invalid_value, input::status,
                     say_account("account_in_use", show(a.balance), show(a.held)),
                     say_account("empty_account"));
-    if (has_statements(a.kind) && !merchant_hold(records_.records()).empty())
+    if (has_statements(a.kind) && settings_.has_recovery_hold())
       return refuse(Errc::invalid_value, input::status, say_merchant("hold_keeps_account"));
     // Money that comes in holds nothing before it is there.
     const auto open = std::find_if(open_.all().begin(), open_.all().end(), [&](const auto& one) {

@@ -1,5 +1,4 @@
 // The booking that ends a break about money.
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/incoming.hpp"
 #include "ledger/operations/break_operations.hpp"
@@ -10,7 +9,6 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/incoming.hpp"
-#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
@@ -93,14 +91,6 @@ std::optional<Refusal> BreakOperations::barred(const Posting& posting, AccountId
   auto refusal = screener_.barred_party(s);
   if (auto why = refusal ? Text() : screener_.held_because(s); !why.empty())
     refusal = Refusal{Errc::blocked_party, input::book_to, std::move(why)};
-  // A lost payment may be older than the freeze. Unbooked, it would keep all merchants under the hold.
-  if (refusal && !merchant_hold(records_.records()).empty() && !screener_.before_the_freezes()) {
-    const auto for_one_booking = std::to_string(core_.accounts().at(other).version);
-    refusal =
-        screener_.unless_lost("booking-" + std::to_string(size_of(posting)),
-                              other.text() + ' ' + std::to_string(posting.amount) + ' ' + for_one_booking);
-    if (refusal) refusal->allowed = say_merchant("lost_before_freeze");
-  }
   if (refusal) return refusal;
   return posting.amount > 0 ? funds_.beyond_receivers_tier(s, input::book_to) : std::nullopt;
 }
@@ -119,7 +109,6 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_statement(con
                    say_try("may_be_a_booked_return", format_for_people(proposed.posting, ours.currency)),
                    say_try("compare_again")};
   const AccountId named = AccountId::from(book_to).value_or(AccountId{});
-  if (auto refusal = known.leaves_entry(named)) return std::move(*refusal);
   Difference found{.posting = {ours.id, proposed.posting}};
   if (book_to == to_suspense) return found;
   const AccountRow* to = core_.accounts().find(named);
@@ -320,6 +309,19 @@ ActionAnswered BreakOperations::close_break(const CloseBreak& request, LedgerBat
   // From here on it cannot fail.
   close_with(*open, *difference, request.caller.client, request.reason, known, batch);
   return {};
+}
+
+std::optional<Refusal> BreakOperations::book(BreakId id, AccountId to, const std::string& by,
+                                             const std::string& reason, BreakFacts known,
+                                             LedgerBatch& batch) {
+  const auto open = breaks_.find(id);
+  if (!open) return Breaks::not_open(id);
+  auto difference = difference_of(*open, to ? to.text() : std::string(to_suspense), known);
+  if (!difference) return std::move(difference.refusal());
+
+  // From here on it cannot fail.
+  close_with(*open, *difference, by, reason, known, batch);
+  return std::nullopt;
 }
 
 RecordsFound BreakOperations::approve_closing(const DecideRecord& request, const Record& proposal,

@@ -41,8 +41,8 @@ struct BreakFacts {
       [](AccountId, const std::string&) { return std::nullopt; };
   /// Refuses to give an account a credit that may count twice.
   std::function<std::optional<Refusal>(AccountId)> doubled_for = [](AccountId) { return std::nullopt; };
-  /// Refuses an account that does not undo the break's journal entry. None stands for suspense.
-  std::function<std::optional<Refusal>(AccountId)> leaves_entry = [](AccountId) { return std::nullopt; };
+  /// The references of its line, which its booking uses up after a restore.
+  std::vector<std::string> references = {};
   /// Its line names no payment, and may be a return that was booked a moment ago.
   bool may_be_booked = false;
   /// Why it cannot be booked yet.
@@ -103,6 +103,9 @@ class BreakOperations {
   ActionAnswered close_break(const CloseBreak& request, LedgerBatch& batch, BreakFacts known = {});
   RecordsFound approve_closing(const DecideRecord& request, const Record& proposal, BreakFacts known,
                                LedgerBatch& batch);
+  /// Books a break that two people have decided together with others. An empty account stands for suspense.
+  std::optional<Refusal> book(BreakId id, AccountId to, const std::string& by, const std::string& reason,
+                              BreakFacts known, LedgerBatch& batch);
 
   // The break of a report (break_facts.cpp).
 

@@ -54,7 +54,7 @@ void SettlementSteps::place_arrival(Settlement& s, LedgerBatch& batch) {
 
 Submission OrderOpener::open_incoming(Settlement s, const OpenSettlements::Item& item, LedgerBatch& batch) {
   const Arrival& arrival = *item.order.arrival;
-  if (screener_.before_the_freezes() || (!arrival.is_final && settings_.quarantined()))
+  if (!arrival.is_final && settings_.recovering())
     return {.refusal = {Errc::account_unavailable, "", say_incoming("not_while_restoring")}};
   Draft draft{s};
   if (auto refusal = plan(facts_, draft)) return {.refusal = std::move(*refusal)};

@@ -115,8 +115,7 @@ std::vector<SettlementPtr> NettingOperations::waiting_in(const NettingWindow& wi
         takes_part(s.order.payee.bank) && !one_bank(s.order.payer.bank, s.order.payee.bank) &&
         !without_answer.contains(s.id) && s.stopped == Stop::no && !screener_.barred_party(s) &&
         !screener_.frozen({vostro_of(s.order.payee.bank, window.currency).id, -s.order.amount.minor}) &&
-        screener_.held_because(s, open_.approved_of(s.id)).empty() &&
-        !restore_.may_have_been_paid(s, open_.approved_of(s.id)))
+        screener_.held_because(s, open_.approved_of(s.id)).empty() && !recovery_.paid_before(s))
       orders.push_back(*found);
   }
   std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
@@ -133,19 +132,6 @@ NettingWindowFound NettingOperations::netting_window(const ReadNettingWindow& qu
   if (page == 0 && found.obligations.empty()) found.refusal = nothing_to_net(window);
   if (page != 0 && ids.size() == page) found.next = open_.at(ids.back());
   return found;
-}
-
-std::optional<Refusal> NettingOperations::unless_lost(const BookNetting& request, Refusal refusal) const {
-  return screener_.is_being_restored() ? unless_lost(request) : std::move(refusal);
-}
-
-std::optional<Refusal> NettingOperations::unless_lost(const BookNetting& request) const {
-  std::int64_t gross = 0;
-  for (const Obligation& one : request.obligations)
-    if (const auto sum = checked_add(gross, one.amount.minor)) gross = *sum;
-  return screener_.unless_lost(
-      "netting-" + std::to_string(gross),
-      hex_of(request.request_digest) + request.caller.client + ' ' + request.idempotency_key);
 }
 
 std::optional<Refusal> NettingOperations::claimed(std::span<const Obligation> obligations) const {
@@ -170,10 +156,8 @@ std::optional<Refusal> NettingOperations::barred(const BookNetting& request) con
                        say_order("active_bank")};
       if (auto why = screener_.held_because({.order = {.payer = {.bank = *bank}, .amount = o.amount}});
           !why.empty())
-        if (auto refusal =
-                unless_lost(request, {Errc::blocked_party, field, say_decision("blocked_bank", *bank, why),
-                                      say_decision("unblocked_bank")}))
-          return refusal;
+        return Refusal{Errc::blocked_party, field, say_decision("blocked_bank", *bank, why),
+                       say_decision("unblocked_bank")};
     }
   }
   return std::nullopt;
@@ -220,20 +204,14 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan,
                      format_for_people(line.available, line.currency)),
           say_window("see_dry_run")};
   }
-  const auto is_doubted = [this](const MultilateralNet& one) {
-    return screener_.doubts_balance_of(vostro_of(one.participant, one.currency).id);
-  };
-  if (std::ranges::any_of(plan.netting.multilateral, is_doubted))
-    if (auto refusal = unless_lost(request)) return refusal;
   for (const auto& position : plan.netting.multilateral) {
     const AccountRow& a = vostro_of(position.participant, position.currency);
     // What it owes counts in full: a debt that is set off is paid.
     for (const auto amount : {position.out.sum, -position.in.sum})
       if (screener_.frozen({a.id, amount}))
-        if (auto refusal = unless_lost(request, {Errc::account_unavailable, field,
-                                                 say_compliance("vostro_frozen", position.participant),
-                                                 say_compliance("netting_without_it")}))
-          return refusal;
+        return Refusal{Errc::account_unavailable, field,
+                       say_compliance("vostro_frozen", position.participant),
+                       say_compliance("netting_without_it")};
     // By window each order has its own entries, all credits before all debits.
     const auto highest = checked_add(a.balance, by_window ? position.in.sum : position.net);
     if (!highest || *highest > largest_balance)
@@ -246,11 +224,12 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan,
 NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetting& request,
                                               LedgerBatch& batch) {
   if (auto refusal = screener_.before_the_lost_nettings()) return {.refusal = std::move(*refusal)};
-  if (auto refusal = screener_.before_the_freezes()) return {.refusal = std::move(*refusal)};
+  if (auto refusal = request.by_window ? std::nullopt : recovery_.cannot_net(request))
+    return {.refusal = std::move(*refusal)};
   std::vector<Settlement> orders;
   if (request.by_window) {
     const auto& named = request.window.only;
-    if (!named.empty() && settings_.quarantined())
+    if (!named.empty() && settings_.recovering())
       return {.refusal = {Errc::illegal_transition, "", say_decision("no_netting_in_quarantine"),
                           say_decision("after_quarantine")}};
     const auto found = waiting_in(request.window, named.empty() ? open_.waiting().in_turn() : named, batch);

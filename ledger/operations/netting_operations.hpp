@@ -15,14 +15,14 @@ class NettingOperations {
  public:
   NettingOperations(const LedgerBookSettings& settings, LedgerCore& core, const Rules& rules,
                     OpenOrders& open, ReopenedRuns& reopened, const Screener& screener,
-                    const RestoreCheck& restore, OnBehalf& on_behalf, SettlementSteps& steps)
+                    const Recovery& recovery, OnBehalf& on_behalf, SettlementSteps& steps)
       : settings_(settings),
         core_(core),
         rules_(rules),
         open_(open),
         reopened_(reopened),
         screener_(screener),
-        restore_(restore),
+        recovery_(recovery),
         on_behalf_(on_behalf),
         steps_(steps) {}
 
@@ -43,9 +43,6 @@ class NettingOperations {
  private:
   /// REQUIRES: the bank has a vostro in this currency.
   const AccountRow& vostro_of(std::string_view bank, Currency currency) const;
-  /// A list or a freeze refuses it. After a restore, it may have been booked before them.
-  std::optional<Refusal> unless_lost(const BookNetting& request, Refusal refusal) const;
-  std::optional<Refusal> unless_lost(const BookNetting& request) const;
   /// What the netting takes from participants' vostros, by currency.
   std::map<Currency, std::int64_t> netted_on_behalf(const Caller& caller, const DryRun& plan,
                                                     const std::vector<Settlement>& orders,
@@ -64,7 +61,7 @@ class NettingOperations {
   OpenOrders& open_;
   ReopenedRuns& reopened_;
   const Screener& screener_;
-  const RestoreCheck& restore_;
+  const Recovery& recovery_;
   OnBehalf& on_behalf_;
   SettlementSteps& steps_;
 };

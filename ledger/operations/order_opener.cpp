@@ -19,7 +19,6 @@
 #include "text/time.hpp"
 
 #include <algorithm>
-#include <array>
 
 namespace settled {
 namespace {
@@ -36,13 +35,11 @@ std::string opened_note(const Settlement& s) {
   return object.substr(1, object.size() - 2);
 }
 
-/// An order that was accepted once can be refused so, if credits or settings were lost, or time has passed.
-bool may_come_of_a_restore(Errc code) {
-  using enum Errc;
-  constexpr std::array codes{insufficient_funds, operator_funds, amount_above_max, amount_below_min,
-                             risk_refused,       window_closed,  date_past,        unknown_account,
-                             unknown_bank,       bank_suspended, no_operator,      no_rail};
-  return std::ranges::count(codes, code) > 0;
+void count_refund(const Settlement& s, const SettlementPtr& original, LedgerBatch& batch) {
+  if (s.order.flow != Flow::refund || s.status != Status::COMPLETED) return;
+  Settlement given_back = original;
+  given_back.refunded += s.order.amount.minor;
+  batch.change_again(std::move(given_back), Status::COMPLETED);
 }
 
 /// As the order comes in: PENDING, and not decided yet.
@@ -83,23 +80,28 @@ std::optional<Refusal> OrderOpener::check_accounts(const OpenSettlements::Item& 
   return std::nullopt;
 }
 
-void OrderOpener::check_past(const Draft& draft, Admission& admission) const {
-  const Settlement& s = draft.s;
-  const auto wait = [&](Waiting reason, Text why) {
-    admission.waiting = reason;
-    admission.waiting_detail = std::move(why);
-  };
-  // The queue holds it for two people. Until then it counts like any order, because it may go without them.
-  if (admission.waiting == Waiting::no && restore_.awaits_statements(s))
-    wait(Waiting::window, say_try("awaits_statements"));
-  if (admission.waiting == Waiting::no && restore_.is_booked_and_never_filed(s))  // the queue ends it
-    wait(Waiting::window, say_merchant("paid_before_restore"));
+void OrderOpener::check_beneficiary(const Settlement& s, Admission& admission) const {
   if (!from_treasury(s.order) || admission.waiting == Waiting::compliance) return;
+  if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty()) {
+    admission.waiting = Waiting::compliance;
+    admission.waiting_detail = say_try("beneficiary_refused", refused.front().text());
+  }
+}
 
-  if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty())
-    wait(Waiting::compliance, say_try("beneficiary_refused", refused.front().text()));
-  else if (restore_.may_have_left(s, draft.slices.size() == 1 ? draft.slices.front().connector : ""))
-    wait(Waiting::compliance, say_try("a_bank_shows_it"));
+std::optional<Refusal> OrderOpener::ask_recovery(const Draft& draft, std::optional<Refusal> refusal,
+                                                 Checked& found) const {
+  using Next = Recovery::Verdict::Next;
+  const std::string& connector =
+      draft.slices.size() == 1 ? draft.slices.front().connector : draft.s.connector;
+  auto verdict = recovery_.of_new_order(draft.s, draft.slices.size() > 1 ? "" : connector, refusal);
+  if (verdict.next == Next::refuse) return std::move(verdict.why);
+  found.may_be_paid = verdict.may_be_paid;
+  if (verdict.next == Next::review) found.hold(std::move(verdict.why.detail));
+  if (verdict.next == Next::wait && found.admission.waiting == Waiting::no) {
+    found.admission.waiting = Waiting::window;
+    found.admission.waiting_detail = std::move(verdict.why.detail);
+  }
+  return refusal;
 }
 
 void OrderOpener::screen_further_banks(const Draft& whole, Checked& found) const {
@@ -112,17 +114,13 @@ void OrderOpener::screen_further_banks(const Draft& whole, Checked& found) const
 }
 
 std::optional<Refusal> OrderOpener::screen(const Caller& caller, const Settlement& s, Checked& found) const {
-  if (auto refusal = screener_.before_the_freezes()) return refusal;
   if (auto refusal = screener_.barred_party(s)) return refusal;
-  const bool restores = screener_.is_being_restored();
-  if (!restores && !screener_.has_lists()) return std::nullopt;
+  if (!screener_.has_lists()) return std::nullopt;
   auto why = screener_.held_because(s, found.admission.waiting_detail.in(Lang::en));
-  // A lost refund that an operator has paid must be booked again.
-  if (why.empty() || !gives_back(s.order) || (restores && at_operators(s.order))) {
+  if (why.empty() || !gives_back(s.order)) {
     found.hold(std::move(why));
     return std::nullopt;
   }
-  if (restores) return screener_.unless_lost(s);
   if (caller.participant.empty())
     return Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")};
   return settings_.controls >= 2
@@ -141,17 +139,6 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
     if (auto refusal = own_.cannot_open(s)) return refusal;
     found.hold(own_.held_because(caller, s));
   }
-  // A lost order that is sent again must take its money, and its bank must be asked. Nothing leaves yet.
-  const bool asks_its_bank = settings_.quarantined() && !stays_inside(s.order) && !draft.on_us;
-  Text of_hold = asks_its_bank ? Text() : screener_.funds_may_be_spent(s);
-  if (!of_hold.empty() && s.order.flow == Flow::refund) {
-    if (auto refusal = screener_.unless_lost(s)) return refusal;
-    of_hold = {};
-  }
-  of_hold = restore_.and_its_statements(s, std::move(of_hold));
-  found.hold(
-      restore_.repeats_a_lost_row(s, draft.slices.empty() ? s.connector : draft.slices.front().connector));
-  found.hold(restore_.may_repeat_a_debit(s, draft.original));
   found.hold(on_behalf_.changes_beneficiary(caller, s, draft.original));
   found.whose = on_behalf_.in_whose_name(caller, s);
   found.taken = s.order.amount;
@@ -165,8 +152,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   }
   // The house's own refund needs no review for this, but one that it has anyway shall cover it.
   if (auto why = funds_.takes_a_reserve(s);
-      !why.empty() &&
-      (!caller.participant.empty() || admission.waiting == Waiting::compliance || !of_hold.empty())) {
+      !why.empty() && (!caller.participant.empty() || admission.waiting == Waiting::compliance)) {
     if (s.order.flow == Flow::refund && !caller.participant.empty())
       return Refusal{Errc::insufficient_funds, input::subject, std::move(why), say_merchant("house_refunds")};
     found.hold(std::move(why));
@@ -174,14 +160,7 @@ std::optional<Refusal> OrderOpener::check_controls(const Caller& caller, Draft& 
   if (review_outlasts_window(s.order) && admission.waiting == Waiting::compliance) s.next_cut_off = 0;
   found.risk = risk_check_.assess_risk(s, admission);
   if (found.risk && found.risk->admission) admission = *found.risk->admission;
-  if (admission.waiting == Waiting::compliance) found.hold(std::exchange(of_hold, {}));
-  if (auto refusal = check_own_rule(caller, s, found)) return refusal;
-  // After a participant's own second person, the queue holds it.
-  if (!of_hold.empty() && admission.waiting != Waiting::compliance) {
-    found.hold(restore_.until_hold_ends(s, std::move(of_hold)));
-    if (review_outlasts_window(s.order)) s.next_cut_off = 0;
-  }
-  return std::nullopt;
+  return check_own_rule(caller, s, found);
 }
 
 std::optional<Refusal> OrderOpener::check_own_rule(const Caller& caller, Settlement& s,
@@ -206,7 +185,7 @@ std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us,
                                   ? funds_.account_to_wait_for(s, open_.awaited())
                                   : nullptr;
   found.lacking = lacking;
-  found.waits = waiting != Waiting::no || (lacking && (s.queue_if_short || settings_.quarantined()));
+  found.waits = waiting != Waiting::no || (lacking && (s.queue_if_short || found.may_be_paid));
   // A refund counts on its transfer in the commit that opens it, so it is paid now or not at all.
   if (found.waits && s.order.flow == Flow::refund) {
     Text why = lacking ? funds_.why_to_wait_for(*lacking, s) : found.admission.waiting_detail;
@@ -218,22 +197,6 @@ std::optional<Refusal> OrderOpener::check_funds(const Settlement& s, bool on_us,
   }
   if (found.waits || from_treasury(s.order)) return open_.waiting().no_room_for(s.caller);
   return on_us && !lacking && !(found.risk && found.risk->refusal) ? funds_.cannot_receive(s) : std::nullopt;
-}
-
-// A file pauses by itself.
-std::optional<Refusal> OrderOpener::may_fail_blindly(const Settlement& s, const Checked& found,
-                                                     const std::optional<Refusal>& refusal) const {
-  Errc code = found.lacking && !found.waits ? Errc::insufficient_funds : Errc::ok;
-  if (found.risk && found.risk->refusal) code = Errc::risk_refused;
-  if (refusal) code = refusal->code;
-  if (!may_come_of_a_restore(code) || s.order.job) return std::nullopt;
-  if (auto paid = restore_.paid_before(s)) return refusal ? paid : std::nullopt;  // else `begin` records it
-  if (!restore_.may_be_in_a_debit(s).empty())
-    return Refusal{Errc::account_unavailable, "", say_merchant("may_be_in_booked_debit", to_string(code)),
-                   say_compliance("same_key_later")};
-  if (!restore_.may_be_lost(s)) return std::nullopt;
-  return Refusal{Errc::account_unavailable, "", say_merchant("may_be_lost", to_string(code)),
-                 say_compliance("same_key_later")};
 }
 
 void OrderOpener::begin(Settlement& s, const Checked& found, LedgerBatch& batch) {
@@ -276,8 +239,7 @@ void OrderOpener::count(const Caller& caller, const Settlement& s, const Money& 
   if (risk && has_risk(s.order)) risk_.note(as_counted(risk->payment, s));
   if (found.own_limit) on_behalf_.count(*found.own_limit, amount, batch);
   // What two people have to release is not the work of one.
-  const bool needs_people = s.waiting == Waiting::compliance && !awaits_only_the_hold(s) &&
-                            !is_held_only_for(s, "debit_shown_since_upload");
+  const bool needs_people = s.waiting == Waiting::compliance;
   if (!found.whose.empty() && !needs_people) on_behalf_.count_on_behalf(caller, found.taken, batch);
 }
 
@@ -288,12 +250,12 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
   Draft draft{s, original, item.on_us, item.full_rails};
   Checked found{item.admission};
   auto refusal = check_accounts(item, draft);
-  if (!refusal) check_past(draft, found.admission);
+  if (!refusal) check_beneficiary(s, found.admission);
   if (!refusal) screen_further_banks(draft, found);
   if (!refusal) refusal = check_controls(caller, draft, found);
   if (!refusal && original->order.flow == Flow::not_credited) refusal = check_return(draft, found);
+  refusal = ask_recovery(draft, std::move(refusal), found);
   if (!refusal) refusal = check_funds(s, item.on_us, found);
-  if (auto doubt = may_fail_blindly(s, found, refusal)) return {.refusal = std::move(*doubt)};
   if (refusal) return {.refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
@@ -316,13 +278,23 @@ Submission OrderOpener::open(const Caller& caller, const OpenSettlements::Item& 
   for (const SettlementPtr& slice : opened.other_slices)
     if (slice->locked_at != 0) risk_.agreed(slice);
   if (is_own_transfer(row->order)) own_.note_opened(caller, row, batch);
-  if (row->order.flow == Flow::refund && row->status == Status::COMPLETED) {
-    Settlement given_back = original;
-    given_back.refunded += row->order.amount.minor;
-    batch.change_again(std::move(given_back), Status::COMPLETED);
-  }
-
+  count_refund(row, original, batch);
   return opened;
+}
+
+Result<SettlementPtr> OrderOpener::make_again(const std::string& client, const OpenSettlements::Item& item,
+                                              const SettlementPtr& original, LedgerBatch& batch) {
+  Settlement s = new_settlement(client, item, settings_.clock());
+  Draft draft{s, original, true};
+  if (auto refusal = check_accounts(item, draft)) return std::move(*refusal);
+  if (auto refusal = steps_.cannot_pay_inside(s)) return std::move(*refusal);
+
+  // From here on it cannot fail.
+  steps_.open_house_accounts(s, batch);
+  steps_.lock_and_send(s, s.created_at, batch);
+  auto row = record(std::move(s), item.order.idempotency_key, {}, batch);
+  count_refund(row, original, batch);
+  return row;
 }
 
 OrderPreview OrderOpener::preview(const SettlementOrder& order) const {

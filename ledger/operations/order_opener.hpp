@@ -3,12 +3,12 @@
 #include "ledger/books/own_transfers.hpp"
 #include "ledger/checks/funds_check.hpp"
 #include "ledger/checks/on_behalf.hpp"
-#include "ledger/checks/restore_check.hpp"
 #include "ledger/checks/risk_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/kinds/kinds.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/operations/settlement_steps.hpp"
+#include "ledger/recovery/recovery.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
 #include "ledger/state/risk_book.hpp"
@@ -20,7 +20,7 @@ class OrderOpener {
  public:
   OrderOpener(const LedgerBookSettings& settings, LedgerCore& core, OpenOrders& open, RiskBook& risk,
               const Screener& screener, FundsCheck& funds, OnBehalf& on_behalf, RiskCheck& risk_check,
-              const RestoreCheck& restore, const PlanFacts& facts, SettlementSteps& steps, OwnTransfers& own)
+              const Recovery& recovery, const PlanFacts& facts, SettlementSteps& steps, OwnTransfers& own)
       : settings_(settings),
         core_(core),
         open_(open),
@@ -29,7 +29,7 @@ class OrderOpener {
         funds_(funds),
         on_behalf_(on_behalf),
         risk_check_(risk_check),
-        restore_(restore),
+        recovery_(recovery),
         facts_(facts),
         steps_(steps),
         own_(own) {}
@@ -39,6 +39,10 @@ class OrderOpener {
   /// replays. REQUIRES: the order's idempotency key is new.
   Submission open(const Caller& caller, const OpenSettlements::Item& item, LedgerBatch& batch,
                   const SettlementPtr& original = {});
+  /// Makes a transfer or its refund again that a restore has lost. It has passed the rules and the daily
+  /// sums once, so only its accounts, freezes and lists are checked.
+  Result<SettlementPtr> make_again(const std::string& client, const OpenSettlements::Item& item,
+                                   const SettlementPtr& original, LedgerBatch& batch);
   /// Only its plan: screening and the rules against fraud must not be tried out.
   OrderPreview preview(const SettlementOrder& order) const;
 
@@ -52,6 +56,7 @@ class OrderOpener {
     std::optional<RiskCheck::Assessed> risk = {};
     const AccountRow* lacking = nullptr;  // it waits for this account, or fails
     bool waits = false;
+    bool may_be_paid = false;  // before a restore; so it waits if it is short of funds
 
     /// Adds a reason for people to decide. An empty one adds nothing.
     void hold(Text why);
@@ -63,11 +68,11 @@ class OrderOpener {
   std::optional<Refusal> screen(const Caller& caller, const Settlement& s, Checked& found) const;
   std::optional<Refusal> check_own_rule(const Caller& caller, Settlement& s, Checked& found) const;
   std::optional<Refusal> check_funds(const Settlement& s, bool on_us, Checked& found);
-  /// The answer in place of a failure, if the order may have been paid before a restore. It uses up no key.
-  std::optional<Refusal> may_fail_blindly(const Settlement& s, const Checked& found,
-                                          const std::optional<Refusal>& refusal) const;
-  /// Holds what may have been paid before a restore, and a payout to an account that a bank has refused.
-  void check_past(const Draft& draft, Admission& admission) const;
+  /// Holds a payout to an account that a bank has refused.
+  void check_beneficiary(const Settlement& s, Admission& admission) const;
+  /// Returns the refusal that stands in place of that of the checks, if there is any.
+  std::optional<Refusal> ask_recovery(const Draft& draft, std::optional<Refusal> refusal,
+                                      Checked& found) const;
   /// `check_controls` sees the bank of a payout's first slice. A blocked one among the others holds all
   /// slices, too.
   void screen_further_banks(const Draft& whole, Checked& found) const;
@@ -94,7 +99,7 @@ class OrderOpener {
   FundsCheck& funds_;
   OnBehalf& on_behalf_;
   RiskCheck& risk_check_;
-  const RestoreCheck& restore_;
+  const Recovery& recovery_;
   const PlanFacts& facts_;
   SettlementSteps& steps_;
   OwnTransfers& own_;

@@ -8,7 +8,7 @@
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/compliance.hpp"
-#include "text/catalogue/house/merchants.hpp"
+#include "text/catalogue/house/recovery.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"
 #include "text/catalogue/risk.hpp"
@@ -65,8 +65,8 @@ bool OrderQueue::held(const std::string& connector) const {
 Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch& batch) {
   Released out;
   const Micros now = settings_.clock();
-  const bool quarantined = settings_.quarantined();
-  if (restore_.known.was_restored) end_reviews_after_restore(batch);
+  const bool recovering = settings_.recovering();
+  if (recovery_.known.was_restored) end_reviews_after_restore(batch);
   AwaitedAccounts awaited;  // by orders that have had their turn in this call
   std::erase_if(netted_until_,
                 [now](const auto& one) { return one.second < now || one.second > now + one_second; });
@@ -77,30 +77,17 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   };
   for (const SettlementId id : open_.waiting().in_turn()) {
     const SettlementPtr& waits = open_.at(id);
-    // It may have left after the backup, and no bank of files can be asked about that.
-    if (quarantined && (is_slice(waits->order) ||
-                        (!on_us(core_, waits) && settings_.terms_of(waits->connector)->takes_files))) {
-      hold_for_review(waits, say_payout("may_have_left_before_restore"), batch);
-      continue;
-    }
-    // Only its rail can say that it is unpaid, and that is asked only when it leaves.
-    const Text doubt = quarantined || !restore_.known.was_restored
-                           ? Text()
-                           : restore_.may_be_in_a_debit(waits, open_.approved_of(id));
-    if (!doubt.empty() && (waits->release_at > now || waits->waiting == Waiting::liquidity)) {
-      hold_for_review(waits, doubt, batch);
-      continue;
-    }
     // Most orders end here. So the row is copied only afterwards.
-    if (waits->release_at > now) continue;
+    if (waits->release_at > now && !recovering) continue;
     const auto* gate = gate_of(request.gates, waits->order);
-    if (waits->waiting == Waiting::bank && (!gate || gate->open) && is_full(waits)) {
+    if (waits->waiting == Waiting::bank && (!gate || gate->open) && is_full(waits) && !recovering) {
       out.bank_is_full = true;
       continue;
     }
-    if (quarantined && on_us(core_, waits)) continue;
+    const Recovery::Verdict verdict = recovery_.of_waiting_order(waits);
+    if (waits->release_at > now && verdict.next != Recovery::Verdict::Next::review) continue;
     if (waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 && now >= waits->next_cut_off &&
-        !held(waits->connector) && may_expire(waits)) {
+        !held(waits->connector) && !verdict.may_be_paid) {
       out.ended.push_back(steps_.fail_waiting(
           waits,
           {Errc::insufficient_funds, "", say_order("not_funded_in_time", clock_time(waits->next_cut_off))},
@@ -117,11 +104,12 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
     }
     Settlement s = waits;
     take_times_of(gate, s);
-    Turn turn = turn_of(s, gate, is_full(s), awaited);
+    Turn turn = with_verdict(verdict, turn_of(s, gate, is_full(s), awaited));
     switch (turn.next) {
       case Turn::Next::go: {
         rooms.take(s.connector);
-        const auto row = release(std::move(s), now, batch);
+        auto row = release(std::move(s), now, batch);
+        if (verdict.next == Recovery::Verdict::Next::ask) row = steps_.stop(row, Stop::restored, batch);
         (final_status(row->status) ? out.ended : out.started).push_back(row);
         break;
       }
@@ -134,46 +122,35 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
         hold_for_review(std::move(s), turn.why, batch, turn.decide_by);
         break;
       case Turn::Next::fail:
-        if (!doubt.empty())
-          hold_for_review(std::move(s), doubt, batch);
-        else if (may_be_a_lost_transfer(s))
-          hold_for_review(
-              s, restore_.until_hold_ends(s, and_also(turn.refusal.detail, screener_.funds_may_be_spent(s))),
-              batch);
-        else if (!steps_.client_ends_blindly(s))
-          out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
+        if (!recovering) out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
         break;
     }
   }
   open_.awaited() = std::move(awaited);
-  if (!quarantined) end_undecided(out, batch);
+  if (!recovering) end_undecided(out, batch);
   out.still_waiting = static_cast<std::int64_t>(open_.waiting().size());
   return out;
 }
 
-bool OrderQueue::may_be_a_lost_transfer(const Settlement& s) const {
-  return s.stopped == Stop::no && screener_.doubts_balance_of(s.debit_account) && on_us(core_, s);
+OrderQueue::Turn OrderQueue::with_verdict(const Recovery::Verdict& verdict, Turn turn) const {
+  using Next = Recovery::Verdict::Next;
+  if (verdict.next == Next::refuse) return {.next = Turn::Next::fail, .refusal = verdict.why};
+  if (verdict.next == Next::review) return {.next = Turn::Next::review, .why = verdict.why.detail};
+  if (verdict.next == Next::wait)
+    return {.next = Turn::Next::wait, .waiting = Waiting::window, .why = verdict.why.detail};
+  if (turn.next != Turn::Next::fail || !verdict.may_be_paid || settings_.recovering()) return turn;
+  return {.next = Turn::Next::review, .why = and_also(turn.refusal.detail, say_try("a_bank_shows_it"))};
 }
 
-bool OrderQueue::may_expire(const Settlement& s) const {
-  return !steps_.client_ends_blindly(s) && !may_be_a_lost_transfer(s);
-}
+Result<SettlementPtr> OrderQueue::pay_now(SettlementId id, LedgerBatch& batch) {
+  const SettlementPtr* found = open_.find(id);
+  if (!found || (*found)->status != Status::PENDING || (*found)->stopped != Stop::no || !on_us(core_, *found))
+    return Refusal{Errc::illegal_transition, "", say_recovery("waits_for_its_review", id.text())};
+  if (auto refusal = closed_while_waiting(core_, *found)) return std::move(*refusal);
+  if (auto refusal = steps_.cannot_pay_inside(*found)) return std::move(*refusal);
 
-std::optional<Text> OrderQueue::outlasts_the_hold(const Settlement& s, const WindowGates& gates) {
-  if (s.status == Status::VALIDATING && !restore_.leaves_with_the_hold(s))
-    return say_merchant("awaits_its_review");
-  const auto* gate = gate_of(gates, s.order);
-  if (s.release_at > settings_.clock() || (has_window(s.order) && !gate))
-    return say_merchant("awaits_its_window");
-  Turn turn = turn_of(s, gate, false, {});
-  if (turn.next == Turn::Next::go) return std::nullopt;
-  return std::move(turn.next == Turn::Next::fail ? turn.refusal.detail : turn.why);
-}
-
-SettlementPtr OrderQueue::pay_at_holds_end(Settlement s, const WindowGates& gates, LedgerBatch& batch) {
-  if (s.status == Status::VALIDATING) s = end_review(s, batch);
-  take_times_of(gate_of(gates, s.order), s);
-  auto paid = release(std::move(s), settings_.clock(), batch);
+  // From here on it cannot fail.
+  auto paid = release(*found, settings_.clock(), batch);
   steps_.end_doubt(paid, batch);
   return paid;
 }
@@ -181,45 +158,20 @@ SettlementPtr OrderQueue::pay_at_holds_end(Settlement s, const WindowGates& gate
 OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
                                      const AwaitedAccounts& awaited) {
   using Next = Turn::Next;
-  // A second leg waits only after a restore. Its bank has not been asked, and only a quarantine asks first.
-  if (is_second_leg(s) && !settings_.quarantined() && !open_.is_released(s.id))
-    return {.next = Next::review, .why = say_compliance("leg_after_restore")};
   if (s.stopped != Stop::no && !is_second_leg(s))
     return {.next = Next::fail, .refusal = refusal_of(s.stopped)};
-  if (auto paid = restore_.is_booked_and_never_filed(s) ? restore_.paid_before(s) : std::nullopt)
-    return {.next = Next::fail, .refusal = std::move(*paid)};
   if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
   if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
     return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
   if (auto held = risk_.held_at_its_turn(s, open_.approved_of(s.id)))
     return {.next = Next::review, .why = std::move(held->why), .decide_by = held->until};
-  // A quarantine only asks its bank. If that has not paid, `screen_again` stops it afterwards.
-  // An order that is in review for the hold has a turn only at the hold's end.
-  if (!settings_.quarantined() && !awaits_only_the_hold(s)) {
-    if (auto why = screener_.funds_may_be_spent(s, open_.approved_of(s.id)); !why.empty())
-      return {.next = Next::review,
-              .why = restore_.until_hold_ends(s, restore_.and_its_statements(s, std::move(why)))};
-    if (restore_.known.was_restored && settings_.by_effect())
-      if (auto why = screener_.has_outlasted_its_hold(s, open_.approved_of(s.id)); !why.empty())
-        return {.next = Next::review, .why = restore_.and_its_statements(s, std::move(why))};
-  }
-  if (!open_.is_released(s.id) && restore_.awaits_statements(s))
-    return {.next = Next::review, .why = say_try("awaits_statements")};
-  if (!open_.is_released(s.id) && from_treasury(s.order) &&
-      restore_.may_have_left(s, whole_amount(s.order) == s.order.amount.minor ? s.connector : ""))
-    return {.next = Next::review, .why = say_try("a_bank_shows_it")};
-  if (auto why = restore_.repeats_a_lost_row(s, s.connector, open_.approved_of(s.id)); !why.empty())
-    return {.next = Next::review, .why = std::move(why)};
-  if (auto why = gives_back(s.order) ? Text() : restore_.may_repeat_a_debit(s, {});
-      !why.empty() && !was_shown(why, open_.approved_of(s.id)))
-    return {.next = Next::review, .why = std::move(why)};
   if (auto refusal = closed_while_waiting(core_, s))
     return {.next = Next::fail, .refusal = std::move(*refusal)};
   // Only money that goes back waits without a connector. The next reversal looks for one again.
   if (s.connector.empty()) return {.next = Next::fail, .refusal = no_connector(s.order)};
   // A suspension or a freeze may end, so the order does not. It holds nothing, and no other order waits
-  // behind it. Only a quarantine asks its bank first, so the hold for lost nettings must not hinder that.
-  if (auto refusal = settings_.quarantined() ? screener_.frozen_or_suspended(s) : screener_.barred_party(s))
+  // behind it. Only a recovery asks its bank first, so the hold for lost nettings must not hinder that.
+  if (auto refusal = settings_.recovering() ? screener_.frozen_or_suspended(s) : screener_.barred_party(s))
     return {.next = Next::wait, .waiting = Waiting::window, .why = std::move(refusal->detail)};
   if (const AccountRow* account = funds_.account_to_wait_for(s, awaited)) {
     if (!s.queue_if_short) return {.next = Next::fail, .refusal = funds_.insufficient(*account, s)};
@@ -274,7 +226,6 @@ void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& bat
   s.waiting = Waiting::compliance;
   if (review_outlasts_window(s.order) || decide_by != 0) s.next_cut_off = decide_by;  // see held_by_rule
   set_waiting_detail(s, why);
-  if (awaits_only_the_hold(s)) risk_.count_at_its_turn(s);  // see as_counted
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));
   const SettlementPtr row(std::move(s));
   batch.change_again(row, Status::PENDING);
@@ -321,20 +272,19 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
 void OrderQueue::end_reviews_after_restore(LedgerBatch& batch) {
   std::vector<Settlement> free;
   for (const SettlementId id : open_.waiting().under_review())
-    if (const Settlement& s = open_.at(id); restore_.has_waited_enough(s)) free.push_back(s);
+    if (const Settlement& s = open_.at(id); recovery_.has_waited_enough(s)) free.push_back(s);
   std::ranges::sort(free, {}, &Settlement::id);
   for (Settlement& s : free) end_review(std::move(s), batch);
 }
 
-SettlementPtr OrderQueue::end_review(Settlement s, LedgerBatch& batch) {
+void OrderQueue::end_review(Settlement s, LedgerBatch& batch) {
   s.status = *next(s.status, Event::postpone);
   s.waiting = Waiting::window;
   set_waiting_detail(s, say_try("statements_have_come"));
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, waiting_payload(s));
-  SettlementPtr row(std::move(s));
+  const SettlementPtr row(std::move(s));
   batch.change_again(row, Status::VALIDATING);
   open_.keep(row);
-  return row;
 }
 
 ActionAnswered OrderQueue::dismiss(const CancelSettlement& request, const SettlementPtr& dead,
@@ -352,8 +302,7 @@ void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   std::vector<SettlementPtr> late;
   for (const SettlementId id : open_.waiting().under_review())
-    if (const SettlementPtr& s = open_.at(id); held_by_rule(s) && s->next_cut_off <= now && may_expire(s))
-      late.push_back(s);
+    if (const SettlementPtr& s = open_.at(id); held_by_rule(s) && s->next_cut_off <= now) late.push_back(s);
   std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
   for (const SettlementPtr& s : late)
     released.ended.push_back(steps_.fail_waiting(
@@ -366,19 +315,11 @@ ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& 
     return {.refusal = {Errc::already_resolved, input::subject,
                         say_decision("settlement_ended", request.id.text())}};
   const SettlementPtr s = *found;
-  auto blind = steps_.client_ends_blindly(s);
+  auto blind = steps_.ends_blindly();
   // Only a statement or its rail can say that it is unpaid. Meanwhile a stopped file's row must not leave.
-  if (request.with_its_file && (awaits_first_answer(s) || (blind && !cannot_cancel(s))))
-    steps_.stop(s, Stop::recalled, batch);
+  if (request.with_its_file && blind && !cannot_cancel(s)) steps_.stop(s, Stop::recalled, batch);
   if (blind) return {.settlement = s, .refusal = std::move(*blind)};
   if (auto refusal = cannot_cancel(s)) return {.settlement = s, .refusal = std::move(*refusal)};
-  // Its sender could as well not have sent it again.
-  const bool by_its_sender = s->order.job
-                                 ? request.with_its_file
-                                 : !request.caller.participant.empty() || request.caller.client == s->caller;
-  if (!by_its_sender && holds_nothing(s->status) && may_be_a_lost_transfer(s))
-    return {.settlement = s,
-            .refusal = {Errc::illegal_transition, "", say_merchant("only_its_sender_cancels")}};
 
   // From here on it cannot fail.
   const auto why = say_order("cancelled_by", request.caller.client, request.reason);

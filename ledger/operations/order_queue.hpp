@@ -3,11 +3,11 @@
 #pragma once
 #include "ledger/books/own_transfers.hpp"
 #include "ledger/checks/funds_check.hpp"
-#include "ledger/checks/restore_check.hpp"
 #include "ledger/checks/risk_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/operations/settlement_steps.hpp"
+#include "ledger/recovery/recovery.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/open_orders.hpp"
 #include "ledger/state/record_book.hpp"
@@ -20,7 +20,7 @@ class OrderQueue {
  public:
   OrderQueue(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
              OpenOrders& open, RiskCheck& risk, const Screener& screener, FundsCheck& funds,
-             const RestoreCheck& restore, SettlementSteps& steps, const OwnTransfers& own)
+             const Recovery& recovery, SettlementSteps& steps, const OwnTransfers& own)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -28,7 +28,7 @@ class OrderQueue {
         risk_(risk),
         screener_(screener),
         funds_(funds),
-        restore_(restore),
+        recovery_(recovery),
         steps_(steps),
         own_(own) {}
 
@@ -41,12 +41,8 @@ class OrderQueue {
   /// The windows have changed: gives the orders that wait for one a new time. Releases none.
   Released plan_waiting(const ReleaseWaiting& request, LedgerBatch& batch);
 
-  /// True for a payment between customers under the merchant_hold. It does not fail or expire.
-  bool may_be_a_lost_transfer(const Settlement& s) const;
-  /// What else than the hold keeps such a payment from being made now.
-  std::optional<Text> outlasts_the_hold(const Settlement& s, const WindowGates& gates);
-  /// REQUIRES: nothing does.
-  SettlementPtr pay_at_holds_end(Settlement s, const WindowGates& gates, LedgerBatch& batch);
+  /// Pays a waiting transfer out of its turn, because a restore has lost it once.
+  Result<SettlementPtr> pay_now(SettlementId id, LedgerBatch& batch);
 
   ActionAnswered cancel(const CancelSettlement& request, LedgerBatch& batch);
   /// `dead` is the recorded settlement, and nothing has followed it.
@@ -65,14 +61,14 @@ class OrderQueue {
   };
   Turn turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
                const AwaitedAccounts& awaited);
-  bool may_expire(const Settlement& s) const;
+  Turn with_verdict(const Recovery::Verdict& verdict, Turn turn) const;
   /// A connector that people hold lets none of its orders expire.
   bool held(const std::string& connector) const;
   SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);
   void wait_on(Settlement s, const Turn& turn, Micros at, LedgerBatch& batch);
   void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch, Micros decide_by = 0);
-  SettlementPtr end_review(Settlement s, LedgerBatch& batch);
-  /// Those that waited only for the statements or the hold after a restore need no people.
+  void end_review(Settlement s, LedgerBatch& batch);
+  /// Those that waited only for the statements after a restore need no people.
   void end_reviews_after_restore(LedgerBatch& batch);
   /// Payments that a rule holds, and about which nobody has decided in time, fail.
   void end_undecided(Released& released, LedgerBatch& batch);
@@ -84,7 +80,7 @@ class OrderQueue {
   RiskCheck& risk_;
   const Screener& screener_;
   FundsCheck& funds_;
-  const RestoreCheck& restore_;
+  const Recovery& recovery_;
   SettlementSteps& steps_;
   const OwnTransfers& own_;
   std::map<Currency, Micros> netted_until_;

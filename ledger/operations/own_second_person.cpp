@@ -64,7 +64,7 @@ ActionAnswered TwoPeople::decide_own(ActionId id, const ApproveAction& request, 
   auto all = open_.reviewed_with(*found);
   OperatorAction a = own_action(all.front());
   const bool declines = !request.declined_because.empty();
-  if (auto refusal = declines ? steps_.client_ends_blindly(all.front()) : cannot_approve(request, a))
+  if (auto refusal = declines ? steps_.ends_blindly() : cannot_approve(request, a))
     return {.refusal = std::move(*refusal)};
 
   // From here on it cannot fail.

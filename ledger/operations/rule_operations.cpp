@@ -8,7 +8,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/checks/merchant_check.hpp"
-#include "ledger/checks/restore_check.hpp"
+#include "ledger/recovery/recovery.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/house/books.hpp"

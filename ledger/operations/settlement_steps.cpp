@@ -4,7 +4,6 @@
 #include "domain/reconciliation/differences.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
-#include "domain/settlements/lost_payment.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
@@ -29,10 +28,6 @@ void take_back_send(Settlement& s, const RailAnswer& answer) {
   s.waiting = Waiting::bank;
   set_waiting_detail(s, answer.detail.empty() ? say_order("not_taken_yet", s.connector)
                                               : say_order("not_sent_yet", cause_of(answer)));
-  if (asks_before_sending(s)) {
-    if (answer.outcome == Outcome::not_found) s.sent_at = s.last_sent_at = 0;
-    return;
-  }
   if (answer.reached > Reached::nowhere) return;
   --s.attempts;
   if (s.sent_at == s.last_sent_at) s.sent_at = s.last_sent_at = 0;
@@ -85,12 +80,6 @@ bool possible(Status from, const std::vector<Event>& path) {
   return true;
 }
 
-/// The payment as it is known with this answer.
-Settlement with_answer(Settlement s, const Attempt& attempt) {
-  take_answer(s, attempt);
-  return s;
-}
-
 /// One transition, with the times and texts that it changes.
 /// REQUIRES: the event is possible in the settlement's state.
 void take_step(Settlement& s, Event event, const AdvanceSettlement& step, Micros now) {
@@ -115,29 +104,10 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
   if (!found) return std::nullopt;
   const Settlement& s = *found;
   // These steps were recorded before. The settlement's actor continues from the recorded state.
-  const bool has_asked_first =
-      step.attempt.kind == Attempt::Kind::inquiry && step.path.front() == Event::not_sent;
-  if (!possible(s.status, step.path) || (has_asked_first && !asks_before_sending(s)))
-    return SettlementFound{true, *found, false};
-  const bool completes = step.path.back() == Event::confirm;
-  if (awaits_booked_parts(s))
-    return completes && restore_.may_complete(s) ? take_steps(step, batch)
-                                                 : SettlementFound{true, *found, false};
-  if (completes && restore_.booked && restore_.may_be_booked(with_answer(s, step.attempt)))
-    return await_booked_parts(step, batch);
-  if (s.stopped != Stop::no && step.path.back() == Event::send && !awaits_first_answer(s))
+  if (!possible(s.status, step.path)) return SettlementFound{true, *found, false};
+  if (s.stopped != Stop::no && step.path.back() == Event::send)
     return take_steps(in_place_of_send(step, s), batch);
   return take_steps(step, batch);
-}
-
-SettlementFound SettlementSteps::await_booked_parts(AdvanceSettlement step, LedgerBatch& batch) {
-  step.path.back() = Event::accept;
-  step.attempt.answer.outcome = Outcome::completed;
-  auto waits = take_steps(step, batch);
-  end_doubt(waits.settlement, batch);
-  breaks_.open({settings_.ids()}, Breaks::contradiction, subject_of(waits.settlement),
-               ask_for_booked_parts(waits.settlement).detail.in(Lang::en), settings_.clock(), core_, batch);
-  return waits;
 }
 
 SettlementFound SettlementSteps::take_steps(const AdvanceSettlement& step, LedgerBatch& batch) {
@@ -156,10 +126,6 @@ SettlementFound SettlementSteps::take_steps(const AdvanceSettlement& step, Ledge
     steps += (steps.size() > 1 ? ",\"" : "\"") + std::string(to_string(s.status)) + '"';
   }
   steps += ']';
-  // A rail that has given its reference is in the middle of a send of two steps.
-  if (awaits_first_answer(*found) || (from == Status::FUNDS_LOCKED && (*found)->attempts == 0 &&
-                                      s.bank_reference.empty() && restore_.asks_first(s)))
-    s.attempts = 0;
   take_answer(s, step.attempt);
   if (final_status(s.status)) finish(s, step, now, batch);
   // In the good case (the first send was executed at once) the settlement's own row has all of the attempt.
@@ -261,7 +227,7 @@ void SettlementSteps::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch
   s.status = Status::EXECUTING;
   wait_no_more(s);
   s.locked_at = s.sent_at = s.last_sent_at = at;
-  s.attempts = restore_.asks_first(s) ? 0 : 1;
+  s.attempts = 1;
   if (!(s.order.parent && mutant("successor_without_hold"))) core_.hold(s, batch);
   transit_.holds(s.id, s.credit_account);
   if (!fills_a_float(s.order)) funds_.count_share(s, 1);
@@ -286,7 +252,7 @@ void SettlementSteps::walk_on_us(Settlement& s, Micros at) {
 }
 
 void SettlementSteps::record_failed(Settlement& s, const Refusal& why) {
-  const Refusal refusal = restore_.paid_before(s).value_or(why);
+  const Refusal refusal = recovery_.paid_before(s).value_or(why);
   s.status = Status::FAILED;
   wait_no_more(s);
   s.failure_code = code_to_record(s, to_string(refusal.code), settings_);
@@ -306,18 +272,17 @@ void SettlementSteps::open_house_accounts(Settlement& s, LedgerBatch& batch) {
 }
 
 std::optional<Refusal> SettlementSteps::ends_blindly() const {
-  if (!settings_.quarantined()) return std::nullopt;
+  if (!settings_.recovering()) return std::nullopt;
   return Refusal{Errc::illegal_transition, "", say_decision("no_cancel_in_quarantine"),
                  say_decision("after_quarantine")};
 }
 
-std::optional<Refusal> SettlementSteps::client_ends_blindly(const Settlement& s) const {
-  if (auto refusal = ends_blindly()) return refusal;
-  if (!restore_.may_be_in_a_debit(s, open_.approved_of(s.id)).empty())
-    return Refusal{Errc::illegal_transition, "",
-                   say_merchant("may_be_in_booked_debit", to_string(Errc::cancelled))};
-  if (!restore_.may_be_lost(s)) return std::nullopt;
-  return Refusal{Errc::illegal_transition, "", say_merchant("may_be_lost", to_string(Errc::cancelled))};
+std::optional<Refusal> SettlementSteps::cannot_pay_inside(const Settlement& s) const {
+  if (auto refusal = screener_.frozen_or_suspended(s)) return refusal;
+  if (auto why = screener_.held_because(s, open_.approved_of(s.id)); !why.empty())
+    return Refusal{Errc::blocked_party, "", std::move(why)};
+  if (const AccountRow* lacking = funds_.short_account(s)) return funds_.insufficient(*lacking, s);
+  return too_much_for(core_.accounts().at(s.credit_account), s.order.amount);
 }
 
 SettlementPtr SettlementSteps::fail_waiting(const Settlement& waiting, const Refusal& refusal,

@@ -3,10 +3,10 @@
 #pragma once
 #include "domain/settlements/tries.hpp"
 #include "ledger/checks/funds_check.hpp"
-#include "ledger/checks/restore_check.hpp"
 #include "ledger/checks/screener.hpp"
 #include "ledger/kinds/kinds.hpp"
 #include "ledger/ledger_book_settings.hpp"
+#include "ledger/recovery/recovery.hpp"
 #include "ledger/state/breaks.hpp"
 #include "ledger/state/incidents.hpp"
 #include "ledger/state/ledger_core.hpp"
@@ -23,7 +23,7 @@ class SettlementSteps {
   SettlementSteps(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records, OpenOrders& open,
                   PendingActions& actions, Breaks& breaks, Transit& transit, Incidents& incidents,
                   RiskBook& risk, const Screener& screener, FundsCheck& funds, const PlanFacts& facts,
-                  const RestoreCheck& restore)
+                  const Recovery& recovery)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -36,14 +36,14 @@ class SettlementSteps {
         screener_(screener),
         funds_(funds),
         facts_(facts),
-        restore_(restore) {}
+        recovery_(recovery) {}
 
   /// Returns nothing if the settlement is not in flight. Then the store has it.
   std::optional<SettlementFound> advance(const AdvanceSettlement& step, LedgerBatch& batch);
-  /// In quarantine no person may end an order that waits.
+  /// During a recovery no person may end an order that waits.
   std::optional<Refusal> ends_blindly() const;
-  /// Afterwards, its client may not end one that may be lost.
-  std::optional<Refusal> client_ends_blindly(const Settlement& s) const;
+  /// Returns why the accounts of a lost transfer do not allow it now.
+  std::optional<Refusal> cannot_pay_inside(const Settlement& s) const;
 
   // Writes. None of these refuses.
 
@@ -111,7 +111,6 @@ class SettlementSteps {
   void finish(Settlement& s, const AdvanceSettlement& step, Micros at, LedgerBatch& batch);
   /// The money is here. Whatever has changed since our yes decides who gets it.
   void place_arrival(Settlement& s, LedgerBatch& batch);
-  SettlementFound await_booked_parts(AdvanceSettlement step, LedgerBatch& batch);
   SettlementFound take_steps(const AdvanceSettlement& step, LedgerBatch& batch);
   void open_contradiction(const Settlement& s, const RailAnswer& answer, LedgerBatch& batch);
   /// Ends each request about a list that has nothing left to decide.
@@ -137,7 +136,7 @@ class SettlementSteps {
   const Screener& screener_;
   FundsCheck& funds_;
   const PlanFacts& facts_;
-  const RestoreCheck& restore_;
+  const Recovery& recovery_;
 };
 
 }  // namespace settled

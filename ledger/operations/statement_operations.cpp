@@ -2,7 +2,6 @@
 
 #include "domain/reconciliation/reconciliation.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
-#include "domain/settlements/lost_payment.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -26,7 +25,7 @@ SettlementPtr StatementOperations::prove(AccountId account, const PaidAtBank& pa
                                          LedgerBatch& batch) {
   const SettlementPtr s = past.settlement;
   const bool in_doubt = s->status == Status::CONFIRMING;
-  if (in_doubt ? awaits_booked_parts(s) : s->status != Status::ROLLED_BACK) return {};
+  if (!in_doubt && s->status != Status::ROLLED_BACK) return {};
   const Postings all = postings(s);
   if (std::find(all.begin(), all.end(), Posting{account, paid.posting}) == all.end()) return {};
   if (!in_doubt && set_aside(past.history.facts) < 0) return {};

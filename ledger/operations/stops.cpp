@@ -17,8 +17,7 @@ SettlementPtr SettlementSteps::stop(const SettlementPtr& known, Stop why, Ledger
   note_stop(s, batch);
   const SettlementPtr row = *open = std::move(s);
   // Money in transit needs a successor, which a cancel or its turn in the queue opens.
-  const bool ends_now =
-      holds_nothing(row->status) && !out_of_transit(row->order) && !client_ends_blindly(row);
+  const bool ends_now = holds_nothing(row->status) && !out_of_transit(row->order) && !ends_blindly();
   return ends_now ? end_waiting(row, refusal_of(why), batch) : row;
 }
 

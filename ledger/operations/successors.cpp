@@ -93,7 +93,7 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   if (s.fee != 0) open_house_accounts(s, batch);
   // Before a restore, this leg may have been paid, or its money may have gone back. So its bank is asked, and
   // the stop takes the place of the send. The way back has its old reference.
-  const bool only_asks = settings_.quarantined() && is_second_leg(s);
+  const bool only_asks = settings_.recovering() && is_second_leg(s);
   if ((ended->stopped != Stop::no || only_asks) && !reverses(s.order)) {
     s.stopped = std::max(ended->stopped, only_asks ? Stop::restored : Stop::no);
     batch.stopped.push_back({s.id, s.stopped});
@@ -109,7 +109,7 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
     if (const AccountRow* lacking = funds_.short_account(s)) refusal = funds_.insufficient(*lacking, s);
   if (!refusal && !reverses(ended->order)) {
     lock_and_send(s, now, batch);
-  } else if (s.queue_if_short || settings_.quarantined()) {  // its bank may have it already
+  } else if (s.queue_if_short || settings_.recovering()) {  // its bank may have it already
     s.waiting = Waiting::bank;
     set_waiting_detail(s,
                        refusal ? refusal->detail : say_order("money_not_taken_back", ended->failure_detail));

@@ -104,7 +104,11 @@ void RecordBook::add(Record record, std::string_view event, LedgerCore& core, Le
                  .raw("value", masked_value(record.kind, record.value))
                  .done());
   batch.records.push_back(record);
+  const bool may_hold = has_recovery_hold_ || record.kind == merchant_hold_type.name ||
+                        record.kind == netting_hold_type.name ||
+                        record.name.starts_with(restore_freeze_prefix);
   records_.add(std::move(record));
+  if (may_hold) has_recovery_hold_ = settled::has_recovery_hold(records_);
 }
 
 bool RecordBook::widens(const RecordType& type, const Record& asked, const Caller& caller) const {
@@ -190,10 +194,10 @@ RecordsFound RecordBook::new_version(const ChangeRecord& request, RecordState st
   if (auto problems = problems_of(*type(request.kind), change, records_, now); !problems.empty())
     return refused(std::move(problems));
   // The same value again is no change. A decision that the ledger carries out may be needed again.
-  const bool is_decision = request.kind == account_terms_type.name ||
-                           request.kind == customer_terms_type.name ||
-                           request.kind == break_closing_type.name || request.kind == hand_match_type.name ||
-                           request.kind == netting_decision_type.name;
+  const bool is_decision =
+      request.kind == account_terms_type.name || request.kind == customer_terms_type.name ||
+      request.kind == break_closing_type.name || request.kind == hand_match_type.name ||
+      request.kind == netting_decision_type.name || request.kind == recovery_decision_type.name;
   if (const Record* same = records_.in_force(request.kind, request.name, now);
       same && same == &versions.back() && !is_decision && same->value == change.value &&
       request.valid_from <= now)

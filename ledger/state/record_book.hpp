@@ -1,6 +1,7 @@
 // Records: settings that people change while the program runs. Each change is checked by its type. If money
 // depends on it, a second person approves it.
 #pragma once
+#include "domain/recovery/recovery_records.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "messages/records.hpp"
 
@@ -16,9 +17,14 @@ class RecordBook {
   /// `two_people`: a change that widens a right is a proposal, too. `by_effect`: see LedgerBookSettings.
   explicit RecordBook(Records records, std::span<const RecordType> types = record_types(),
                       bool two_people = false, bool by_effect = false)
-      : records_(std::move(records)), types_(types), two_people_(two_people), by_effect_(by_effect) {}
+      : records_(std::move(records)),
+        types_(types),
+        two_people_(two_people),
+        by_effect_(by_effect),
+        has_recovery_hold_(settled::has_recovery_hold(records_)) {}
 
   const Records& records() const { return records_; }
+  bool has_recovery_hold() const { return has_recovery_hold_; }
   RecordsFound read(const ReadRecords& question) const;
   RecordsFound change(const ChangeRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
   /// A change that needs no second person, whatever its type says. `event` reports it.
@@ -46,6 +52,7 @@ class RecordBook {
   Records records_;
   std::span<const RecordType> types_;
   bool two_people_, by_effect_;
+  bool has_recovery_hold_;  // Each order asks this, so it is kept.
 };
 
 }  // namespace settled

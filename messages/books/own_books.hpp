@@ -4,7 +4,7 @@
 #include "domain/books/closing.hpp"
 #include "domain/books/cover.hpp"
 #include "domain/books/journal_entry.hpp"
-#include "domain/settlements/seen_payment.hpp"
+#include "domain/recovery/lost_item.hpp"
 #include "messages/history.hpp"
 #include "messages/local.hpp"
 #include "messages/page.hpp"
@@ -131,6 +131,7 @@ struct SuspenseFound {
 struct ReadLostPayments {};
 struct LostFound {
   std::vector<LostPayment> all;
+  LostItems list;
 };
 
 /// What a closing would fix now. REQUIRES: `period` is one.

@@ -2,12 +2,11 @@
 
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
-#include "domain/merchants/restored_merchants.hpp"
-#include "domain/nettings/restored_nettings.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/installation.hpp"
 #include "telemetry/log.hpp"
-#include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/recovery.hpp"
 
 namespace settled {
 
@@ -32,32 +31,8 @@ void BooksGuard::took_over(const LedgerSnapshot& books) {
 }
 
 void BooksGuard::saw(const Records& records) {
-  const Record* freeze = freeze_of_all(records);
-  frozen_.set(freeze ? freeze->reason : "");
-  const auto hold = netting_hold(records);
-  nettings_.set(hold ? hold->detail.in(Lang::en) : "");
+  hold_.set(has_recovery_hold(records) ? say_recovery("waits_for_sign_off").in(Lang::en) : "");
   records_seen_->saw(records);
-}
-
-std::vector<ChangeRecord> BooksGuard::freezes_after_restore(const Records& records) const {
-  // A new data folder does not know what was lost.
-  const auto may_lack = [&](const RecordType& type) {
-    return records_seen_->has_lost(type.name) || (quarantined() && !records.names(type.name).empty());
-  };
-  std::vector<ChangeRecord> missing;
-  if (!may_lack(freeze_type) && !may_lack(screening_list_type)) return missing;
-  for (const bool inside : {false, true}) {
-    const auto name = restore_freeze_prefix + std::to_string(era_) + (inside ? "_inside" : "");
-    const Text why =
-        inside ? say_compliance("inside_is_frozen", name) : say_compliance("all_are_frozen", name);
-    if (records.history(freeze_type.name, name).empty())
-      missing.push_back({.caller = std::string(runtime_client),
-                         .kind = std::string(freeze_type.name),
-                         .name = name,
-                         .value = value_of(Freeze{.both_ways = inside}),
-                         .reason = why.in(Lang::en)});
-  }
-  return missing;
 }
 
 std::vector<ChangeRecord> BooksGuard::holds_after_restore(const Records& records,
@@ -66,19 +41,30 @@ std::vector<ChangeRecord> BooksGuard::holds_after_restore(const Records& records
   std::vector<ChangeRecord> missing;
   // The start that has begun the quarantine may have failed before it came here.
   if (!quarantined() && !seen_.has_lifted()) return missing;
-  const auto name = "restore-" + std::to_string(era_);
-  const auto hold = [&](const RecordType& type, bool has_trace) {
-    if ((always || has_trace || records_seen_->has_lost(type.name)) &&
-        records.history(type.name, name).empty())
+  const auto hold = [&](const RecordType& type, const std::string& name, std::string_view value) {
+    if (records.history(type.name, name).empty())
       missing.push_back({.caller = std::string(runtime_client),
                          .kind = std::string(type.name),
                          .name = name,
-                         .value = "{}",
+                         .value = std::string(value),
                          .reason = "a backup was restored"});
   };
-  hold(netting_hold_type, records_seen_->may_have_lost_an_instruction() || has_run_at_a_bank(database_url));
-  hold(merchant_hold_type,
-       records_seen_->has_lost(merchant_plan_type.name) || !records.names(merchant_plan_type.name).empty());
+  // A new data folder does not know what was lost.
+  const auto may_lack = [&](const RecordType& type) {
+    return records_seen_->has_lost(type.name) || !records.names(type.name).empty();
+  };
+  const auto era = std::to_string(era_), name = "restore-" + era;
+  if (quarantined() && (may_lack(freeze_type) || may_lack(screening_list_type))) {
+    hold(freeze_type, restore_freeze_prefix + era, value_of(Freeze{}));
+    hold(freeze_type, restore_freeze_prefix + era + "_inside", value_of(Freeze{.both_ways = true}));
+  }
+  const bool has_settlement_bank = records_seen_->has_lost(netting_hold_type.name) ||
+                                   records_seen_->may_have_lost_an_instruction() ||
+                                   has_run_at_a_bank(database_url);
+  if (always || has_settlement_bank)
+    hold(netting_hold_type, name, has_settlement_bank ? "{}" : idle_netting_hold);
+  if (always || records_seen_->has_lost(merchant_hold_type.name) || may_lack(merchant_plan_type))
+    hold(merchant_hold_type, name, "{}");
   return missing;
 }
 
@@ -117,14 +103,14 @@ void BooksGuard::unchecked(const std::string& why) {
 }
 
 std::string BooksGuard::sends_stopped() const {
-  for (const auto& why :
-       {lost_.get(), why_quarantined(), wrong_.get(), unchecked_.get(), nettings_.get(), frozen_.get()})
+  for (const auto& why : {lost_.get(), why_quarantined(), wrong_.get(), unchecked_.get()})
     if (!why.empty()) return why;
   return {};
 }
 
 std::string BooksGuard::sends_held() const {
   auto why = sends_stopped();
+  if (why.empty()) why = hold_.get();
   return why.empty() ? first_check_.get() : why;
 }
 }  // namespace settled

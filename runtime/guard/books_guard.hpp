@@ -44,11 +44,8 @@ class BooksGuard {
   }
   /// Call with the records of the ledger: after each takeover, and after each change.
   void saw(const Records& records);
-  /// The freezes of all accounts that a restore calls for, once for each quarantine.
-  std::vector<ChangeRecord> freezes_after_restore(const Records& records) const;
-  /// The same for the holds for lost nettings and merchants' settlements. Neither a backup nor a data folder
-  /// proves that there was none. Without `always`, they are set only where one of the two has a trace of
-  /// them.
+  /// The holds that a restore calls for, once for each quarantine. Without `always`, each is set only if the
+  /// backup or the data folder has a trace of what it protects.
   std::vector<ChangeRecord> holds_after_restore(const Records& records, const std::string& database_url,
                                                 bool always) const;
   /// What people must do again. Empty after the quarantine.
@@ -62,6 +59,8 @@ class BooksGuard {
   bool lost() const { return !lost_.get().empty(); }
   bool quarantined() const { return !why_quarantined().empty(); }
   std::string why_quarantined() const;
+  bool awaits_sign_off() const { return !hold_.get().empty(); }
+  bool recovering() const { return awaits_sign_off() || quarantined(); }
 
   /// Another program may have changed the ledger before this start. So nothing is sent before the first
   /// check.
@@ -75,7 +74,7 @@ class BooksGuard {
 
   /// Why sends are stopped. Empty: payments are sent, or will be after the first check.
   std::string sends_stopped() const;
-  /// Why no payment may go to a bank now, which includes the wait for the first check.
+  /// Why no payment may go to a bank now, which includes the waits for the first check and for a sign-off.
   std::string sends_held() const;
   std::string waits_for_first_check() const { return first_check_.get(); }
 
@@ -89,8 +88,7 @@ class BooksGuard {
   SharedText unchecked_;    // why it cannot be checked; empty: it can
   SharedText first_check_;  // why nothing is sent before the first check; empty: the check is over
   SharedText quarantine_;   // the reason; empty: there is no quarantine
-  SharedText nettings_;     // why lost nettings hold all; empty: they do not
-  SharedText frozen_;       // why all accounts are frozen; empty: they are not
+  SharedText hold_;         // why a recovery holds all sends; empty: none does
   SharedText lost_;         // why the ledger is not ours any more; empty: it is
 };
 

@@ -1,7 +1,7 @@
 #include "runtime/guard/books_seen.hpp"
 
-#include "storage/books/pg_lost_payments.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/recovery/pg_lost_payments.hpp"
 #include "telemetry/log.hpp"
 #include "text/time.hpp"
 
@@ -132,14 +132,13 @@ Quarantine BooksSeen::quarantine_of(const std::string& sign, std::int64_t last_e
   }
   return {
       .number = name,
-      .why =
-          "quarantine " + number + ": " + sign +
-          ". It looks like a restored backup. Lost is all that was recorded " + period +
-          ": orders, fundings, accounts, decisions, settings, and new or revoked keys. Banks are asked "
-          "about everything in flight; nothing is sent. Import the banks' statements: each payment that the "
-          "books have lost becomes a break unknown_to_us (docs/operate/runbook.md). Then start with "
-          "--lift-quarantine " +
-          number + ".",
+      .why = "quarantine " + number + ": " + sign +
+             ". It looks like a restored backup. Lost is all that was recorded " + period +
+             ": orders, fundings, accounts, decisions, settings, and new or revoked keys. Banks are asked "
+             "about everything in flight; nothing is sent. Import the banks' statements, and follow the list "
+             "of settlectl server lost (docs/operate/recovery.md). The quarantine ends at a start with "
+             "--lift-quarantine " +
+             number + ".",
       .number_was_set = lift_ == name};
 }
 

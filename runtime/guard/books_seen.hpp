@@ -2,8 +2,8 @@
 // the node begins a quarantine. It writes it into the database, so that it holds for all nodes.
 #pragma once
 #include "runtime/guard/high_water.hpp"
-#include "runtime/guard/payments_seen.hpp"
-#include "runtime/guard/records_seen.hpp"
+#include "runtime/recovery/payments_seen.hpp"
+#include "runtime/recovery/records_seen.hpp"
 #include "runtime/shared_value.hpp"
 
 #include <atomic>

@@ -61,7 +61,7 @@ caf::actor start_file_sender(PartContext& context, const std::shared_ptr<std::mu
                 .steady = context.steady,
                 .ids = context.ids,
                 .sends_stopped = sends_stopped,
-                .quarantined = [&context] { return context.books.quarantined(); },
+                .recovering = [&context] { return context.books.recovering(); },
                 .testing = testing,
                 .is_closed = [&context](
                                  const std::string& calendar,

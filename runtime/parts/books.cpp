@@ -3,11 +3,10 @@
 #include "domain/access/identity.hpp"
 #include "domain/merchants/merchant_plan.hpp"
 #include "ledger/commit/ledger_writer.hpp"
-#include "ledger/seen_payments.hpp"
+#include "ledger/recovery/seen_payments.hpp"
 #include "runtime/money_figures.hpp"
 #include "runtime/parts/connectors.hpp"
 #include "runtime/policy.hpp"
-#include "storage/books/pg_lost_payments.hpp"
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/copies.hpp"
 #include "storage/installation.hpp"
@@ -15,6 +14,7 @@
 #include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_ownership.hpp"
 #include "storage/read/pg_reader.hpp"
+#include "storage/recovery/pg_lost_payments.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/concerns.hpp"
@@ -136,13 +136,8 @@ void start_ledger(PartContext& context) {
                      const auto now = context.connectors.registry.now();
                      return std::shared_ptr<const std::vector<RailRule>>(now, &now->rules);
                    },
-               .works = [&context](const std::string& name) { return context.connectors.health.works(name); },
-               .finds_by_reference =
-                   [&context](const std::string& name) {
-                     const RailPtr rail = context.connectors.registry.find(name);
-                     return rail && rail->capability.status_by_reference &&
-                            !rail->capability.names_payments_itself;
-                   }},
+               .works =
+                   [&context](const std::string& name) { return context.connectors.health.works(name); }},
       .on_take_over =
           [&context](const LedgerSnapshot& taken) {
             context.books.took_over(taken);
@@ -216,9 +211,9 @@ void wait_for_the_books(PartContext& context) {
     revoke_again(context.supervision.system(), context.actors.ledger, key_type, key);
   for (const auto& name : context.books.records_seen().identities_that_came_back(*context.records.get()))
     revoke_again(context.supervision.system(), context.actors.ledger, identity_type, name);
-  for (const auto& freeze : context.books.freezes_after_restore(*context.records.get()))
-    if (!has_recorded(context.supervision.system(), context.actors.ledger, freeze))
-      throw StartFailure(EX_UNAVAILABLE, "the accounts cannot be frozen after this restore.");
+  if (const auto lost = context.books.records_seen().lost_for_the_list(); !lost.empty())
+    note_lost_payments(context.database_url.text(),
+                       [&lost](const auto& take) { std::ranges::for_each(lost, take); });
   for (const auto& hold : context.books.holds_after_restore(
            *context.records.get(), context.database_url.text(), controls_by_effect(context.config)))
     if (!has_recorded(context.supervision.system(), context.actors.ledger, hold))

@@ -1,7 +1,6 @@
 // Files of payments: their store, and the supervisor that has them paid.
 #include "actors/bulk/bulk_supervisor.hpp"
 #include "domain/bulk/bulk_limits.hpp"
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/wallets/fees.hpp"
 #include "runtime/parts/parts.hpp"
 #include "security/digest.hpp"
@@ -45,9 +44,6 @@ BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string&
                   .payout_fees = fee_schedule(all, currency, now, Charged::payout, owner)};
   for (std::size_t tier = 0; tier < facts.tiers.size(); ++tier)
     facts.tiers[tier] = wallet_limits(all, currency, static_cast<std::int16_t>(tier), now);
-  // A wallet may be full only until its own lost payment is made again. The hold's end judges that.
-  if (!merchant_hold(all).empty())
-    for (WalletLimits& tier : facts.tiers) tier.balance_max = largest_balance;
   facts.plans = number_plans(all);
   const auto known = operators(all, now);
   for (const WalletRail& rail : context.connectors.health.now())
@@ -95,6 +91,7 @@ void start_bulk(PartContext& context) {
                 .value_or(production ? 0 : largest_balance);
           },
       .doubts_lost_files = controls_by_effect(context.config),
+      .awaits_sign_off = [&context] { return context.books.awaits_sign_off(); },
       .quarantined = [&context] { return context.books.quarantined(); },
       .drafts_before =
           [&context] { return context.believed.now() - micros(context.config.jobs.keep_drafts); },

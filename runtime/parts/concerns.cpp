@@ -1,14 +1,13 @@
 #include "actors/concerns.hpp"
 
 #include "config/cluster.hpp"
-#include "domain/merchants/restored_merchants.hpp"
-#include "domain/nettings/restored_nettings.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "runtime/parts/compliance.hpp"
 #include "runtime/parts/own_books.hpp"
 #include "runtime/parts/parts.hpp"
 #include "storage/read/pg_concerns.hpp"
 #include "text/catalogue/concerns.hpp"
-#include "text/catalogue/house/merchants.hpp"
+#include "text/catalogue/house/recovery.hpp"
 
 namespace settled {
 namespace {
@@ -54,12 +53,9 @@ void start_concerns(PartContext& context) {
       add_screening_concerns(context, all);
       std::ranges::copy(*context.feed_concerns.get(), std::back_inserter(all));
       std::ranges::copy(*context.inbound_concerns.get(), std::back_inserter(all));
-      if (auto hold = netting_hold(*context.records.get()))
-        all.push_back(
-            {ConcernKind::restore_hold, std::string(netting_hold_type.name), std::move(hold->detail)});
-      if (const auto hold = merchant_hold(*context.records.get()); !hold.empty())
-        all.push_back({ConcernKind::restore_hold, std::string(merchant_hold_type.name),
-                       say_merchant("settlements_may_be_lost", hold)});
+      for (const auto records = context.records.get(); const Record* hold : recovery_holds(*records))
+        all.push_back({ConcernKind::restore_hold, hold->kind,
+                       say_recovery("recovery_awaits_sign_off", hold->kind, hold->name)});
       if (context.believed.has_jumped())
         all.push_back(
             {ConcernKind::clock, "jump",

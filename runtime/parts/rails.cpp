@@ -72,7 +72,7 @@ SettlementContext context_for(PartContext& context, const std::string& connector
           .steady = context.steady,
           .proven = [&context] { return context.proof.at(); },
           .chance = system_chance(),
-          .quarantined = [&context] { return context.books.quarantined(); },
+          .recovering = [&context] { return context.books.recovering(); },
           .hold = [&context, connector] { return context.connectors.holds.of(connector); },
           .on_final = [&context](const Settlement& s) { tell_end(context, s); },
           .on_warning =

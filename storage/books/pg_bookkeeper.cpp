@@ -4,11 +4,12 @@
 #include "storage/books/pg_cover.hpp"
 #include "storage/books/pg_day_sums.hpp"
 #include "storage/books/pg_journal.hpp"
-#include "storage/books/pg_lost_payments.hpp"
 #include "storage/books/pg_own_transfers.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/pg/database_actor.hpp"
+#include "storage/recovery/pg_lost_items.hpp"
+#include "storage/recovery/pg_lost_payments.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/statements/pg_items.hpp"
 #include "text/catalogue/house/books.hpp"
@@ -25,7 +26,7 @@ class Bookkeeping {
   OwnTransferPage answer(const ListOwnTransfers& question) { return list_own_transfers(tx_, question); }
   JournalPage answer(const ReadJournal& question) { return read_journal(tx_, question); }
   SuspenseFound answer(const ReadSuspense&) { return read_suspense_items(tx_); }
-  LostFound answer(const ReadLostPayments&) { return {read_lost_payments(tx_)}; }
+  LostFound answer(const ReadLostPayments&) { return {read_lost_payments(tx_), read_lost_items(tx_)}; }
 
   HistoryDone answer(const KeepBalance& said) {
     keep_balance(tx_, said, now_);

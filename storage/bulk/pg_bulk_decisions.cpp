@@ -7,11 +7,11 @@
 #include "storage/bulk/pg_bulk_events.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
+#include "storage/recovery/pg_lost_payments.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
-#include "storage/statements/pg_hand_bookings.hpp"
 #include "text/catalogue/bulk.hpp"
-#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/merchants.hpp"
+#include "text/catalogue/house/recovery.hpp"
 #include "text/time.hpp"
 
 #include <pqxx/pqxx>
@@ -42,7 +42,7 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
     const bool is_named = q.repeat_of ? std::ranges::count(*q.repeat_of, twin.job) > 0 : !q.doubts_lost_files;
     if (twin.is_lost && !(q.allow_repeat && is_named))
       return Refusal{Errc::obligation_exists, q.allow_repeat ? "/repeat_of" : "/allow_repeat",
-                     say_lost("lost_file_has_paid", twin.job.text(), twin.rows),
+                     say_recovery("lost_file_has_paid", twin.job.text(), twin.rows),
                      q.allow_repeat ? say_bulk("bulk_repeat_of") : say_bulk("bulk_allow_repeat")};
   }
   if (!q.allow_repeat)
@@ -59,62 +59,7 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
   return std::nullopt;
 }
 
-/// `refuse_repeat` knows a lost file only if a node's data folder has outlasted the database. So two people
-/// of the house must say after the restore that the rows are unpaid.
-struct RestoreDoubt {
-  std::string day;
-  std::string first_person = {};  // empty: nobody has said it yet
-  Micros said_at = 0;
-};
-
-std::optional<RestoreDoubt> doubt_after_restore(pqxx::transaction_base& tx, const BulkJob& job,
-                                                const ChangeBulk& q) {
-  if (!q.doubts_lost_files) return std::nullopt;
-  const bool sends_rows = q.step == BulkStep::approve
-                              ? q.caller.participant.empty()
-                              : q.step == BulkStep::resume && is_from_a_backup(tx, job);
-  RestoreDoubt doubt{sends_rows ? day_of_lost_payments(tx, job.account) : ""};
-  if (doubt.day.empty()) return std::nullopt;
-  for (const auto& row : tx.exec_params("select client, at from bulk_checks join installation using (era) "
-                                        "where job = $1::uuid and awaits_second",
-                                        to_string(job.id.uuid))) {
-    doubt.first_person = row[0].c_str();
-    doubt.said_at = micros_from(row[1].c_str());
-  }
-  return doubt;
-}
-
-std::optional<Refusal> refuse_word(const BulkJob& job, const ChangeBulk& q, const RestoreDoubt& doubt) {
-  if (!q.checked_unpaid)
-    return Refusal{Errc::obligation_exists, "/checked_unpaid",
-                   say_bulk("bulk_lost_payments", doubt.day, job.account.text()),
-                   say_bulk("bulk_checked_unpaid")};
-  if (!q.caller.person) return not_a_person(q.caller);
-  return doubt.first_person.empty() ? std::nullopt
-                                    : cannot_be_second(q.caller, doubt.first_person, doubt.said_at);
-}
-
-void note_word(pqxx::transaction_base& tx, BulkId job, const std::string& client, bool awaits_second) {
-  tx.exec_params0(R"(
-      with used as (update bulk_checks set awaits_second = false where job = $1::uuid and awaits_second)
-      insert into bulk_checks(job, era, client, awaits_second) select $1::uuid, era, $2, $3 from installation)",
-                  to_string(job.uuid), client, awaits_second);
-}
-
-/// Returns false if a second person has to say it, too.
-bool give_word(pqxx::transaction_base& tx, BulkJob& job, const ChangeBulk& q, const RestoreDoubt& doubt) {
-  const bool is_first = doubt.first_person.empty();
-  if (is_first && q.step == BulkStep::approve) {
-    const auto earlier = std::exchange(job.first_person, q.caller.client);
-    if (!earlier.empty()) note_word(tx, job.id, earlier, false);
-  }
-  note_word(tx, job.id, q.caller.client, is_first);
-  if (is_first) job.note = say_lost("one_has_checked", q.caller.client);
-  return !is_first;
-}
-
-std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q,
-                                       const std::optional<RestoreDoubt>& doubt) {
+std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
   if (auto refusal = refuse_revoked_key(tx, q.caller)) return refusal;
@@ -128,7 +73,7 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
                : Refusal{Errc::illegal_transition, "", say_merchant("house_approves_next")};
   if (job.first_person.empty() && needs_own_second_person(tx, job))
     return Refusal{Errc::illegal_transition, "", say_merchant("merchant_signs_first", job.uploaded_for)};
-  const bool is_second = !doubt && !job.first_person.empty() && needed.minor > q.alone_max;
+  const bool is_second = !job.first_person.empty() && needed.minor > q.alone_max;
   if (is_second && q.caller.client == job.first_person)
     return Refusal{Errc::same_person, "",
                    say_bulk("bulk_second_person", shown(needed.minor), shown(q.alone_max)),
@@ -136,7 +81,6 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
   if (is_second)
     if (auto refusal = cannot_be_second(q.caller, job.first_person, job.uploaded_at)) return refusal;
   if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
-  if (auto refusal = doubt ? refuse_word(job, q, *doubt) : std::nullopt) return refusal;
   const auto payer = read_paying_account(tx, job);
   const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
   if (has < needed.minor)
@@ -160,10 +104,17 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
   return std::nullopt;
 }
 
-std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q,
-                                   const std::optional<RestoreDoubt>& doubt) {
-  if (q.step == BulkStep::approve) return refuse_approval(tx, job, q, doubt);
-  return doubt ? refuse_word(job, q, *doubt) : std::nullopt;
+std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+  if (q.step != BulkStep::approve && q.step != BulkStep::resume) return std::nullopt;
+  if (q.awaits_sign_off) return Refusal{Errc::illegal_transition, "", say_recovery("waits_for_sign_off")};
+  if (q.step == BulkStep::approve) return refuse_approval(tx, job, q);
+  // Since the backup, another file may have replaced this one.
+  if (!q.checked_unpaid && is_from_a_backup(tx, job))
+    for (const BulkJob::Twin& twin : lost_twins_of(tx, job))
+      return Refusal{Errc::obligation_exists, "/checked_unpaid",
+                     say_recovery("lost_file_has_paid", twin.job.text(), twin.rows),
+                     say_recovery("stop_or_resume")};
+  return std::nullopt;
 }
 
 Refusal wrong_state(const BulkJob& job, const char* field, Text allowed) {
@@ -219,13 +170,8 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   if (!to)
     return done_before(*job, q) ? shown()
                                 : bulk_refused(wrong_state(*job, input::subject, say_bulk("bulk_verbs")));
-  const auto doubt = doubt_after_restore(tx, *job, q);
   if (q.step == BulkStep::approve) job->twins = twins_of(tx, *job);
-  if (auto refusal = refuse_step(tx, *job, q, doubt)) return bulk_refused(std::move(*refusal));
-  if (doubt && !give_word(tx, *job, q, *doubt)) {
-    record_change(tx, *job, "bulk.signed", q.caller, true);
-    return shown();
-  }
+  if (auto refusal = refuse_step(tx, *job, q)) return bulk_refused(std::move(*refusal));
   if (q.step == BulkStep::approve && !sign(*job, q)) {
     record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
     return shown();

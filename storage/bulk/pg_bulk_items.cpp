@@ -79,8 +79,7 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
              count(*) filter (where failure_code = 'cancelled'),
              count(*) filter (where parent is null and failure_code <> 'cancelled'
                                 and (attempts > 0 or status in ('EXECUTING','CONFIRMING','COMPLETED'))),
-             count(payout) filter (where finalized_at is null),
-             count(*) filter (where kind = 'transfer' and status = 'VALIDATING' and phrase like '{"phrase":"until_hold_ends"%')
+             count(payout) filter (where finalized_at is null)
       from settlement_transactions where job = $1::uuid)",
                                    to_string(view.job.id.uuid));
   view.counts = {.open = row[0].as<std::int64_t>(),
@@ -91,8 +90,17 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
                  .had_left = row[7].as<std::int64_t>(),
                  .paid_amount = row[4].as<std::int64_t>(),
                  .fee = row[5].as<std::int64_t>(),
-                 .at_banks = row[8].as<std::int64_t>(),
-                 .with_the_hold = row[9].as<std::int64_t>()};
+                 .at_banks = row[8].as<std::int64_t>()};
+  // After a restore, people may have booked the statement line of a row.
+  if (view.job.refused > 0 && is_from_a_backup(tx, view.job)) {
+    const auto booked = tx.exec_params1(R"(
+        select count(*), coalesce(sum(amount), 0)::bigint from bulk_rows
+        where job = $1::uuid and refused and errors::jsonb @> '[{"code":"already_resolved"}]')",
+                                        to_string(view.job.id.uuid));
+    view.counts.paid += booked[0].as<std::int64_t>();
+    view.counts.failed -= booked[0].as<std::int64_t>();
+    view.counts.paid_amount += booked[1].as<std::int64_t>();
+  }
   if (view.counts.paid < view.job.rows) warn();
   return view;
 }

@@ -1,7 +1,7 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 
-#include "storage/books/pg_lost_payments.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/recovery/pg_lost_payments.hpp"
 #include "text/time.hpp"
 
 #include <pqxx/pqxx>

@@ -2,12 +2,12 @@
 
 #include "domain/webhooks/webhook.hpp"
 #include "storage/books/pg_cover.hpp"
-#include "storage/books/pg_lost_payments.hpp"
 #include "storage/check/pg_seals.hpp"
 #include "storage/copies.hpp"
 #include "storage/pg/database_actor.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
+#include "storage/recovery/pg_lost_payments.hpp"
 #include "text/catalogue/concerns.hpp"
 #include "text/json/json_text.hpp"
 
@@ -71,7 +71,8 @@ std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx) {
 }
 
 std::vector<Concern> concerning_lost_transfers(pqxx::transaction_base& tx) {
-  const auto missing = read_missing_transfers(tx);
+  auto missing = read_lost_transfers(tx);
+  std::erase_if(missing, [](const LostPayment& one) { return one.state != LostState::missing; });
   if (missing.empty()) return {};
   std::map<Currency, std::int64_t> sums;
   for (const LostPayment& one : missing) {

@@ -1,7 +1,6 @@
 // One comparison of an account: reads what is open or new, has it matched, and records the result.
 #include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_facts.hpp"
-#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/statements/pg_matches.hpp"
 #include "storage/statements/pg_parts.hpp"
 #include "telemetry/failpoint.hpp"
@@ -26,7 +25,6 @@ class Comparison {
   std::optional<Leftovers> run() {
     if (in_.distrusts_uploads) find_last_evidence();
     if (!find_range()) return forget_account();
-    free_replaced_bookings();
     find_reversals();
     references_of_files_ = find_parts(work_, id_);
     read_lines();
@@ -52,9 +50,7 @@ class Comparison {
     Leftovers left = leftovers_of(in_, matching, match_hub_lines(work_, account_.id));
     describe_leftovers(work_, account_, rule_, left);
     add_gap(left);
-    name_bearers_of_entries(work_.transaction(), account_.id, left);
-    name_bearers_of_gaps(work_.transaction(), account_.id, left);
-    name_bearers_of_late_lines(work_.transaction(), account_.id, left);
+    name_bearers_of_entries(left);
     if (!has_nameless_debit(left)) end_wait_after_restore();
     return left;
   }
@@ -68,22 +64,23 @@ class Comparison {
     last_day_of_evidence_ = work_.one(query, id_)[0].as<DayNumber>(0);
   }
 
-  /// A booking by hand that was taken back leaves its line to the payment (ledger/books/lost_payments.hpp).
-  void free_replaced_bookings() {
-    for (const auto& row : work_.run(R"(
-           select e.version, split_part(j.idem_key, ' ', 1), e.at from ledger_entries e join journal_entries j on j.id = e.journal_id
-           where e.account_id = $1 and e.version > $2 and j.caller = 'settled' and starts_with(j.idem_key, 'jrn_')
-             and exists (table restored_accounts))",
-                                     id_, known_last_)) {
-      const auto journal = JournalId::from(row[1].c_str()).value_or(JournalId{});
-      const auto booking = number_in(
-          work_.one("select entry_of($1, $2, coalesce((select at from journal_entries where id = $2), $3))",
-                    id_, to_string(journal.uuid), row[2].c_str())[0]);
-      replaced_.emplace(number_in(row[0]), booking);
-      work_.run(
-          reopening("delete from reconciliation_matches", "account_id = $1 and entries = array[$2::bigint]"),
-          id_, booking);
-    }
+  /// Marks the journal entries, each with the customer that has got or given its whole amount.
+  void name_bearers_of_entries(Leftovers& left) {
+    constexpr const char* query = R"(
+        select e.version, (select account_id from manual_lines other join accounts a on a.id = account_id
+                           where other.journal_id = e.journal_id and other.amount = -made.amount and a.kind in ('wallet','vostro') limit 1)
+        from reconciliation_open_items o join ledger_entries e on e.account_id = o.account_id and e.version = o.id
+        join manual_lines made on made.journal_id = e.journal_id and made.account_id = e.account_id
+        where o.account_id = $1 and not o.is_line)";
+    std::map<std::int64_t, AccountId> bearers;
+    for (const auto& row : work_.run(query, id_))
+      bearers.emplace(number_in(row[0]), AccountId{uuid_in(row[1])});
+    for (LeftItem& item : left.items)
+      if (const auto at = bearers.find(item.name.id);
+          at != bearers.end() && item.name.of == ItemName::Of::entry) {
+        item.by_hand = true;
+        item.beneficiary.account = at->second;
+      }
   }
 
   /// A journal entry that has no line is matched with its reversal.

@@ -56,9 +56,10 @@ std::string stands_beside_a_balance() {
                      balanced_statements_sql);
 }
 
-// One of that very day may be older than a lost payment, unless we have fetched it on a later one.
+// One of that very day may be older than a lost payment, unless we have fetched it on a later one. One that
+// is dated after the day of its import proves nothing.
 std::string is_later_than(std::string_view restored_at) {
-  return fmt::format(R"(f.standing = 'evidence' and f.imported_at > {0}
+  return fmt::format(R"(f.standing = 'evidence' and f.imported_at > {0} and s.last_day <= f.imported_at::date
       and s.last_day >= {0}::date + (f.fetched_from = '' or f.imported_at::date <= {0}::date)::int)",
                      restored_at);
 }

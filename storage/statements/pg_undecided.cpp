@@ -1,6 +1,5 @@
 #include "storage/statements/pg_undecided.hpp"
 
-#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/statements/pg_items.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/house/books.hpp"
@@ -22,7 +21,7 @@ bool awaits_a_balance(pqxx::transaction_base& tx, BreakId id) {
   return !tx.exec_params(query, to_string(id.uuid)).empty();
 }
 
-/// The lost payment that has booked this break's line, or taken its entry back, since the last comparison.
+/// The lost payment that has booked this break's line since the last comparison.
 SettlementId sent_again(pqxx::transaction_base& tx, BreakId id) {
   const auto query =
       fmt::format(R"(
@@ -34,11 +33,6 @@ SettlementId sent_again(pqxx::transaction_base& tx, BreakId id) {
       where b.id = $1 and b.kind = 'unknown_to_us' and b.settlement_id is null and exists (table restored_accounts)
         and (e.version > r.last_version or b.item not in (select 'line ' || id from reconciliation_open_items where account_id = b.account_id and is_line))
         and string_to_array(line.keys, ' ') && array[s.reference, left(s.reference, 16), upper(regexp_replace(s.bank_reference, '[^0-9A-Za-z]', '', 'g'))]
-      union all
-      select substring(j.idem_key from 'set_\w+$') from breaks b
-      join ledger_entries e on e.account_id = b.account_id and e.version = substring(b.item from '^entry (\d+)')::bigint
-      join journal_entries j on j.id > e.journal_id and j.caller = 'settled' and starts_with(j.idem_key, type_id('jrn', e.journal_id))
-      where b.id = $1 and exists (table restored_accounts)
       limit 1)",
                   best_lines_of(R"(select substring(b.item from '^line (\d+)')::bigint as id)"));
   const auto found = tx.exec_params(query, to_string(id.uuid));
@@ -90,10 +84,6 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
       return refusal(say_reconciliation("suggestion_may_explain", match),
                      say_reconciliation("decide_the_suggestion", match));
   }
-  if (Text why = lost_payment_without_line(tx, ours, id); !why.empty() && !sent_again(tx, id))
-    return refusal(std::move(why), {});
-  if (const auto entry = entry_for_late_line(tx, id); !entry.empty() && !sent_again(tx, id))
-    return refusal(say_merchant("late_line_has_entry", entry), {});
   return std::nullopt;
 }
 
@@ -137,10 +127,6 @@ std::optional<Refusal> read_undone_credit(pqxx::transaction_base& tx, BreakId id
 }
 
 std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
-  for (const auto& item :
-       tx.exec_params("select account_id from breaks where id = $1 and in_suspense <> 0", to_string(id.uuid)))
-    if (Text why = lost_payment_without_line(tx, {uuid_in(item[0])}, id); !why.empty())
-      return Refusal{Errc::illegal_transition, "/book_to", std::move(why)};
   if (awaits_a_balance(tx, id))
     return Refusal{Errc::illegal_transition, "/book_to", say_reconciliation("credit_has_no_balance"),
                    say_reconciliation("await_the_statement")};

@@ -4,6 +4,7 @@
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/rules/funding.hpp"
+#include "storage/recovery/pg_lost_items.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
@@ -145,6 +146,8 @@ void describe_entry(StatementWork& work, const Record& proposal, std::vector<Tex
 }  // namespace
 
 InWords read_words(StatementWork& work, const Record& proposal) {
+  if (is_of_recovery(proposal))
+    return recovery_in_words(proposal, read_lost_items(work.transaction()), accounts_in(work));
   InWords words = booking_in_words(proposal, accounts_in(work));
   warn_of_fundings(work, proposal, words.sentences);
   if (proposal.kind == hand_match_type.name) describe_items(work, hand_match_from(proposal), words.sentences);

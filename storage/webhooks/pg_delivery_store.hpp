@@ -1,6 +1,6 @@
 // The deliveries of webhooks in PostgreSQL.
 #pragma once
-#include "messages/delivery_store.hpp"
+#include "messages/delivery/delivery_store.hpp"
 #include "storage/database_url.hpp"
 
 namespace settled {

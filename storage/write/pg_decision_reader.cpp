@@ -4,16 +4,15 @@
 #include "domain/rules/rule_records.hpp"
 #include "domain/written/written_amount.hpp"
 #include "ledger/state/breaks.hpp"
-#include "storage/books/pg_lost_payments.hpp"
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
+#include "storage/recovery/pg_lost_items.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_incidents.hpp"
-#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/write/pg_decision_writer.hpp"
 
 #include <algorithm>
@@ -69,6 +68,7 @@ OpenBreak break_from(const pqxx::row& row) {
                           .book_to = {uuid_in(row[9])},
                           .payment = {uuid_in(row[10])}}}};
 }
+}  // namespace
 
 Records read_records(pqxx::transaction_base& tx, const std::string& condition) {
   Records records;
@@ -90,7 +90,6 @@ Records read_records(pqxx::transaction_base& tx, const std::string& condition) {
                  .at = row[9].as<std::int64_t>()});
   return records;
 }
-}  // namespace
 
 Records read_all_records(pqxx::transaction_base& tx) { return read_records(tx, "true"); }
 
@@ -194,24 +193,6 @@ bool has_return_since_comparison(pqxx::transaction_base& tx, AccountId ours, std
   return !tx.exec_params(returns, to_string(ours.uuid), amount).empty();
 }
 
-void read_after_restore(pqxx::transaction_base& tx, AfterRestore& known) {
-  std::set<AccountId> waiting;
-  for (const auto& row : tx.exec("select account_id, shown, since from restored_accounts")) {
-    known.was_restored = true;
-    known.restored_at = std::max(known.restored_at, micros_from(row[2].c_str()));
-    if (!row[1].as<bool>()) waiting.insert({uuid_in(row[0])});
-  }
-  if (!known.was_restored) return;
-  // After the accounts, so that the references of each statement that they count are here.
-  for (const auto& row : tx.exec_params(
-           "select reference from unknown_references where (select count(*) from unknown_references) <> $1",
-           known.lost_references.size()))
-    known.lost_references.emplace(row[0].c_str());
-  read_shown_debits(tx, known);
-  read_lost_rows(tx, known);
-  known.without_statement = std::move(waiting);
-}
-
 std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
                                          const std::string& reference) {
   for (const auto& row :
@@ -283,6 +264,7 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
        tx.exec("select beneficiary, settlement_id from refused_slices order by settlement_id"))
     snapshot.refused_slices.emplace_back(recorded_party_id(row[0].c_str()), SettlementId{uuid_in(row[1])});
   read_after_restore(tx, snapshot.after_restore);
+  if (snapshot.after_restore.was_restored) read_used_up_references(tx, snapshot.after_restore);
   for (const auto& row : tx.exec(
            "select id from netting_runs where state <> 'ended' and progress::json ->> 'fates' like '%r%'"))
     snapshot.netting_runs.push_back(read_netting_run(tx, {uuid_in(row[0])}, "").value());

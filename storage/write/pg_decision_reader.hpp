@@ -10,6 +10,8 @@ namespace settled {
 void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot);
 /// With each version.
 Records read_all_records(pqxx::transaction_base& tx);
+/// `condition` is SQL about the table `records`.
+Records read_records(pqxx::transaction_base& tx, const std::string& condition);
 Records read_versions_of(pqxx::transaction_base& tx, std::string_view kind, const std::string& name);
 std::vector<NettedBefore> read_netted(pqxx::transaction_base& tx, const std::vector<Obligation>& obligations);
 /// Finds the netting that was booked under this key.
@@ -18,7 +20,6 @@ PaymentHistory read_history(pqxx::transaction_base& tx, SettlementId settlement)
 std::vector<UnnamedCredit> read_unnamed_credits(pqxx::transaction_base& tx, const Settlement& s);
 std::optional<SuspenseItem> read_suspense_item(pqxx::transaction_base& tx, BreakId closed);
 bool has_return_since_comparison(pqxx::transaction_base& tx, AccountId ours, std::int64_t amount);
-void read_after_restore(pqxx::transaction_base& tx, AfterRestore& known);
 std::optional<KnownFunding> read_funding(pqxx::transaction_base& tx, AccountId account,
                                          const std::string& reference);
 std::optional<KnownNetting> read_netting(pqxx::transaction_base& tx, const std::string& caller,

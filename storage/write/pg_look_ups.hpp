@@ -8,10 +8,9 @@
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/books/pg_own_transfers.hpp"
 #include "storage/books/pg_suspense.hpp"
-#include "storage/books/pg_unaccounted.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/recovery/pg_lost_items.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
-#include "storage/statements/pg_hand_bookings.hpp"
 #include "storage/statements/pg_undecided.hpp"
 #include "storage/write/pg_decision_reader.hpp"
 #include "storage/write/pg_known_orders.hpp"
@@ -59,10 +58,6 @@ class PgLookUps : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_undone_credit(tx, id, owner); });
   }
 
-  std::optional<Refusal> entry_left_standing(BreakId id, AccountId to) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_entry_left_standing(tx, id, to); });
-  }
-
   bool returned_since_comparison(AccountId ours, std::int64_t amount) override {
     return look_up([&](pqxx::transaction_base& tx) { return has_return_since_comparison(tx, ours, amount); });
   }
@@ -71,22 +66,10 @@ class PgLookUps : public LedgerStore {
     look_up([&](pqxx::transaction_base& tx) { return read_after_restore(tx, known), true; });
   }
 
-  HandBookings hand_bookings() override { return look_up(read_hand_bookings); }
+  LostItems lost_items() override { return look_up(read_lost_items); }
 
-  SettlementId found_payment(const std::string& reference, const Posting& made) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_found_payment(tx, reference, made); });
-  }
-
-  SettlementId found_since(AccountId account, Micros since) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_found_since(tx, account, since); });
-  }
-
-  EntryId entry_of_break(BreakId id) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_entry_of_break(tx, id); });
-  }
-
-  Text unaccounted_for(Micros held_since) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_unaccounted(tx, held_since); });
+  std::vector<std::string> references_of_break(BreakId id) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_references_of_break(tx, id); });
   }
 
   TreasuryFacts treasury_facts(const SettlementOrder& transfer, const Records& records, Micros now) override {

@@ -101,7 +101,7 @@ struct ActorFixture {
                           .steady = world.steady(),
                           .proven = [this] { return proven; },
                           .chance = [] { return 0; },
-                          .quarantined = [this] { return in_quarantine; }});
+                          .recovering = [this] { return in_quarantine; }});
   }
 
   const Settlement& recorded(SettlementId id) const { return books->settlements.at(id).settlement; }

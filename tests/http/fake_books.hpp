@@ -439,7 +439,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [](const OpenNettingRun&) { return RunFound{}; },
       [](const FollowNettingRun&) { return RunFound{}; },
       [](const ProposeNettingChoice&) { return RecordsFound{}; },
-      [](const EndMerchantHold&) { return MerchantHoldEnded{}; },
+      [](const DecideRecovery&) { return RecoveryDecided{}; },
       [](const RevokeStolenKey&) { return KeyRevoked{}; },
       [](const ReadOwnApprovals&) { return OwnApprovals{}; },
       [](const ProposeEntry&) { return EntryProposed{}; },

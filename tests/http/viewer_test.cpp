@@ -35,12 +35,6 @@ BOOST_AUTO_TEST_CASE(each_state_allows_its_own_actions) {
   BOOST_TEST(actions_of(in_state(Status::FAILED)) == "retry");
 }
 
-BOOST_AUTO_TEST_CASE(a_lost_payment_that_its_rail_has_made_allows_only_to_say_what_is_booked) {
-  auto lost = in_state(Status::CONFIRMING);
-  lost.last_outcome = "completed";
-  BOOST_TEST(actions_of(lost) == "say_booked");
-}
-
 BOOST_AUTO_TEST_CASE(what_is_not_owed_any_more_is_not_offered_again) {
   const auto unpaid = in_state(Status::ROLLED_BACK);
   BOOST_TEST(actions_of(unpaid, {.replaced_by = {make_uuid_v7(1, 1, 1)}}) == "");

@@ -408,20 +408,8 @@ class MemoryLedgerStore final : public LedgerStore {
         if (const Settlement& s = row.settlement; has_risk(s.order) && s.opened_as != Status::FAILED &&
                                                   (!is_next_banks_try(s.order) || s.locked_at > s.created_at))
           snapshot.recent_payments.push_back(books_.risk_payment_of(s));
-    snapshot.after_restore = {.was_restored = books_.restored_at != 0, .restored_at = books_.restored_at};
     settings_.on_proved(settings_.steady());
     return snapshot;
-  }
-
-  /// Only fundings, and without their references.
-  HandBookings hand_bookings() override {
-    settings_.on_read();
-    HandBookings all;
-    for (const auto& [key, row] : books_.fundings)
-      if (row.kind == "funding" && row.at >= books_.restored_at &&
-          books_.accounts.at(row.account).kind == AccountKind::wallet)
-        all.add_trace(row.account, HandBookings::Trace::funding, row.journal, row.amount.minor);
-    return all;
   }
 
   std::vector<KnownSettlement> find_keys(const std::string& caller,

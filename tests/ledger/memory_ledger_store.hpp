@@ -48,7 +48,6 @@ struct MemoryBooks {
   std::int64_t epoch = 0, batch = 0, last_seq = 0;
   Digest last_hash{};
   bool chain_started = false;
-  Micros restored_at = 0;  // 0: these books come from no backup
   std::map<AccountId, Account> accounts;
   std::map<SettlementId, OpenedRow> settlements;  // in their current state
   std::map<Key, SettlementId> settlement_keys;

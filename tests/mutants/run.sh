@@ -44,6 +44,8 @@ mutant send_without_lease "$by_freezes --rounds 40" 'sent without the lease'
 mutant return_credited_twice "$by_world" "$wrong_sums"
 mutant return_ignores_surplus "$by_world" "$wrong_sums"
 mutant second_try_after_late_success "$by_world" ' has left after '
+mutant no_look_up_after_restore "--restore --seeds 10" 'paid twice'
+mutant reference_not_used_up "--restore --seeds 10" 'paid twice|should have'
 mutant none_alone --chains
 mutant one_person_pays_out_wallets --chains 'has taken [0-9]+ of other people'
 
@@ -66,6 +68,9 @@ for name in "${names[@]}"; do
     mkdir "$out/$name"
     env -C "$out/$name" "MUTANT=$name" "SETTLED_PROGRAM=$(realpath "$bin")/settled-mutant" \
       python3 -B "$(realpath "${0%/*}")/../install/controls/chains.py" Chains.test_an_operator
+  elif [[ ${arguments[0]} == --restore ]]; then
+    env "MUTANT=$name" "SETTLED_PROGRAM=$(realpath "$bin")/settled-mutant" "TMPDIR=$out" \
+      python3 -B "${0%/*}/../install/recovery/restore_drill.py" "${arguments[@]}"
   else
     "$bin/settled-drill" "${arguments[@]}" --quiet --program settled-mutant --env "MUTANT=$name" --folder "$out/$name"
   fi >"$log" 2>&1

@@ -1,4 +1,4 @@
-#include "runtime/guard/payments_seen.hpp"
+#include "runtime/recovery/payments_seen.hpp"
 
 #include <boost/test/unit_test.hpp>
 

@@ -9,7 +9,6 @@
 #include "tests/sim/sim_nettings.hpp"
 #include "tests/sim/sim_payroll.hpp"
 #include "tests/sim/sim_process.hpp"
-#include "tests/sim/sim_restore.hpp"
 #include "tests/sim/sim_statements.hpp"
 #include "tests/sim/sim_treasury.hpp"
 
@@ -111,7 +110,6 @@ class Scenario {
   std::optional<SimNettings> nettings_;
   std::optional<SimMerchant> merchant_;
   std::optional<SimCompliance> compliance_;
-  std::optional<SimRestore> restore_;
   std::list<SimFileBank> file_banks_;
   AccountId shop_;
 };
@@ -564,9 +562,8 @@ void Scenario::final_checks() {
   if (!clients_->all_answered()) return verdict_.fail("a client never had its answer");
   if (auto why = wrong_at_the_end(*books_, *bank_); !why.empty()) return verdict_.fail(why);
   const auto wrong_in = [](const auto& part) { return part ? part->wrong_at_the_end() : ""; };
-  for (const auto& why :
-       {wrong_in(payroll_), wrong_in(statements_), wrong_in(treasury_), wrong_in(compliance_),
-        wrong_in(nettings_), wrong_in(merchant_), wrong_in(restore_)})
+  for (const auto& why : {wrong_in(payroll_), wrong_in(statements_), wrong_in(treasury_),
+                          wrong_in(compliance_), wrong_in(nettings_), wrong_in(merchant_)})
     if (!why.empty()) return verdict_.fail(why);
   for (const SimFileBank& bank : file_banks_)
     if (auto why = bank.wrong_at_the_end(); !why.empty()) return verdict_.fail(why);
@@ -590,8 +587,6 @@ void Scenario::run() {
   if (seed_ % 28 == 1) merchant_.emplace(world_, *process_, *books_);
   if (seed_ % 14 == 8) treasury_.emplace(world_, *process_, *clients_, *books_);
   if (seed_ % 3 == 0) plan_payroll();
-  if (seed_ % 6 == 5 && !statements_ && file_banks_.empty())
-    restore_.emplace(world_, *process_, *clients_, *books_);
   plan_orders();
   storm();
   if (!verdict_.failed()) {

@@ -56,17 +56,13 @@ void SimProcess::start() {
   };
   store.steady = world_.steady();
   store.on_proved = [this](Micros since) { proven_ = since; };
-  const bool is_restored = store.books->restored_at != 0;  // only level 2 asks first
   const LedgerWriterSettings writer{
       .make_store = [store] { return make_memory_ledger_store(store); },
       .book = {.clock = world_.wall(),
                .ids = world_.ids(),
-               .two_people = is_restored,
-               .controls = is_restored ? 2 : 1,
                .wallet_rails = [] { return std::vector<WalletRail>{operators}; },
                .connector_for = [](const SettlementOrder&) { return "bank"; },
-               .rails = [this] { return more_rules_; },
-               .finds_by_reference = [](const std::string&) { return true; }}};
+               .rails = [this] { return more_rules_; }}};
   ledger_ = caf::actor_cast<LedgerActor>(supervised(
       "ledger_writer",
       [writer](caf::event_based_actor* self) {

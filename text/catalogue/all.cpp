@@ -25,9 +25,9 @@
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/incoming.hpp"
-#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
+#include "text/catalogue/house/recovery.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/jobs.hpp"
 #include "text/catalogue/levels.hpp"
@@ -61,7 +61,7 @@ std::span<const std::span<const Phrase>> catalogues() {
        sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue,
        job_catalogue,     story_catalogue,     books_catalogue,       compliance_catalogue,
        channel_catalogue, incoming_catalogue,  netting_catalogue,     merchant_catalogue,
-       lost_catalogue});
+       recovery_catalogue});
   return all;
 }
 

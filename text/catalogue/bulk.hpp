@@ -86,17 +86,6 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "le même fichier a déjà été approuvé, sous {job}"},
     {"bulk_allow_repeat", "\"allow_repeat\": true, if these payments are due once more",
      "« allow_repeat » : true, si ces paiements sont dus une fois de plus"},
-    {"bulk_lost_payments",
-     "the restore of {day} may have lost payments from {account}, and their approvals. So these rows may be "
-     "paid already, even if no statement shows it yet",
-     "la restauration du {day} a pu perdre des paiements de {account}, et leurs approbations. Ces lignes "
-     "sont "
-     "donc peut-être déjà payées, même si aucun relevé ne le montre encore"},
-    {"bulk_checked_unpaid",
-     "\"checked_unpaid\": true or --checked-unpaid, if no bank or operator has paid these rows under a lost "
-     "approval, or still may",
-     "« checked_unpaid » : true ou --checked-unpaid, si aucune banque ni aucun opérateur n'a payé ces lignes "
-     "sur une approbation perdue, ni ne peut encore le faire"},
     {"bulk_pays_again", "the file {job} is approved, and pays the same as rows of this file: {count}",
      "le fichier {job} est approuvé et paie la même chose que des lignes de ce fichier : {count}"},
     {"bulk_repeat_of", "all files that pays_again shows now, if these payments are due once more",

@@ -71,19 +71,16 @@ inline constexpr auto decision_catalogue = std::to_array<Phrase>({
     {"no_open_break", "there is no open break {id}.", "il n'y a pas d'écart ouvert {id}."},
     {"a_break", "a break of GET /api/v1/breaks", "un écart de GET /api/v1/breaks"},
     {"no_cancel_in_quarantine",
-     "no order is ended by hand in quarantine: its bank may have executed an order that this ledger shows as "
-     "waiting.",
-     "aucun ordre n'est terminé à la main en quarantaine : sa banque a peut-être exécuté un ordre que ce "
-     "grand livre "
-     "montre en attente."},
+     "no order is ended by hand in quarantine or before a recovery's sign-off: its bank may have executed an "
+     "order that this ledger shows as waiting.",
+     "aucun ordre n'est terminé à la main en quarantaine ni avant la clôture d'une reprise : sa banque a "
+     "peut-être exécuté un ordre que ce grand livre montre en attente."},
     {"no_netting_in_quarantine",
-     "no orders are netted in quarantine: a bank may have executed an order that this ledger shows as "
-     "waiting.",
-     "aucun ordre n'est compensé en quarantaine : une banque a peut-être exécuté un ordre que ce grand livre "
-     "montre en "
-     "attente."},
-    {"after_quarantine", "the same after the quarantine is lifted",
-     "la même chose après la levée de la quarantaine"},
+     "no orders are netted in quarantine or before a recovery's sign-off: a bank may have executed an order "
+     "that this ledger shows as waiting.",
+     "aucun ordre n'est compensé en quarantaine ni avant la clôture d'une reprise : une banque a peut-être "
+     "exécuté un ordre que ce grand livre montre en attente."},
+    {"after_quarantine", "the same after the recovery has ended", "la même chose après la fin de la reprise"},
 
     // Blocked parties.
     {"blocked_bank", "{bank} is on the blocked list: {why}.",

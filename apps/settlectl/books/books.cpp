@@ -200,7 +200,7 @@ void add_entry_commands(CLI::App& books, Line& line) {
     c->add_option("--reason", o->fields["reason"], "For the journal and the second person")->required();
     c->add_option("--date", o->fields["date"], "The open day in whose figures it counts");
   }
-  add->add_flag("--no-transfer", o->no_transfer, "After a restore: it has no part of a lost transfer");
+  add->add_flag("--no-transfer", o->no_transfer, "It is recorded, and has no effect");
   for (auto* c : {add, clear}) {
     c->add_option("--value-date", o->fields["value_date"], "The day that it is about");
     c->add_option("--payment", o->fields["payment"], "The payment of which it gives money back");

@@ -10,7 +10,7 @@
 #include "port/limits.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
-#include "text/catalogue/house/lost_payments.hpp"
+#include "text/catalogue/house/recovery.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/encoding/hex.hpp"
@@ -92,7 +92,7 @@ void print_job(const json& job) {
     tell(say_bulk("bulk_ctl_held", grouped(count)));
   for (const auto& twin : job.value("pays_again", json::array()))
     tell(twin.value("lost", false)
-             ? say_lost("lost_file_has_paid", text(twin, "job"), grouped(number(twin, "rows")))
+             ? say_recovery("lost_file_has_paid", text(twin, "job"), grouped(number(twin, "rows")))
              : say_bulk("bulk_ctl_twin", text(twin, "job"), grouped(number(twin, "rows"))));
   if (const auto note = text(job, "note"); !note.empty()) print_line(note);
 }
@@ -241,7 +241,7 @@ void add_correction_flags(CLI::App& c, BulkFlags& o) {
 }
 
 void add_restore_flags(CLI::App& c, BulkFlags& o) {
-  c.add_flag("--checked-unpaid", o.checked_unpaid, "No approval that a restore has lost pays its rows");
+  c.add_flag("--checked-unpaid", o.checked_unpaid, "Resume it although a lost file has paid the same rows");
 }
 
 void add_approval_flags(CLI::App& c, BulkFlags& o) {

@@ -1,10 +1,9 @@
-// settlectl server invariants, job, recovery, lost: the service's own checks and jobs.
+// settlectl server invariants, job, recovery: the service's own checks and jobs.
 #include "apps/settlectl/client/api_json.hpp"
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/ctl.hpp"
-#include "text/catalogue/house/lost_payments.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>
@@ -136,41 +135,6 @@ int recovery(const Context& context) {
   table.print();
   return done ? exit_ok : exit_pending;
 }
-
-std::string payer_of_lost(const json& lost) {
-  return text(lost, lost.at("payer").is_null() ? "debit_account" : "payer");
-}
-
-std::string sent_as(const json& lost) {
-  if (lost.at("kind") == "gap") return in_own(say_lost("payments_not_kept", text(lost, "reference")));
-  if (!lost.at("job").is_null())
-    return in_own(say_lost("ctl_lost_row", text(lost, "job"), text(lost, "row")));
-  return text(lost, "client") + ' ' + text(lost, "idempotency_key");
-}
-
-std::string come_again_as(const json& lost) {
-  const auto again = text(lost, "again");
-  const bool is_a_guess = lost.at("state") == "missing" && !lost.at("again").is_null();
-  return is_a_guess ? in_own(say_lost("ctl_may_be_again", again)) : again;
-}
-
-int list_lost(const Context& context) {
-  ApiClient client(context);
-  const auto lost = fetch(client, "/api/v1/lost-payments");
-  print_list(context, lost.at("data"), say_lost("ctl_none_is_lost"),
-             {{heading("col_settlement"), "id"},
-              {heading("col_state"), "state"},
-              {heading("col_at"), "at", moment},
-              {right(heading("col_amount")), money},
-              {heading("col_from"), payer_of_lost},
-              {heading("col_to"), "payee"},
-              {heading("col_reference"), "name"},
-              {heading("col_key"), sent_as},
-              {heading("col_result"), come_again_as}});
-  if (lost.at("not_shown") != 0) print_err(say_lost("ctl_more_are_lost", text(lost, "not_shown")));
-  if (!context.json) print_line(say_lost("ctl_lost_is_partial"), 0);
-  return lost.at("missing") == 0 ? exit_ok : exit_pending;
-}
 }  // namespace
 
 void add_checks(CLI::App& app, Line& line) {
@@ -196,10 +160,5 @@ void add_checks(CLI::App& app, Line& line) {
               "  settlectl server recovery --json\n\n"
               "Exit codes: 0 done, 2 under way.\n");
   start->callback([&line] { line.run = [&line] { return recovery(line.context); }; });
-
-  auto* lost = command(app, "server lost", "Transfers and payrolls' rows that a restore has lost",
-                       "  settlectl server lost\n\n"
-                       "Exit codes: 0 no transfer is missing, 2 one is.\n");
-  lost->callback([&line] { line.run = [&line] { return list_lost(line.context); }; });
 }
 }  // namespace settled::ctl

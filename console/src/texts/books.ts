@@ -175,10 +175,6 @@ export const bookTexts = {
     "Its id (set_…), if the entry gives back money of a payment.",
     "Son identifiant (set_…), si l'écriture rend l'argent d'un paiement.",
   ],
-  entry_no_transfer: [
-    "After a restore: it has no part of a lost transfer",
-    "Après une restauration : elle ne contient rien d'un transfert perdu",
-  ],
   entry_unrelated: ["It only looks like the refund of a payment", "Elle ressemble seulement au remboursement d'un paiement"],
   entry_balance_after: ["Balance after", "Solde après"],
   entry_is_proposed: ["To sign", "À signer"],

@@ -7,7 +7,7 @@ export const complianceTexts = {
   record_screening_list: ["Sanctions list", "Liste de sanctions"],
   record_namesake: ["Namesake", "Homonyme"],
   record_freeze: ["End of the freeze", "Levée du gel"],
-  record_lost_request: ["Lost request of a frozen or listed party", "Requête perdue d’une partie gelée ou inscrite"],
+  record_lost_request: ["Lost netting that may be booked again", "Compensation perdue, à comptabiliser de nouveau"],
   record_customer_terms: ["Change of the customer", "Modification du client"],
   lists_note: [
     "Additions hold at once. Two people decide removals, and additions that would hold more than 1 % of the wallets.",

@@ -10,6 +10,7 @@ import { may, troubled, useAsked, useList } from "../store";
 import { Table } from "../kit/table";
 import { known, lang, t } from "../text";
 import { useProposals } from "./proposal";
+import { Recovery } from "./recovery";
 
 const closingOf = (row: Break): string => `break_closing:${row.id}`;
 const inSuspense = ({ in_suspense, currency }: Break): string =>
@@ -124,6 +125,7 @@ export function Breaks() {
           )}
         </Section>
       )}
+      {may("operations:read") && <Recovery />}
       <div class="actions">
         <label class="field short">
           <span>{t("state")}</span>

@@ -384,8 +384,6 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
   // Only the refusal tells of the same file that was paid long ago.
   const [refused, setRefused] = useState(false);
   // The same holds for payments that a restore has lost.
-  const [mayBeLost, setMayBeLost] = useState(false);
-  const [unpaid, setUnpaid] = useState(false);
   const repeats = refused || job.pays_again.length > 0;
   const due = !!seen && job.pays_again.every((twin) => seen.includes(twin.job));
   const sum = money(job.needed, job.currency);
@@ -394,7 +392,7 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
       title={t("file_approve_title", { name: job.file_name })}
       verb={t("file_approve", { sum })}
       close={close}
-      missing={repeats && !due ? t("file_due_missing") : mayBeLost && !unpaid ? t("file_unpaid_missing") : undefined}
+      missing={repeats && !due ? t("file_due_missing") : undefined}
       effects={[
         t("file_pays", { count: job.payments, sum }),
         t("file_payer", { payer }),
@@ -412,13 +410,11 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
           await post(`${path}/${job.id}/approve`, {
             digest: job.digest,
             ...(due ? { allow_repeat: true, repeat_of: seen } : {}),
-            ...(unpaid ? { checked_unpaid: true } : {}),
           });
         } catch (error) {
           const refusal = error as Refusal;
           if (refusal.code !== "obligation_exists") throw error;
-          if (refusal.pointer === "/checked_unpaid") setMayBeLost(true);
-          else setRefused(true);
+          setRefused(true);
           refusal.message = refusal.message.replace(/^\w+: /, ""); // a box stands for that field
           throw refusal;
         } finally {
@@ -436,7 +432,6 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
           {t("file_due_again")}
         </label>
       )}
-      {mayBeLost && <Unpaid checked={unpaid} set={setUnpaid} />}
     </Dialog>
   );
 }

@@ -23,7 +23,6 @@ import { HitsOf } from "./compliance/hits";
 import { bankInWords, nextCheck } from "./banks";
 import { ExchangesOfPayment } from "./connectors/exchanges";
 import { Resolve } from "./doubt";
-import { SayBooked } from "./lost_payment";
 import { Cancel } from "./waiting";
 import { Story } from "./story";
 
@@ -34,7 +33,7 @@ export function Payment({ id }: { id: string }) {
   const timeline = useAsked<Timeline>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, ["action."]);
   const actions = useAsked<Page<Action>>(may("operations:read") ? "/api/v1/actions?limit=200" : null, 60, ["action."]);
   const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
-  const [open, setOpen] = useState<Asking | "resolve" | "say_booked" | "cancel" | "retry" | null>(null);
+  const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
   const breaks = useAsked<Page<Break>>(`/api/v1/breaks?state=all&settlement=${id}`, 60, ["break."]).data?.data;
   const disputes = breaks?.filter(({ kind }) => isDispute(kind));
@@ -62,9 +61,8 @@ export function Payment({ id }: { id: string }) {
   );
   // The books still say the opposite of the bank.
   const dismissed = disputes?.find(({ kind }) => (kind === "late_success" ? unpaid : !unpaid && !payment.compensated_by));
-  const note = allows("say_booked")
-    ? t("next_say_booked")
-    : payment.compensated_by && !later
+  const note =
+    payment.compensated_by && !later
       ? t("next_compensated")
       : dispute
         ? known(`advice_${dispute.kind}`, dispute.detail)
@@ -99,11 +97,6 @@ export function Payment({ id }: { id: string }) {
         {allows("resolve") && (
           <button type="button" class="primary" onClick={() => setOpen("resolve")}>
             {t("record_answer", { count: 1 })}…
-          </button>
-        )}
-        {allows("say_booked") && (
-          <button type="button" class="primary" onClick={() => setOpen("say_booked")}>
-            {t("say_booked")}…
           </button>
         )}
         {decision && (
@@ -177,7 +170,6 @@ export function Payment({ id }: { id: string }) {
         />
       </Section>
       {open === "resolve" && <Resolve payments={[row]} close={close} />}
-      {open === "say_booked" && <SayBooked payment={payment} close={close} />}
       {open === "cancel" && <Cancel payments={[row]} close={close} done={again} />}
       {(open === "book" || open === "compensate" || open === "release" || open === "reject") && (
         <Ask payment={payment} kind={open} collects={collects} close={close} />

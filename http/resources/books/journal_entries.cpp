@@ -69,8 +69,7 @@ ProposeEntry journal_entry_body(Body& in) {
     if (!entry.payment) in.refuse_word("payment", *payment, verbatim("set_…"));
   }
   entry.unrelated = in.flag("unrelated", {"It only looks like the refund of a payment."});
-  entry.no_transfer =
-      in.flag("no_transfer", {"After a restore: it has no part of a lost transfer between customers."});
+  entry.no_transfer = in.flag("no_transfer", {"It is recorded, and has no effect."});
   return request;
 }
 

@@ -98,8 +98,8 @@ std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
 }
 
 bool read_checked_unpaid(Body& in) {
-  return in.flag("checked_unpaid",
-                 {"No approval that a restore has lost has paid these rows, or still may."});
+  return in.flag("checked_unpaid", {"Resumes a file although one that a restore has lost has paid the same "
+                                    "rows. An approval only records it."});
 }
 
 ChangeBulk bulk_approval_body(Body& in) {

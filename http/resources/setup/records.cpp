@@ -4,10 +4,10 @@
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
 #include "domain/access/team.hpp"
-#include "domain/merchants/restored_merchants.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/json/body.hpp"
@@ -295,9 +295,9 @@ Task approve_connector(const Call& call, const DecideRecord& decision) {
 }
 
 Task ask_decision(Micros now, DecideRecord decision) {
-  // The intake judges each order by the rules, so it must learn of their changes. And only it knows the
-  // windows, which the payments at a hold's end must keep.
-  if (is_rule(decision.kind) || decision.kind == merchant_hold_type.name)
+  // The intake judges each order by the rules, so it must learn of their changes. It also answers those
+  // who wait for a transfer that a recovery pays.
+  if (is_rule(decision.kind) || is_decided_by_recovery(decision.kind))
     return ask_change(now, &FrontActors::intake, std::move(decision));
   return ask_change(now, &FrontActors::ledger, std::move(decision));
 }

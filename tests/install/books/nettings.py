@@ -304,24 +304,25 @@ class Lost(NettingCase):
         orders = self.queue_orders()
         self.house.back_up()
 
-        def cancel_and_net():
-            for order in orders:
-                self.awa.post(f"settlements/{order}/cancel", reason="it is netted").ok()
+        def net_at_the_bank():
             self.net(settlement_bank=at_bank)
             return self.decide("all")["instructions"][0]
 
-        cancel_and_net()
+        for order in orders:
+            self.awa.post(f"settlements/{order}/cancel", reason="it is netted").ok()
+        net_at_the_bank()
         self.once("ended")
-        for with_new_folder in (False, True):
-            self.house.restore_and_lift_quarantine(with_new_folder)
+        self.house.restore_and_lift_quarantine()
         self.pay_in()
         other = self.debts[0] | {"obligation_id": "perhaps-netted", "amount": "1"}
-        for terms in ({"obligations": [other]}, {"obligations": [other], "partial": True}, {"window": {"currency": "XOF"}}):
+        for terms in ({"obligations": [other]}, {"obligations": [other], "partial": True}):
             self.refused(self.awa.post("nettings", **terms), 409, "netting_hold")
+        self.refused(self.awa.post("nettings", window={"currency": "XOF"}), 409, "no orders are netted")
         self.refused(self.awa.post("settlements", **other, method="LOCAL_ACH"), 409, "netting_hold")
         self.refused(self.awa.post("nettings", obligations=self.debts, settlement_bank=at_bank), 409, orders[0])
 
-        again = cancel_and_net()
+        self.house.agree("recovery_decision/netted", cancel=orders)
+        again = net_at_the_bank()
         self.assertEqual(again["state"], "stopped")
         self.decide("executed", instruction=again["id"], bank_reference="letter")
         lost, self.debts = self.debts, [other | {"obligation_id": "on-a-sheet"}]
@@ -335,7 +336,7 @@ class Lost(NettingCase):
         self.house.start()
         self.refused(self.awa.post("nettings", obligations=lost), 409, "already")
         self.assertEqual((self.balances(), len(self.files_at_bank())), ([60, 60, 10], 1))
-        self.house.end_merchant_holds(self.house.treasury)
+        self.house.end_hold("merchant_hold").ok()
         self.awa.post("nettings", obligations=[other]).ok(201)
 
 

@@ -1,6 +1,5 @@
 """A compliance officer's day."""
 import json
-import re
 import subprocess
 import unittest
 from pathlib import Path
@@ -123,47 +122,6 @@ class Compliance(Case):
         self.restart()
         self.assertEqual(self.kofi.get("accounts/" + wallet["id"])["status"], "closed")
         self.kofi.ctl("verify")
-
-    def test_after_a_restore_nothing_leaves_and_two_people_book_what_a_frozen_account_had_paid(self):
-        wallet = self.house.wallet(500, owner="shop")
-        paid = self.shop.transfer(self.shop.wallet, wallet, 30).ok()["id"]
-        vostros = [self.house.account(100, kind="vostro", bank=bank) for bank in ("LOSTCIAB", "LOSTSNDA")]
-        owed = {"obligation_id": "O-1", "from_bank": "LOSTCIAB", "to_bank": "LOSTSNDA", "amount": "60", "currency": "XOF"}
-        self.house.stop()
-        subprocess.run(["cp", "-a", self.house.data / "postgres", "backup"], check=True)
-        self.restart()
-        self.officer.post("freezes", account=wallet["id"], reason="order 16").ok(201)
-        self.house.stop()
-        (self.house.data / "postgres").rename("lost")
-        Path("backup").rename(self.house.data / "postgres")
-        self.restart()
-        self.house.end_hold("netting_hold").ok()
-        freeze, inside = sorted(one["id"] for one in self.officer.get("freezes")["data"] if "restore" in one["id"])
-        self.refused(self.shop.transfer(wallet, self.shop.wallet, 100), 409, "backup was restored")
-        self.officer.post("freezes", account=wallet["id"], reason="order 16").ok(201)
-        self.officer.ctl("compliance", "lift", inside, "--reason", "the freezes are back")
-        self.kofi.approve("freeze/" + inside).ok()
-        self.assertIn("lifted last", self.officer.ctl("compliance", "lift", freeze, "--reason", "too early", code=None))
-        self.officer.post("freezes", account=vostros[0]["id"], reason="order 17").ok(201)
-        for sender, path, body in ((self.shop, "refunds", {"payment": paid}), (self.awa, "nettings", {"obligations": [owed]})):
-            code = re.search(r"code: ([\w-]+)", sender.call("POST", path, body, Idempotency_Key="lost-" + path).ok(409)["detail"])[1]
-            self.officer.put("lost_request/" + code).ok(202)
-            self.kofi.approve("lost_request/" + code).ok()
-            sender.call("POST", path, body).ok(409)
-            sender.call("POST", path, body, Idempotency_Key="lost-" + path).ok()
-        self.house.release(self.shop.transfer(wallet, self.shop.wallet, 100).ok(202)["id"])
-        self.house.start(settlement_lift_quarantine=re.search(r"--lift-quarantine (\d+)", Path("settled.log").read_text())[1])
-        eventually(lambda: self.house.balance(wallet) == 400)
-        self.officer.ctl("compliance", "lift", freeze, "--reason", "all is entered again")
-        self.assertIn("Nothing leaves", self.kofi.ctl("status", code=None))
-        self.kofi.approve("freeze/" + freeze).ok()
-        self.restart()
-        self.assertNotIn("Nothing leaves", self.kofi.ctl("status", code=None))
-        self.refused(self.shop.transfer(wallet, self.shop.wallet, 100), 409, "account_unavailable")
-        for held in self.house.held():
-            action = self.awa.post(f"settlements/{held['settlement']}/decide", verdict="reject", reason="it is listed").ok()
-            self.kofi.post(f"actions/{action['id']}/approve", digest=action["digest"]).ok()
-        self.house.end_merchant_holds()
 
     def test_a_list_may_be_larger_than_other_requests(self):
         rows = "".join(f"Qorvath {n + 10},{'x' * 400}\n" for n in range(3000))

@@ -169,11 +169,24 @@ class House:
         shutil.rmtree(self.data / "postgres")
         subprocess.run(["cp", "-a", "backup", self.data / "postgres"], check=True)
         if with_new_folder:
-            for name in ("high_water", "records_seen", "last_seal", "last_lift"):
-                (self.data / name).unlink(missing_ok=True)
-            shutil.rmtree(self.data / "payments_seen", ignore_errors=True)
+            self.forget_what_it_has_seen()
             self.awa.ctl("server", "quarantine")
         self.start()
+
+    def crash(self):
+        self.kept_line.close()
+        self.server.kill()
+        self.server.wait()
+        self.server = self.kept_line = None
+
+    def forget_what_it_has_seen(self):
+        """The data folder becomes like a new one."""
+        for name in ("high_water", "records_seen", "last_seal", "last_lift"):
+            (self.data / name).unlink(missing_ok=True)
+        shutil.rmtree(self.data / "payments_seen", ignore_errors=True)
+
+    def in_books(self, statement_in_sql):
+        return subprocess.run(["psql", self.endpoint["database_url"], "-qAtc", statement_in_sql], check=True, capture_output=True, text=True).stdout.strip()
 
     def hold(self, kind):
         """The record that a concern names."""
@@ -183,13 +196,6 @@ class House:
         hold = self.hold(kind)
         self.awa.call("DELETE", "records/" + hold).ok(202)
         return self.kofi.approve(hold)
-
-    def end_merchant_holds(self, *idle_accounts):
-        for account in idle_accounts:
-            self.accept(self.upload(account, self.balance(account), [], day=TODAY + datetime.timedelta(1)))
-        for hold in self.awa.get("records/merchant_hold")["records"]:
-            self.awa.call("DELETE", "records/merchant_hold/" + hold["name"]).ok(202)
-            self.kofi.approve("merchant_hold/" + hold["name"]).ok()
 
     def restore_and_lift_quarantine(self, with_new_folder=False):
         self.restore(with_new_folder)

@@ -231,11 +231,8 @@ test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
   debit=$(member 'it["data"][0]["id"]' <report.json)
   ends_with 0 settlectl breaks close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
   ends_with 0 approve break_closing "$debit"
-  ends_with 0 payout 100 --key lost
-  eventually slices_are failed
-  [[ $(last_slice failure_code) == already_resolved ]]
-  ends_with 65 settlectl unknowns resolve "$(last_slice)" --verdict executed --reason 'the statement has it'
-  ends_with 65 settlectl payout replay "$(last_slice)"
+  ends_with 65 payout 100 --key lost
+  said 'it was paid before' already_resolved
   payer_has 999900
   paid_once_each 1 FILASNDA
 }

@@ -367,12 +367,6 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
      "customer gets the money twice.",
      "La première personne déclare qu'elle ne rembourse aucun paiement. Sinon, et si ce paiement revient, le "
      "client reçoit l'argent deux fois."},
-    {"words_no_transfer",
-     "The first person says that it contains no transfer or refund between customers that a restore has "
-     "lost, and no fee of one. If it does, that money moves twice when its order comes again.",
-     "La première personne déclare qu'elle ne contient aucun transfert ni remboursement entre clients perdu "
-     "par une restauration, ni leurs frais. Sinon, cette somme est passée deux fois quand son ordre "
-     "revient."},
     {"words_value_date", "It is about {day}.", "Elle se rapporte au {day}."},
 });
 inline constexpr Says<books_catalogue> say_books;

@@ -227,40 +227,16 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
      "une restauration a pu perdre son issue : rejetez-le si les relevés montrent que l'argent est reparti, "
      "et libérez-le sinon"},
 
-    {"all_are_frozen",
-     "Nothing leaves until the orders that the restore has lost are entered again. Then two people run: "
-     "settlectl compliance lift {id}",
-     "Rien ne sort avant la ressaisie des ordres perdus dans la restauration. Puis deux personnes lancent : "
-     "settlectl compliance lift {id}"},
-    {"frozen_lost_order",
-     "an account of {id} is frozen: release it only if it was paid before the freeze, and lost in the "
-     "restore",
-     "un compte de {id} est gelé : ne le libérez que s'il a été payé avant le gel, puis perdu dans la "
-     "restauration"},
     {"words_lift_all",
      "Let money leave again after the restore. You confirm that each lost order has been entered again.",
      "Autoriser de nouveau les sorties après la restauration. Vous confirmez que chaque ordre perdu a été "
      "ressaisi."},
-    {"words_lift_inside",
-     "Take orders again. You confirm that each freeze, list, customer and ceiling "
-     "that the restore has lost has been entered again.",
-     "Accepter de nouveau les ordres. Vous confirmez que chaque gel, liste, client et "
-     "plafond perdu dans la restauration a été ressaisi."},
-    {"inside_is_frozen",
-     "Nothing leaves, and no order is taken: the restore may have lost freezes and "
-     "sanctions lists. Enter them again. Then two people run: settlectl compliance lift {id}",
-     "Rien ne sort, et aucun ordre n'est pris : la restauration a pu perdre des gels et des "
-     "listes de sanctions. Ressaisissez-les. Puis deux personnes lancent : settlectl compliance lift {id}"},
-    {"nothing_moves_yet", "A backup was restored, and no money moves yet.",
-     "Une sauvegarde a été restaurée, et rien ne circule encore."},
     {"same_key_later", "the same request with the same key, when the house says so",
      "la même requête avec la même clé, quand l'établissement l'indique"},
     {"only_if_lost",
      "A backup was restored. If this request was booked before, give the house this code: {code}",
      "Une sauvegarde a été restaurée. Si cette requête avait été passée, donnez ce code à l'établissement : "
      "{code}"},
-    {"lift_it_last", "{id} is lifted last: after the freeze that ends in _inside, and after the quarantine.",
-     "{id} se lève en dernier : après le gel qui finit par _inside, et après la quarantaine."},
 });
 inline constexpr Says<compliance_catalogue> say_compliance;
 

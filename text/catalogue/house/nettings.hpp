@@ -177,8 +177,8 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "deux fois."},
     {"concern_restore_hold", "Money is held since a restore",
      "Des fonds sont bloqués depuis une restauration"},
-    {"remedy_restore_hold", "Book what was lost. Then two people remove the hold.",
-     "Comptabilisez ce qui a été perdu. Puis deux personnes lèvent le blocage."},
+    {"remedy_restore_hold", "Follow the list of settlectl server lost, up to the sign-off.",
+     "Suivez la liste de settlectl server lost, jusqu'à la clôture."},
 });
 inline constexpr Says<netting_catalogue> say_netting;
 

@@ -32,7 +32,6 @@ const details: Spec[] = [
   { name: "reference", label: "f_reference" },
   { name: "payment", label: "entry_payment", hint: "entry_payment_hint", when: touchesCustomer },
   { name: "unrelated", label: "entry_unrelated", kind: "flag", when: touchesCustomer },
-  { name: "no_transfer", label: "entry_no_transfer", kind: "flag", when: (values) => "lines" in values && touchesCustomer(values) },
 ];
 
 async function preview(entry: Values) {
