@@ -15,7 +15,6 @@
 #include "domain/settlements/kinds.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
-#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/house/recovery.hpp"
 

@@ -1,6 +1,5 @@
 #include "domain/rules/risk.hpp"
 
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/tries.hpp"
 #include "text/catalogue/risk.hpp"
 #include "text/json/json_text.hpp"

@@ -7,7 +7,6 @@
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/decisions.hpp"
-#include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/recovery.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payouts.hpp"

@@ -17,7 +17,6 @@
 #include <pqxx/pqxx>
 
 #include <algorithm>
-#include <chrono>
 #include <utility>
 
 namespace settled {
