@@ -2,7 +2,6 @@
 
 #include "actors/blocking_asker.hpp"
 #include "domain/access/access.hpp"
-#include "domain/settlements/holds.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 

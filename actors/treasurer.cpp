@@ -2,7 +2,6 @@
 
 #include "actors/blocking_asker.hpp"
 #include "domain/books/own_account.hpp"
-#include "domain/settlements/holds.hpp"
 #include "text/catalogue/house/books.hpp"
 
 #include <caf/send.hpp>

@@ -1,7 +1,7 @@
 #include "api/own_transfers.hpp"
 
 #include "api/idempotency.hpp"
-#include "domain/settlements/holds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "text/catalogue/house/books.hpp"
 
 namespace settled {
@@ -23,9 +23,9 @@ void find_own_transfer(const FrontContext& context, const RequesterPtr& requeste
 void sign_as_first(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
                    const Submission& ordered, const std::function<void(const OperatorAction*)>& then) {
   const Settlement& s = ordered.settlement;
-  // Nobody signs for a hit of the blocked list without having read it.
+  // Nobody signs for a match with a sanctions list without having read it.
   if (ordered.kind != Submission::Kind::accepted || s.waiting != Waiting::compliance || !caller.person ||
-      is_held_for(s, "held_for_compliance"))
+      find_reason(s.reasons, ReasonKind::sanctions_match))
     return then(nullptr);
   const auto reason = s.order.purpose.empty() ? std::string(to_string(s.order.own.type)) : s.order.purpose;
   context.ask_besides<ActionAnswered>(

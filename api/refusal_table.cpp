@@ -110,6 +110,7 @@ constexpr std::array problem_rows{
     Row{Errc::chart_gap, 409, {"The chart of accounts has a gap", "Le plan comptable est incomplet"}},
     Row{Errc::account_unavailable, 409, {"An account is not available", "Un compte n'est pas disponible"}},
     Row{Errc::still_working, 503, {"The work has not ended yet", "Le travail n'est pas encore terminé"}},
+    Row{Errc::rejected_in_review, 422, {"Rejected in review", "Rejeté après examen"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -117,7 +118,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::still_working) + 1,
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::rejected_in_review) + 1,
               "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }

@@ -5,6 +5,7 @@
 #include "config/connectors/connector_config.hpp"
 #include "config/nats.hpp"
 #include "config/sources/environment.hpp"
+#include "domain/access/strict_controls.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/rules/limits.hpp"
@@ -391,9 +392,8 @@ struct Config {
   std::map<std::string, std::string> variables;
 };
 
-/// Development keeps its one-key set-up at any level.
-inline bool controls_by_effect(const Config& config) {
-  return has_production_rules(config.environment) && config.security.controls >= 2;
+inline bool is_strict(const Config& config, StrictControlName control) {
+  return control.row.applies(config.security.controls, has_production_rules(config.environment));
 }
 
 }  // namespace settled

@@ -84,6 +84,7 @@ constexpr std::array names{
     ErrcName{Errc::chart_gap, "chart_gap", false},
     ErrcName{Errc::account_unavailable, "account_unavailable", false},
     ErrcName{Errc::still_working, "still_working", true},
+    ErrcName{Errc::rejected_in_review, "rejected_in_review", false},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

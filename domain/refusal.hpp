@@ -89,6 +89,7 @@ enum class Errc : std::uint8_t {
   chart_gap = 70,            // the chart has no number for an account
   account_unavailable = 71,  // it is frozen, which only the house may learn
   still_working = 72,        // a long piece of work has outlasted its request, and goes on
+  rejected_in_review = 73,   // two people rejected the order, for a reason that has no code of its own
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

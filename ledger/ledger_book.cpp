@@ -5,9 +5,9 @@
 
 namespace settled {
 namespace {
-/// Level 1 counts a payment at the time of its order, however long it waits.
+/// Legacy controls count a payment at the time of its order, however long it waits.
 std::vector<RiskPayment> dated_for(const LedgerBookSettings& settings, std::vector<RiskPayment> recent) {
-  if (settings.controls < 2)
+  if (!settings.is_strict("waiting_orders"))
     for (RiskPayment& payment : recent) payment.at = payment.ordered_at;
   return recent;
 }
@@ -17,12 +17,13 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
     : settings_(std::move(settings)),
       core_(std::move(snapshot.accounts),
             EventChain(snapshot.last_seq, snapshot.last_hash, snapshot.chain_started)),
-      open_(settings_.waiting, snapshot.released),
+      open_(settings_.waiting),
       actions_(snapshot.pending_actions),
       breaks_(snapshot.open_breaks),
       incidents_(std::move(snapshot.open_incidents)),
       rules_(rules_from(snapshot.records)),
-      records_(std::move(snapshot.records), record_types(), settings_.two_people, settings_.by_effect()),
+      records_(std::move(snapshot.records), record_types(), settings_.two_people,
+               settings_.is_strict("keys")),
       participants_(participants_from(records_.records())),
       risk_(dated_for(settings_, std::move(snapshot.recent_payments))),
       sums_(snapshot.daily_sums),
@@ -34,6 +35,7 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
     open_.keep(s);
     incidents_.count_doubt(s);
   }
+  for (const auto& [id, covers] : snapshot.approved) open_.note_approved(id, covers);
   for (const auto& [beneficiary, slice] : snapshot.refused_slices) open_.note_refused(beneficiary, slice);
   recovery.known = std::move(snapshot.after_restore);
   for (const auto& [leg, money] : snapshot.in_transit) {

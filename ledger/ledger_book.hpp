@@ -52,18 +52,19 @@ class LedgerBook {
 
   Recovery recovery{settings_, core_, records_.records(), open_};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
-  RiskCheck risk_check{settings_, core_, records_, risk_, screener_, funds_};
+  RiskCheck risk_check{settings_, core_, records_, risk_};
   RouteChooser ways{settings_, core_, records_, rules_};
   const Slicer slicer{settings_, core_, records_, rules_, funds_};
   const PlanFacts facts{settings_, core_, records_, open_, funds_, ways, slicer};
+  const CheckFacts checks{settings_, core_,     open_, screener_, slicer,
+                          recovery,  on_behalf, own,   funds_,    risk_check};
 
-  SettlementSteps steps{settings_,  core_, records_,  open_,  actions_, breaks_, transit_,
-                        incidents_, risk_, screener_, funds_, facts,    recovery};
+  SettlementSteps steps{settings_, core_,      records_, open_, actions_, breaks_,
+                        transit_,  incidents_, risk_,    facts, checks};
   FactBook fact_book{settings_, core_, breaks_, steps};
   OwnTransfers own{settings_, core_, records_, open_, breaks_, sums_, steps, fact_book};
-  OrderOpener orders{settings_, core_,      open_,    risk_, screener_, funds_,
-                     on_behalf, risk_check, recovery, facts, steps,     own};
-  OrderQueue queue{settings_, core_, records_, open_, risk_check, screener_, funds_, recovery, steps, own};
+  OrderOpener orders{core_, open_, risk_, on_behalf, facts, checks, steps, own};
+  OrderQueue queue{core_, records_, open_, checks, steps};
 
   BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,
                                    incidents_, screener_, funds_,   steps, fact_book};
@@ -72,11 +73,10 @@ class LedgerBook {
   StatementOperations statements{settings_, core_, records_,  breaks_,
                                  funds_,    steps, fact_book, break_operations};
   JournalOperations journal{settings_, core_, records_, open_, funds_, fact_book, break_operations};
-  NettingOperations netting{settings_, core_,    rules_,    open_, reopened_,
-                            screener_, recovery, on_behalf, steps};
+  NettingOperations netting{core_, rules_, open_, reopened_, checks, on_behalf, steps};
   CustomerOperations customers{settings_, core_, records_, customer_book_, screener_, funds_};
-  ComplianceOperations compliance{settings_, core_,     records_, lists_,   customer_book_,
-                                  open_,     screener_, steps,    customers};
+  ComplianceOperations compliance{settings_, core_,  records_, lists_,   customer_book_,
+                                  open_,     checks, steps,    customers};
   AccountOperations accounts{settings_, core_, records_, open_, breaks_, funds_, sums_, screener_, customers};
   RuleOperations rule_operations{settings_, core_, records_, rules_,   participants_,
                                  risk_,     ways,  open_,    actions_, steps};

@@ -1,5 +1,6 @@
 // What LedgerBook needs besides the recorded ledger: the time, new ids, and rules that are not its own.
 #pragma once
+#include "domain/access/strict_controls.hpp"
 #include "domain/clock.hpp"
 #include "domain/compliance/screening_lists.hpp"
 #include "domain/rails/routing.hpp"
@@ -37,10 +38,7 @@ struct LedgerBookSettings {
   /// A second person approves what widens a right or decides who bears a loss: windows, calendars, the end of
   /// a bank's suspension, credit lines, tiers, people, their keys, and the closing of a break about money.
   bool two_people = false;
-  /// `security.controls`. At level 2, a payout that is equal to an open or paid one must say `again`,
-  /// all rules against fraud apply to refunds, near matches of names hold, and participants have shares of
-  /// the treasury.
-  int controls = 1;
+  int controls = 1;  // `security.controls`
   /// A recovery begins with a quarantine, which a restart lifts.
   std::function<bool()> quarantined = [] { return false; };
   /// The connectors to operators of wallets, as they are now. For each payment the ledger chooses one.
@@ -60,8 +58,7 @@ struct LedgerBookSettings {
   /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked.
   bool recovering() const { return has_recovery_hold() || quarantined(); }
 
-  /// Level 2 in production: two people decide whatever lets one of them move or hide other people's money.
-  bool by_effect() const { return two_people && controls >= 2; }
+  bool is_strict(StrictControlName control) const { return control.row.applies(controls, two_people); }
   /// Those of a connector that is gone offer nothing.
   std::shared_ptr<const RailTerms> terms_of(const std::string& connector) const {
     const auto all = rails();

@@ -4,6 +4,7 @@
 #include "api/front/gathering.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "domain/settlements/payment_outcome.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "rpc/call.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -49,6 +50,7 @@ void put_settlement(const Settlement& recorded, const Viewer& viewer, pb::Settle
     out.set_detail(detail_in(viewer.lang, s, s.failure_detail));
   } else if (s.waiting != Waiting::no) {
     out.set_waiting_for(std::string(to_string(s.waiting)));
+    for (const Reason& one : s.reasons) out.add_waiting_reasons(std::string(row_of(one.kind).name));
     out.set_detail(detail_in(viewer.lang, s, s.waiting_detail));
   }
   put(s.created_at, *out.mutable_created_at());

@@ -1,6 +1,7 @@
 #include "text/text.hpp"
 
 #include "text/catalogue/all.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/json/json_text.hpp"
 #include "text/say.hpp"
 
@@ -138,5 +139,11 @@ Text verbatim(std::string words) {
   Text text;
   text.content_ = std::move(words);
   return text;
+}
+
+Text and_also(Text first, Text second) {
+  if (first.empty()) return second;
+  if (second.empty()) return first;
+  return say_control("and_also", std::move(first), std::move(second));
 }
 }  // namespace settled

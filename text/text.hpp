@@ -51,5 +51,7 @@ class Text {
 /// Words that are the same in every language: names, amounts, what a client or a bank wrote. Also texts for
 /// the people who start the program, whose settings and errors are in English.
 Text verbatim(std::string words);
+/// Returns both texts as one. Either may be empty.
+Text and_also(Text first, Text second);
 
 }  // namespace settled

@@ -84,7 +84,7 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
         admission.refusal.code == Errc::ok)
       admission.refusal = rules[rail].terms.objection(order.order).value_or(Refusal{});
     // An order that waits for its window holds nothing, and takes no place.
-    if (admission.waiting == Waiting::no) {
+    if (admission.reasons.empty()) {
       if (room_on(state, rail) == 0) {
         full.emplace_back(i, Submission{.refusal = bank_is_full(state, rail)});
         continue;
@@ -105,7 +105,7 @@ caf::result<Submissions> submit(IntakeSelf self, SubmitSettlements& call) {
     }
     order.order.settlement_date = admission.settlement_date;
     // Before it is recorded, because a change of the rules may follow it to the ledger writer.
-    if (admission.waiting != Waiting::no)
+    if (!admission.reasons.empty())
       state.waiting_for.emplace(order.order.amount.currency, order.order.method, order.order.settlement_date);
     const bool known = rail < rules.size();
     open.items.push_back({SettlementId{state.settings.ids()}, std::move(order),

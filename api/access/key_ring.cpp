@@ -108,7 +108,8 @@ std::vector<KeyRing::KeyOfClient> KeyRing::keys_in(const Records& records, KeyCo
 
   std::vector<KeyOfClient> all;
   for (AccessKey& key : keys) {
-    const auto fault = controls.by_effect ? fault_of(key, records, controls.in_production) : KeyFault::none;
+    const auto fault =
+        controls.by_effect ? fault_of(key, records, controls.refuses_test_keys) : KeyFault::none;
     KeyOfClient& one = all.emplace_back(KeyOfClient{std::move(key), std::nullopt, fault == KeyFault::test});
     const auto at = clients.find(one.key.client);
     if (at == clients.end()) continue;

@@ -40,7 +40,7 @@ struct SharedSignIn {
 /// What level 2 of the controls asks of keys (domain/access/access_key.hpp: KeyFault).
 struct KeyControls {
   bool by_effect = false;
-  bool in_production = false;  // and not in staging, whose keys are test keys
+  bool refuses_test_keys = false;  // Staging does not, because its keys are test keys.
 };
 
 class KeyRing {

@@ -2,8 +2,9 @@
 
 #include "api/refusal_table.hpp"
 #include "domain/bank.hpp"
-#include "domain/settlements/holds.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "domain/settlements/tries.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/encoding/utf8.hpp"
@@ -15,46 +16,57 @@
 
 namespace settled {
 namespace {
-/// Their sentences name balances, connectors or people of the house, or entries of its lists.
-bool names_the_house(std::string_view waiting_for) {
-  return waiting_for != to_string(Waiting::no) && waiting_for != to_string(Waiting::window);
-}
-bool names_the_house(const Settlement& s) {
-  constexpr std::array codes{Errc::insufficient_funds, Errc::blocked_party, Errc::resolved_not_executed,
-                             Errc::cancelled,          Errc::risk_refused,  Errc::operator_funds,
-                             Errc::booked_elsewhere};
-  return names_the_house(to_string(s.waiting)) || s.phrase.find("\"released_by\"") != std::string::npos ||
-         s.phrase.find("\"not_delivered\"") != std::string::npos ||
-         std::any_of(codes.begin(), codes.end(),
-                     [&](Errc code) { return s.failure_code == to_string(code); });
+/// Returns true if the sentence of this failure names balances, connectors, staff or entries of lists.
+bool has_private_failure(const Settlement& s) {
+  constexpr std::array codes{Errc::insufficient_funds, Errc::blocked_party,     Errc::resolved_not_executed,
+                             Errc::cancelled,          Errc::risk_refused,      Errc::operator_funds,
+                             Errc::booked_elsewhere,   Errc::rejected_in_review};
+  const auto code = errc_from(s.failure_code);
+  return code && (std::ranges::count(codes, *code) > 0 || (code == Errc::expired && has_window(s.order)));
 }
 
-/// The note of a receipt (ledger/operations/order_opener.cpp) without the detail of its reason to wait.
-std::string without_detail(const std::string& note) {
-  auto object = json_value_from('{' + note + '}');
-  const JsonValue* waiting = object ? object->member("waiting") : nullptr;
-  const JsonValue* what = waiting ? waiting->member("for") : nullptr;
-  if (!what || !names_the_house(what->text)) return note;
-  JsonObject out;
-  for (JsonValue& member : object->below) {
-    for (JsonValue& part : member.below)
-      if (&member == waiting && part.name == "detail") part.text.clear();
-    out.raw(member.name, json_text(member));
+bool has_private_sentence(const Reasons& reasons) {
+  return std::ranges::any_of(reasons,
+                             [](const Reason& one) { return row_of(one.kind).shown == ReasonRow::hidden; });
+}
+
+Reasons without_private(Reasons reasons) {
+  std::erase_if(reasons, [](const Reason& one) { return row_of(one.kind).shown != ReasonRow::all; });
+  return reasons;
+}
+
+/// Returns the note of a receipt (ledger/operations/order_opener.cpp) as a participant may see it. A note
+/// that an earlier release has written has no reasons.
+std::string without_private(const std::string& note) {
+  auto object = json_value_from('{' + note + '}').value_or(JsonValue{});
+  const auto waiting = std::ranges::find(object.below, "waiting", &JsonValue::name);
+  if (waiting == object.below.end()) return note;
+  const JsonValue* stored = waiting->member("reasons");
+  const Reasons reasons = stored_reasons(stored ? json_text(*stored) : "");
+  const bool is_private =
+      text_of(*waiting, "for") != to_string(Waiting::window) || has_private_sentence(reasons);
+  for (JsonValue& part : waiting->below) {
+    if (part.name == "detail" && is_private) part.text.clear();
+    if (part.name == "reasons")
+      part.below = json_value_from(stored_form_of(without_private(reasons))).value_or(JsonValue{}).below;
   }
+  JsonObject out;
+  for (const JsonValue& member : object.below) out.raw(member.name, json_text(member));
   return std::string(out.members());
 }
 
 }  // namespace
 
 Settlement for_partner(Settlement s, Lang lang) {
-  if (names_the_house(s) && !awaits_own_second_person(s)) {
+  if (has_private_failure(s) || has_private_sentence(s.reasons)) {
     const auto code = errc_from(s.failure_code);
     s.failure_detail = code ? title(*code, lang) : "";
     s.waiting_detail.clear();
     s.phrase.clear();
   }
+  s.reasons = without_private(std::move(s.reasons));
   if (s.stopped == Stop::compliance) s.stopped = Stop::no;
-  if (!s.opened_note.empty()) s.opened_note = without_detail(s.opened_note);
+  if (!s.opened_note.empty()) s.opened_note = without_private(s.opened_note);
   return s;
 }
 

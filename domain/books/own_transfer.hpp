@@ -61,7 +61,7 @@ struct FalseArrival {
   SettlementId transfer = {};
   AccountId account = {};
   std::int64_t amount = 0;
-  std::string key = {};  // of the journal that takes it back
+  std::int64_t entry = 0;  // that is taken back as a whole; 0 if a part of it stays
 };
 
 /// A compensation sets its money free again, so the banks must not say that it has gone. `may_be_back`: the

@@ -15,17 +15,24 @@ ListEntries entries_of_file(const BlockedList& list) {
   return all;
 }
 
+std::string subject_of_hit(std::string_view list, const std::string& entry, std::string_view listed,
+                           const std::string& text) {
+  return std::string(list) + ' ' + entry + ": " + std::string(listed) + " ~ " + text;
+}
+
 ListHit hit_of(const std::string& text, std::string_view name_of_list, const ListPtr& list,
                const NameMatch& match) {
   const ListEntry& entry = list->entries()[match.entry];
   const Text reason = match.reason();
-  return {std::string(name_of_list),
-          {list, &entry},
-          std::string(match.listed),
-          match.score,
-          reason,
-          say_compliance("held_by_list", text.size() > listed_name_max ? excerpt(text) : text, match.listed,
-                         entry.reference, name_of_list, match.score, reason)};
+  const std::string shown = text.size() > listed_name_max ? excerpt(text) : text;
+  return {
+      std::string(name_of_list),
+      {list, &entry},
+      std::string(match.listed),
+      match.score,
+      reason,
+      say_compliance("held_by_list", shown, match.listed, entry.reference, name_of_list, match.score, reason),
+      subject_of_hit(name_of_list, entry.reference, match.listed, shown)};
 }
 }  // namespace
 
@@ -46,7 +53,8 @@ std::vector<ListHit> ScreeningLists::hits(const ScreenedName& name) const {
              hit.entry.name,
              100,
              hit.why,
-             say_order("held_for_compliance", hit.why, hit.entry.name, hit.entry.line, hit.entry.reason)});
+             say_order("held_for_compliance", hit.why, hit.entry.name, hit.entry.line, hit.entry.reason),
+             subject_of_hit(blocked_list_name, hit.entry.reason, hit.entry.name, name.text)});
         std::erase_if(others, [&](const NameMatch& one) { return one.entry == hit.place; });
       }
     for (const NameMatch& match : others) all.push_back(hit_of(name.text, blocked_list_name, list, match));

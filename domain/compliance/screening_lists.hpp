@@ -25,7 +25,9 @@ struct ListHit {
   std::string listed_name = {};
   int score = 0;
   Text reason = {};
-  Text sentence = {};  // all of this, as the reason of a held payment
+  Text sentence = {};  // all of this, as the reason for a review
+  /// Names the list, the entry and the screened text. It stays the same if the entry moves to another line.
+  std::string subject = {};
 
   bool holds() const { return score >= alike_score; }
 };

@@ -100,6 +100,7 @@ std::optional<Refusal> cannot_replay(const Settlement& s) {
 bool failed_for_compliance(const Settlement& s) {
   return s.decline == Decline::compliance || s.failure_code == to_string(Errc::blocked_party) ||
          s.failure_code == to_string(Errc::risk_refused) ||
+         s.failure_code == to_string(Errc::rejected_in_review) ||
          (s.status == Status::FAILED && s.opened_as == Status::VALIDATING &&
           s.failure_code != to_string(Errc::insufficient_funds));
 }

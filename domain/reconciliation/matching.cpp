@@ -2,7 +2,6 @@
 #include "text/words.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
 
 namespace settled {
@@ -81,18 +80,12 @@ std::optional<MatchReason> match_reason_from(std::string_view text) {
   return named<MatchReason>(match_reasons, text);
 }
 
-std::string ItemName::text() const {
-  return std::string(item_kinds.at(static_cast<std::size_t>(of))) + ' ' + std::to_string(id);
-}
+std::string_view ItemName::kind() const { return item_kinds.at(static_cast<std::size_t>(of)); }
+std::string ItemName::text() const { return std::string(kind()) + ' ' + std::to_string(id); }
 
-std::optional<ItemName> ItemName::from(std::string_view text) {
-  const auto blank = text.find(' ');
-  const auto kind = named<Of>(item_kinds, text.substr(0, blank));
-  if (!kind || blank == text.npos) return std::nullopt;
-  ItemName name{*kind};
-  if (std::from_chars(text.data() + blank + 1, text.data() + text.size(), name.id).ec != std::errc{})
-    return std::nullopt;
-  return name;
+std::optional<ItemName> ItemName::from(std::string_view kind, std::int64_t id) {
+  const auto of = named<Of>(item_kinds, kind);
+  return of ? std::optional(ItemName{*of, id}) : std::nullopt;
 }
 
 void ItemGroups::add(MatchReason reason, Places lines, Places entries) {

@@ -41,8 +41,9 @@ struct ItemName {
 
   /// "line 17".
   std::string text() const;
-  /// Reads the beginning of a text.
-  static std::optional<ItemName> from(std::string_view text);
+  std::string_view kind() const;
+  /// Returns nothing for an empty kind.
+  static std::optional<ItemName> from(std::string_view kind, std::int64_t id);
   friend auto operator<=>(const ItemName&, const ItemName&) = default;
 };
 

@@ -1,5 +1,6 @@
 #include "domain/rules/risk.hpp"
 
+#include "domain/settlements/reasons.hpp"
 #include "domain/settlements/tries.hpp"
 #include "text/catalogue/risk.hpp"
 #include "text/json/json_text.hpp"
@@ -189,12 +190,14 @@ RiskVerdict assess(const RiskFacts& facts, std::span<const RiskRule> rules) {
   return verdict;
 }
 
-Text why(const RiskVerdict& verdict) {
-  Text all;
-  for (const auto& fired : verdict.fired) {
-    Text one = say_risk("risk_rule", fact_of(fired), fired.rule->name, fired.rule->text);
-    all = all.empty() ? std::move(one) : say_risk("risk_and", std::move(all), std::move(one));
-  }
+FoundReasons reasons_of(const RiskVerdict& verdict, Micros at) {
+  Micros shortest = std::numeric_limits<Micros>::max();
+  for (const auto& fired : verdict.fired) shortest = std::min(shortest, fired.rule->decide_within);
+  FoundReasons all;
+  for (const auto& fired : verdict.fired)
+    all.push_back({{ReasonKind::fraud_rule, fired.rule->name},
+                   {Errc::ok, "", say_risk("risk_rule", fact_of(fired), fired.rule->name, fired.rule->text)},
+                   at + shortest});
   return all;
 }
 
@@ -202,11 +205,5 @@ std::string explained(const RiskVerdict& verdict) {
   std::string rules = "[";
   for (const auto& fired : verdict.fired) rules.append(rules.size() > 1 ? "," : "").append(json_of(fired));
   return JsonObject{}.text("action", to_string(verdict.action)).raw("rules", rules + ']').done();
-}
-
-Micros decide_within(const RiskVerdict& verdict) {
-  Micros shortest = std::numeric_limits<Micros>::max();
-  for (const auto& fired : verdict.fired) shortest = std::min(shortest, fired.rule->decide_within);
-  return shortest;
 }
 }  // namespace settled

@@ -132,17 +132,10 @@ struct RiskVerdict {
 /// REQUIRES: `facts.before` has as many elements as `rules`.
 RiskVerdict assess(const RiskFacts& facts, std::span<const RiskRule> rules);
 
-/// Each rule that fired, with its value and its threshold: for people, and as JSON for an event.
-/// REQUIRES: one has fired.
-Text why(const RiskVerdict& verdict);
+/// Returns a reason for review for each rule that has fired at the time `at`, with its value and threshold.
+FoundReasons reasons_of(const RiskVerdict& verdict, Micros at);
+/// Returns the same as JSON for an event.
 std::string explained(const RiskVerdict& verdict);
-/// How long two people have to decide.
-Micros decide_within(const RiskVerdict& verdict);
-
-/// True if a rule against fraud holds this payment. It fails if nobody decides before its `next_cut_off`.
-inline bool held_by_rule(const Settlement& s) {
-  return s.waiting == Waiting::compliance && s.next_cut_off != 0 && !among_banks(s.order);
-}
 
 /// Who pays whom.
 struct RiskPair {

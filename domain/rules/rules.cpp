@@ -4,6 +4,7 @@
 #include "domain/payouts/beneficiary.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/orders.hpp"
@@ -131,8 +132,7 @@ Admission judge_within(const SettlementOrder& order, const Rules& rules, const P
     if (request == Otherwise::refuse)
       return refuse(
           {Errc::window_closed, "/outside_window", window.reason, say_window("queue_instead", a.value_date)});
-    a.waiting = Waiting::window;
-    a.waiting_detail = window.reason;
+    a.reasons = {closed_window(order, window.reason)};
     a.release_at = window.opens_at * one_second;
   }
   const auto short_wish =

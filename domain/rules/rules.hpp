@@ -54,9 +54,8 @@ struct Policy {
 
 /// The result for one order: whether it is accepted, and whether it must wait.
 struct Admission {
-  Refusal refusal;  // ok: the order is accepted
-  Waiting waiting = Waiting::no;
-  Text waiting_detail;            // the reason, for people
+  Refusal refusal;                // ok: the order is accepted
+  FoundReasons reasons;           // a closed window, and what the ledger's decider knows of earlier attempts
   std::int64_t release_at = 0;    // microseconds since 1970: the order waits at least until then
   std::int64_t next_cut_off = 0;  // microseconds since 1970: cut-off of the order's session; 0: none
   std::string value_date;         // YYYY-MM-DD

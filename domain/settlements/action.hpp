@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/digest.hpp"
 #include "domain/ids.hpp"
+#include "domain/settlements/reason.hpp"
 #include "domain/sums.hpp"
 
 #include <cstdint>
@@ -38,7 +39,8 @@ struct OperatorAction {
   std::int64_t requested_at = 0, approved_at = 0;  // microseconds since 1970
   /// Of a decision about a list: all its settlements, in the order of `shown`. `settlement` is then none.
   std::vector<SettlementId> settlements = {};
-  Sums totals = {};  // of these settlements
+  Sums totals = {};     // of these settlements
+  Reasons covers = {};  // of a decision about an order in review: the reasons that were shown
 };
 
 /// The verdicts that a kind allows, for an error text: "executed, not_executed". Empty if it has none.

@@ -5,6 +5,7 @@
 #include "domain/party.hpp"
 #include "domain/phone.hpp"
 #include "domain/settlements/flow.hpp"
+#include "domain/settlements/reason.hpp"
 #include "text/text.hpp"
 #include "text/time.hpp"
 
@@ -175,12 +176,13 @@ static_assert(!next(Status::CONFIRMING, Event::expire), "a time-out never overru
 static_assert(!next(Status::EXECUTING, Event::expire), "what may have left cannot expire");
 static_assert(!next(Status::EXECUTING, Event::cancel), "what may have left cannot be cancelled");
 
-/// What a recorded order waits for. Only an order that waits for its bank in FUNDS_LOCKED holds funds.
+/// The four groups into which the API's `waiting.for` sorts the reasons (reasons.hpp). Only an order that
+/// waits for its bank in FUNDS_LOCKED holds funds.
 enum class Waiting : std::uint8_t {
   no,
-  window,      // its settlement window is closed, or one of its banks is suspended
+  window,      // it holds nothing and goes on by itself, mostly when its window opens
   liquidity,   // an account cannot pay it yet
-  compliance,  // a party is on the blocked list: people decide
+  compliance,  // it is in review
   bank,        // the bank does not answer, or takes no more payments now
 };
 std::string_view to_string(Waiting waiting);
@@ -247,7 +249,8 @@ struct Settlement {
   Waiting waiting = Waiting::no;
   Decline decline = Decline::none;
   Stop stopped = Stop::no;
-  std::string waiting_detail;
+  Reasons reasons = {};        // why it waits
+  std::string waiting_detail;  // the same in English; no code reads a meaning out of it
   /// What failure_detail or waiting_detail says, for readers of other languages: Text::stored(). A settlement
   /// that failed does not wait, so one member is enough. Empty: only the English words are known.
   std::string phrase;
@@ -269,8 +272,8 @@ struct Settlement {
 
 inline bool came_back_whole(const Settlement& s) { return s.returned >= s.order.amount.minor; }
 
-/// Sets why it waits, or why it failed. The English words are recorded as they are now: a receipt is repeated
-/// byte for byte, also after the catalogue has changed.
+/// Sets the sentence about why it waits, or why it failed. The English words are recorded as they are now: a
+/// receipt is repeated byte for byte, also after the catalogue has changed.
 void set_waiting_detail(Settlement& s, const Text& why);
 void set_failure_detail(Settlement& s, const Text& why);
 /// The recorded detail in this language; in English if there is no other.

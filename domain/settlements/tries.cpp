@@ -2,9 +2,9 @@
 
 #include "domain/payouts/payout.hpp"
 #include "domain/reconciliation/open_items.hpp"
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/payer_charge.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/tries.hpp"
 
@@ -13,8 +13,6 @@
 
 namespace settled {
 namespace {
-using Next = Clearance::Next;
-
 /// It has ended unpaid here, and its bank has paid it all the same.
 bool paid_late(const Try& one) {
   const Settlement& s = one.settlement;
@@ -27,32 +25,37 @@ bool paid_late(const Try& one) {
 
 bool ended_as_paid_before(const Settlement& s) { return s.failure_code == to_string(Errc::already_resolved); }
 
-Text doubt_about(const Try& one) {
+FoundReasons may_repeat(std::string id, Text sentence) {
+  return {found_reason(ReasonKind::possible_duplicate, std::move(id), std::move(sentence))};
+}
+
+FoundReasons doubt_about(const Try& one) {
   const Settlement& s = one.settlement;
   const auto id = s.id.text();
-  if (s.stopped == Stop::recalled) return say_try("after_recall", id);
+  if (s.stopped == Stop::recalled) return may_repeat(id, say_try("after_recall", id));
   if (s.status == Status::COMPLETED) return {};
-  if (ended_as_paid_before(s)) return and_also(verbatim(id), say_merchant("paid_before_restore"));
+  if (ended_as_paid_before(s))
+    return may_repeat(id, and_also(verbatim(id), say_merchant("paid_before_restore")));
+  if (s.failure_code == to_string(Errc::rejected_in_review))
+    return may_repeat(id, say_try("after_rejection", id));
   if (failed_for_compliance(s) ||
       std::ranges::count(one.history.facts, FactKind::barred, &PaymentFact::kind) > 0)
-    return say_try("replay_after_compliance", id);
+    return {found_reason(ReasonKind::repeats_refused, id, say_try("replay_after_compliance", id))};
   const bool came_back = position_of(s, one.history.facts, Reliance::with_lines).came_back > 0;
   if ((one.history.at_its_bank || one.history.may_be_paid) && !came_back)
-    return say_try("replay_of_accepted", id);
+    return may_repeat(id, say_try("replay_of_accepted", id));
   return {};
 }
 
 namespace {
-Clearance reviewed(Text why) { return {Next::review, {Errc::ok, "", std::move(why)}}; }
-
 Clearance by_doubts(std::span<const Try> tries) {
   for (const Try& one : tries)
-    if (auto why = doubt_about(one); !why.empty()) return reviewed(std::move(why));
+    if (auto found = doubt_about(one); !found.empty()) return {std::move(found)};
   return {};
 }
 
 Clearance refused_for(const Try& one, Errc code, Text why, Text remedy = {}) {
-  return {Next::refuse, {code, input::subject, std::move(why), std::move(remedy)}, one.settlement};
+  return {{}, Refusal{code, input::subject, std::move(why), std::move(remedy)}, one.settlement};
 }
 
 Clearance refused_as_paid(const Try& one) {
@@ -128,9 +131,9 @@ Clearance clearance_to_repeat(const Try& earlier, std::span<const Try> rivals) {
     const PayoutId other = rival.settlement->order.payout.id;
     // A client may mean two payouts with one reference. Two people can say so.
     if (s.order.job || other == s.order.payout.id || paid_late(rival)) return refused_as_paid(rival);
-    found = reviewed(say_try("equal_payout_since", other.text()));
+    found.review = may_repeat(other.text(), say_try("equal_payout_since", other.text()));
   }
-  return found.next == Next::go ? by_doubts(rivals) : found;
+  return found.is_clear() ? by_doubts(rivals) : found;
 }
 
 Clearance clearance_of_new_order(std::span<const Try> tries) {

@@ -29,17 +29,20 @@ std::vector<Try> rivals_of(const Try& one, std::vector<Try> all);
 
 /// True if the payee has some of its money, or may get it.
 bool may_have_paid(const Try& one);
-/// Why two people look at any try after this one. Empty: they need not.
-Text doubt_about(const Try& one);
+/// Returns the reason why any attempt after this one needs a review, if there is one.
+FoundReasons doubt_about(const Try& one);
+/// Returns the reason for the review of an order that may repeat the payment `id`.
+FoundReasons may_repeat(std::string id, Text sentence);
 /// It has failed here, because a statement has shown it as paid before a restore.
 bool ended_as_paid_before(const Settlement& s);
 
 /// What the earlier tries say about a new one.
 struct Clearance {
-  enum class Next : std::uint8_t { go, review, refuse };
-  Next next = Next::go;
-  Refusal why = {};          // `detail` alone if two people review it
+  FoundReasons review = {};
+  std::optional<Refusal> refusal = {};
   SettlementPtr payer = {};  // the try that has paid, or may pay
+
+  bool is_clear() const { return review.empty() && !refusal; }
 };
 /// For a replay, a retry or a re-run of `earlier`.
 Clearance clearance_to_repeat(const Try& earlier, std::span<const Try> rivals);

@@ -4,6 +4,7 @@
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "domain/settlements/payment_outcome.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "http/list_filter.hpp"
 #include "telemetry/version.hpp"
 #include "text/json/json_text.hpp"
@@ -54,10 +55,9 @@ void waiting_shape(Shape out, const Settlement& view, Lang lang) {
   out.text("for", to_string(view.waiting), {.one_of = "window|liquidity|compliance|bank"});
   out.text("detail", detail_in(lang, view, view.waiting_detail));
   const Shape times = out.only_if(true);  // the stored note of a receipt may lack them
+  reasons_row(times, "reasons", view);
   times.time("release_at", view.release_at);
-  // Beyond its cut-off an order does not wait for these.
-  const bool ends = view.waiting == Waiting::bank || view.waiting == Waiting::liquidity || held_by_rule(view);
-  times.time("until", ends ? view.next_cut_off : 0);
+  times.time("until", expiry_of(view));
 }
 
 void schedule_rows(Shape out, const Settlement& view, bool waits, Lang lang) {
@@ -70,6 +70,22 @@ void schedule_rows(Shape out, const Settlement& view, bool waits, Lang lang) {
 }
 
 }  // namespace
+
+void reasons_row(Shape out, const char* name, const Settlement& view) {
+  static const std::string kinds = [] {
+    std::string all;
+    for (const ReasonRow& row : reason_rows) all.append(all.empty() ? "" : "|").append(row.name);
+    return all;
+  }();
+  out.list(name, view.reasons,
+           [&](const Reason& one) {
+             out.named("Reason");
+             out.text("kind", row_of(one.kind).name, {.one_of = kinds.c_str()});
+             out.text("subject", one.subject,
+                      {"What it is about, such as an account or a rule. It may be empty."});
+           },
+           {"Why the order waits. A participant sees only the reasons that are not private."});
+}
 
 void failure_row(Shape out, std::string_view code, Decline decline, std::string_view detail) {
   const auto rows = [&] {

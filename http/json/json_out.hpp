@@ -16,6 +16,7 @@ namespace settled {
 void receipt_shape(Shape out, const Settlement& s, const Viewer& viewer);
 /// The member "failure": null unless it `has_failed`.
 void failure_row(Shape out, bool has_failed, const Settlement& view, Lang lang);
+void reasons_row(Shape out, const char* name, const Settlement& view);
 void failure_row(Shape out, std::string_view code, Decline decline, std::string_view detail);
 /// The member "links", of an object at this path.
 void links_row(Shape out, const std::string& self);

@@ -97,7 +97,8 @@ JournalId JournalOperations::post_lines(const std::string& name, const JournalEn
                             .amount = {entry.debits(), entry.currency},
                             .at = now,
                             .reference = entry.payment ? "" : entry.reference,
-                            .kind = "entry"});
+                            .kind = "entry",
+                            .booked_for = {BookedFor::As::by_hand}});
   return journal;
 }
 
@@ -117,7 +118,7 @@ void JournalOperations::give_back(const std::string& name, const JournalEntry& e
                 .account = debit.account},
                batch);
   }
-  facts_.give_back(past, given, FactBook::next_key("return", past), batch);
+  facts_.give_back(past, given, FactBook::next_correction("return", past), batch);
   facts_.end_differences(entry.payment, std::string(runtime_client), "an entry has given it back", batch);
 }
 

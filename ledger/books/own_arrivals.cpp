@@ -40,11 +40,11 @@ std::optional<Refusal> OwnTransfers::cannot_arrive(const OwnTransfer& transfer) 
 
 void OwnTransfers::book_arrival(const OwnTransfer& transfer, const OwnArrival& shown, LedgerBatch& batch) {
   const Settlement& s = transfer.settlement;
-  // Matching finds the line by the beginning of the key. An id at its end would make it a booking of that
-  // payment.
-  const auto line = shown.line == 0 ? "" : ItemName{ItemName::Of::line, shown.line}.text() + " shows ";
-  const JournalId journal = facts_.adjust({transfer.to(), transfer.committed()}, s.debit_account,
-                                          line + s.id.text() + " arriving", batch);
+  BookedFor cause{.as = BookedFor::As::arrival, .key = s.id.text() + " arriving", .payment = s.id};
+  if (shown.line != 0)
+    cause.key = cause.item.emplace(ItemName{ItemName::Of::line, shown.line}).text() + " shows " + cause.key;
+  const JournalId journal =
+      facts_.adjust({transfer.to(), transfer.committed()}, s.debit_account, cause, batch);
   batch.fundings.back().reference = reference_of(s, shown.has_our_reference);
   batch.own_transfer_ends.push_back({s.id, journal, batch.fundings.back().at});
   constexpr auto arrived = "the money has arrived";
@@ -71,8 +71,13 @@ std::optional<Refusal> OwnTransfers::credit_is_booked(const OwnTransfer& transfe
 bool OwnTransfers::undo_arrival(const FalseArrival& arrival, LedgerBatch& batch) {
   const AccountRow& to = core_.accounts().at(arrival.account);
   if (to.status != AccountStatus::open || available(to) < arrival.amount) return false;
+  BookedFor cause{.as = BookedFor::As::false_arrival,
+                  .key = arrival.transfer.text() + " has not arrived",
+                  .payment = arrival.transfer};
+  if (arrival.entry != 0)
+    cause.key = cause.item.emplace(ItemName{ItemName::Of::entry, arrival.entry}).text() + ' ' + cause.key;
   facts_.adjust({to.id, -arrival.amount}, core_.house_account(AccountKind::own_transit, to.currency).value(),
-                arrival.key, batch);
+                cause, batch);
   return true;
 }
 

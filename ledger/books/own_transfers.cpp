@@ -3,7 +3,7 @@
 #include "domain/books/own_account.hpp"
 #include "domain/input.hpp"
 #include "domain/rules/funding.hpp"
-#include "domain/settlements/holds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "text/catalogue/house/books.hpp"
 
 namespace settled {
@@ -153,26 +153,30 @@ std::optional<DailySums::Limit> OwnTransfers::limit_of(const Caller& caller, Cur
   return DailySums::Limit{caller.counts_for(), DailySums::own_transfer, most};
 }
 
-Text OwnTransfers::held_because(const Caller& caller, const Settlement& s) const {
+FoundReasons OwnTransfers::reasons_for_review(const Caller& caller, const Settlement& s) const {
   const auto& [amount, currency] = s.order.amount;
   const Micros now = settings_.clock();
-  Text why;
+  FoundReasons all;
+  const auto add = [&](const char* subject, Text why) {
+    all.push_back(found_reason(ReasonKind::treasury_transfer, subject, std::move(why)));
+  };
   if (const Micros by = s.order.own.needed_by; by != 0)
-    why = say_books("refill_proposed", to_string(utc_day_of(by)), clock_time(by));
+    add("refill", say_books("refill_proposed", to_string(utc_day_of(by)), clock_time(by)));
   else if (const auto limit = limit_of(caller, currency); limit && amount > sums_.left(*limit, currency, now))
-    why = say_books("own_daily_sum", caller.client,
-                    format_for_people(sums_.left(*limit, currency, now), currency));
+    add("daily_limit", say_books("own_daily_sum", caller.client,
+                                 format_for_people(sums_.left(*limit, currency, now), currency)));
 
   if (needs_no_rail(s.order)) {
     const bool may_end_a_break = !breaks_.unbooked_debits(s.credit_account).empty() ||
                                  breaks_.has_unbooked_credit(s.order.payee.account);
-    return may_end_a_break && (settings_.two_people || (leaves_cover(s) && explains_a_debit(s)))
-               ? and_also(why, say_books("own_ends_break"))
-               : why;
+    if (may_end_a_break && (settings_.two_people || (leaves_cover(s) && explains_a_debit(s))))
+      add("open_break", say_books("own_ends_break"));
+  } else if (settings_.two_people &&
+             !own_account_at(records_.records(), s.order.payee.account, now).pay_in.id) {
+    add("account_number",
+        say_books("number_not_approved"));  // One person can open an account with any number.
   }
-  // One person can open an account with any number.
-  const bool is_vouched_for = bool(own_account_at(records_.records(), s.order.payee.account, now).pay_in.id);
-  return settings_.two_people && !is_vouched_for ? and_also(why, say_books("number_not_approved")) : why;
+  return all;
 }
 
 void OwnTransfers::note_opened(const Caller& caller, const SettlementPtr& s, LedgerBatch& batch) {

@@ -29,8 +29,7 @@ class OwnTransfers {
 
   // Of a planned transfer.
   std::optional<Refusal> cannot_open(const Settlement& s) const;
-  /// Why two people must release it. Empty: they need not.
-  Text held_because(const Caller& caller, const Settlement& s) const;
+  FoundReasons reasons_for_review(const Caller& caller, const Settlement& s) const;
   void note_opened(const Caller& caller, const SettlementPtr& s, LedgerBatch& batch);
   /// Of one that has waited.
   std::optional<Refusal> cannot_leave(const Settlement& s) const;

@@ -24,11 +24,11 @@ bool FundsCheck::refunds_another(const Settlement& s) const {
          (s.order.flow == Flow::refund && owner_of(s.debit_account) != owner_of(s.credit_account));
 }
 
-Text FundsCheck::takes_a_reserve(const Settlement& s) const {
-  if (!refunds_another(s)) return {};
+bool FundsCheck::takes_a_reserve(const Settlement& s) const {
+  if (!refunds_another(s)) return false;
   const AccountRow& payer = core_.accounts().at(s.debit_account);
   const auto left = available(payer) - asked_of(payer, s);
-  return left >= 0 && left < reserve_of(payer) ? say_merchant("refund_takes_reserve") : Text();
+  return left >= 0 && left < reserve_of(payer);
 }
 
 std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& s) const {
@@ -46,7 +46,7 @@ std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& 
 std::int64_t FundsCheck::left_for_payout(const AccountRow& treasury, const SettlementOrder& order) const {
   const Micros now = settings_.clock();
   const auto free = available(treasury) - open_.slices().due(treasury.id, now);
-  if (settings_.controls < 2 || order.owner.empty() || order.job) return free;
+  if (!settings_.is_strict("treasury") || order.owner.empty() || order.job) return free;
   const auto own = open_.slices().due(treasury.id, now, order.owner);
   const auto of_others =
       core_.owned_by_others(order.owner, treasury.currency) + core_.owned_by_customers(treasury.currency);

@@ -28,9 +28,9 @@ class FundsCheck {
   /// What the account has for this order: without what is in transit for others, and within the share of the
   /// order's participant.
   std::int64_t spendable(const AccountRow& account, const Settlement& s) const;
-  /// Only a refund to another may use the reserve of a merchant's plan, and a merchant could refund its
-  /// friends. So the house must allow it. Empty: it leaves the reserve, or its wallet cannot pay it at all.
-  Text takes_a_reserve(const Settlement& s) const;
+  /// Returns true if a refund to another owner needs the reserve of a merchant's plan. The institution must
+  /// allow that, because a merchant could refund its friends.
+  bool takes_a_reserve(const Settlement& s) const;
   /// What a treasury account has for a new payout, after the payouts that wait and are due.
   std::int64_t left_for_payout(const AccountRow& treasury, const SettlementOrder& order) const;
   /// The first account that cannot pay its part of the order; null: all can.

@@ -10,19 +10,19 @@
 #include <algorithm>
 
 namespace settled {
-Text doubt_about_carried(const Try& carried, const SettlementOrder& next) {
+FoundReasons doubt_about_carried(const Try& carried, const SettlementOrder& next) {
   const Settlement& s = carried.settlement;
   const auto id = s.id.text();
   if (kept_for_free(carried) > 0 || s.failure_code == to_string(Errc::resolved_not_executed))
-    return say_merchant("earlier_payout_may_be_paid", id);
-  if (s.stopped == Stop::dismissed) return say_merchant("earlier_was_dismissed", id);
+    return may_repeat(id, say_merchant("earlier_payout_may_be_paid", id));
+  if (s.stopped == Stop::dismissed) return may_repeat(id, say_merchant("earlier_was_dismissed", id));
   if (s.status == Status::FAILED && s.opened_as == Status::VALIDATING)
-    return say_merchant("earlier_not_released", id);
+    return may_repeat(id, say_merchant("earlier_not_released", id));
   if (auto doubt = doubt_about(carried); !doubt.empty()) return doubt;
   // The codes AC… are about the account, and a return keeps the fee.
   if (s.returned != 0 && s.order.payee.id == next.payee.id &&
       (s.fee > 0 || s.return_reason.starts_with("AC")))
-    return say_merchant("account_has_returned", id, reason_in_words(s.return_reason));
+    return may_repeat(id, say_merchant("account_has_returned", id, reason_in_words(s.return_reason)));
   return {};
 }
 

@@ -8,8 +8,8 @@
 
 namespace settled {
 
-/// Why two people review `next`, which pays the money of `carried` again. Empty: they need not.
-Text doubt_about_carried(const Try& carried, const SettlementOrder& next);
+/// Returns the reason for a review of `next`, which pays the money of `carried` again, if there is one.
+FoundReasons doubt_about_carried(const Try& carried, const SettlementOrder& next);
 
 /// Refuses a plan whose wallet is not its merchant's. Other records pass.
 std::optional<Refusal> check_merchants_wallet(const ChangeRecord& change, const LedgerCore& core);

@@ -11,7 +11,7 @@
 namespace settled {
 
 bool OnBehalf::may_be_one_person(const Caller& caller) const {
-  return settings_.by_effect() && !caller.is_house_system && !mutant("one_person_pays_out_wallets");
+  return settings_.is_strict("wallets") && !caller.is_house_system && !mutant("one_person_pays_out_wallets");
 }
 
 // The house's systems are the only way in for a bank that has no clients of its own.
@@ -54,17 +54,18 @@ void OnBehalf::count_on_behalf(const Caller& caller, const Money& amount, Ledger
     sums_.add(*limit, amount, settings_.clock(), batch);
 }
 
-Text OnBehalf::changes_beneficiary(const Caller& caller, const Settlement& replay,
-                                   const Settlement& dead) const {
-  if (!settings_.by_effect() || !caller.participant.empty() || !is_slice(replay.order) || !dead.id) return {};
+std::string OnBehalf::whose_beneficiary_changes(const Caller& caller, const Settlement& replay,
+                                                const Settlement& dead) const {
+  if (!settings_.is_strict("beneficiary") || !caller.participant.empty() || !is_slice(replay.order) ||
+      !dead.id)
+    return {};
   const AccountRow& payer = core_.accounts().at(replay.debit_account);
   const auto whose =
       payer.kind == AccountKind::vostro ? payer.bank() : std::string(core_.accounts().owner(&payer));
   const auto beneficiary_of = [](const SettlementOrder& order) {
     return std::tie(order.payee.id, order.payee.bank, order.payee.name, order.payout.clearing_number);
   };
-  if (whose.empty() || beneficiary_of(replay.order) == beneficiary_of(dead.order)) return {};
-  return say_control("other_beneficiary", caller.client, whose);
+  return beneficiary_of(replay.order) == beneficiary_of(dead.order) ? "" : whose;
 }
 
 std::optional<DailySums::Limit> OnBehalf::own_limit(const Caller& caller, const Settlement& s) const {

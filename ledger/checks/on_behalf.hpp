@@ -28,8 +28,9 @@ class OnBehalf {
   Text beyond_daily_sum(const Caller& caller, const std::string& whose, const Money& amount) const;
   void count_on_behalf(const Caller& caller, const Money& amount, LedgerBatch& batch);
   RecordsFound record_notice(const RecordNotice& request, LedgerBatch& batch);
-  /// Why two people must decide about a replay that changes whom a participant pays. Empty: they need not.
-  Text changes_beneficiary(const Caller& caller, const Settlement& replay, const Settlement& dead) const;
+  /// Returns the participant whose failed payout the caller replays to another beneficiary, or an empty text.
+  std::string whose_beneficiary_changes(const Caller& caller, const Settlement& replay,
+                                        const Settlement& dead) const;
 
   /// The sum of the caller's own participant that this order uses up. Nothing: there is none.
   std::optional<DailySums::Limit> own_limit(const Caller& caller, const Settlement& s) const;

@@ -1,7 +1,5 @@
 // Applies the rules against fraud to new orders, and to orders that are only tried.
 #pragma once
-#include "ledger/checks/funds_check.hpp"
-#include "ledger/checks/screener.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/state/ledger_core.hpp"
 #include "ledger/state/record_book.hpp"
@@ -13,30 +11,22 @@ namespace settled {
 class RiskCheck {
  public:
   RiskCheck(const LedgerBookSettings& settings, const LedgerCore& core, const RecordBook& records,
-            RiskBook& risk, const Screener& screener, const FundsCheck& funds)
-      : settings_(settings),
-        core_(core),
-        records_(records),
-        risk_(risk),
-        screener_(screener),
-        funds_(funds) {}
+            RiskBook& risk)
+      : settings_(settings), core_(core), records_(records), risk_(risk) {}
 
-  /// What the rules against fraud say of a new order.
   struct Assessed {
     RiskPayment payment;
-    std::string event = {};                   // empty: no rule has fired
-    std::optional<Refusal> refusal = {};      // the order fails
-    std::optional<Admission> admission = {};  // the order is held, and this replaces its admission
+    FoundReasons found = {};  // one `fraud_refusal`, or a `fraud_rule` for each rule that has fired
+    std::string event = {};   // It is empty if no rule has fired.
   };
-  /// Nothing: no rule applies to this order. Notes in the settlement until when people can decide.
-  std::optional<Assessed> assess_risk(Settlement& s, const Admission& admission);
-  struct Held {
-    Text why;
-    Micros until = 0;  // it fails if nobody decides
-  };
-  /// Waiting orders of different participants are not added up. So at level 2 each is added to the others'
-  /// payments at its turn. Says why two people must review it, unless they have read that in `approved`.
-  std::optional<Held> held_at_its_turn(const Settlement& s, std::string_view approved);
+  /// Returns what the rules say of a new order, or nothing if no rule applies to it.
+  std::optional<Assessed> assess_new(const Settlement& s);
+  /// Prepares the book in which a payroll's rows are added up.
+  void begin_rows(RiskBook& earlier_rows, std::vector<RiskPair> new_pairs);
+  std::optional<Assessed> assess_row(const Settlement& s, RiskBook& earlier_rows);
+  /// Returns the rules that an order breaks together with the payments that were sent while it waited.
+  /// Waiting orders of different participants are not added up before their turn.
+  FoundReasons assess_at_its_turn(const Settlement& s);
   /// An order that has waited counts for everybody from now on. At level 2 it is dated now, as a whole.
   void count_at_its_turn(const Settlement& s);
   /// The payer and the payee of this order, if a rule asks whether it would be the first payment between
@@ -44,15 +34,11 @@ class RiskCheck {
   std::optional<RiskPair> perhaps_new_pair(const SettlementOrder& order);
   /// Those between whom the store has found no payment.
   void set_new_pairs(std::vector<RiskPair> pairs) { risk_.set_new_pairs(std::move(pairs)); }
-  /// `new_pairs`: those of the orders between whom the store has found no payment.
-  OrdersTried try_orders(const TryOrders& request, std::vector<RiskPair> new_pairs);
 
  private:
   bool is_added_up_at_its_turn(const Settlement& s);
   /// The whole order, as of now and for everybody.
   RiskPayment payment_at_its_turn(const Settlement& s) const;
-  /// What freezes, suspensions and ceilings say of a row, after rows with this sum.
-  std::optional<Refusal> barred_row(const Settlement& s, std::int64_t before) const;
   /// The phone number of a wallet. Empty: the account is none.
   PhoneNumber phone_of(AccountId account) const;
   std::int64_t tier_of_payer(const RiskPayment& payment) const;
@@ -61,8 +47,7 @@ class RiskCheck {
   const LedgerCore& core_;
   const RecordBook& records_;
   RiskBook& risk_;
-  const Screener& screener_;
-  const FundsCheck& funds_;
+  Micros rows_checked_at_ = 0;
 };
 
 }  // namespace settled

@@ -3,9 +3,9 @@
 #include "domain/bank.hpp"
 #include "domain/payouts/beneficiary.hpp"
 #include "domain/recovery/recovery_records.hpp"
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/orders.hpp"
@@ -164,17 +164,15 @@ HitsFound Screener::hits_of(const Settlement& s) const {
   return {hits_of(names_of(s)), in_words(true), in_words(false), s.order.purpose};
 }
 
-Text Screener::held_because(const Settlement& s, std::string_view approved) const {
-  Text all;
+FoundReasons Screener::matches(const Settlement& s, std::span<const Reason> covered) const {
+  constexpr std::size_t shown_max = 8;
+  FoundReasons all;
   if (!has_lists()) return all;
-  // Any further ones hold it again after its release.
-  constexpr int shown_max = 8;
-  for (int shown = 0; const PartyHit& one : hits_of(names_of(s)))
-    if (const Text& hit = one.hit.sentence;
-        one.holds() && shown < shown_max && !was_shown(hit, approved) && !was_shown(hit, all.in(Lang::en))) {
-      all = and_also(std::move(all), hit);
-      ++shown;
-    }
+  for (PartyHit& one : hits_of(names_of(s)))
+    if (Reason reason{ReasonKind::sanctions_match, std::move(one.hit.subject)};
+        one.holds() && all.size() < shown_max && std::ranges::count(covered, reason) == 0 &&
+        std::ranges::count(all, reason, &FoundReason::reason) == 0)
+      all.push_back({std::move(reason), {Errc::blocked_party, "", std::move(one.hit.sentence)}});
   return all;
 }
 
@@ -187,22 +185,29 @@ std::optional<Refusal> Screener::claimed(const Obligation& owed) const {
                  say_netting("claimed_by_run", run.text(), owed.id, owed.from, owed.to)};
 }
 
-std::optional<Refusal> Screener::barred_party(const Settlement& s) const {
-  if (const SettlementOrder& order = s.order; pays_obligation(order) && !order.obligation_id.empty()) {
-    if (auto refusal = before_the_lost_nettings()) return refusal;
-    if (auto refusal = reopened_.empty() ? std::nullopt : claimed(owed_by(order))) return refusal;
-  }
-  return frozen_or_suspended(s);
+std::optional<Refusal> Screener::may_be_netted(const SettlementOrder& order) const {
+  if (!pays_obligation(order) || order.obligation_id.empty()) return std::nullopt;
+  if (auto refusal = before_the_lost_nettings()) return refusal;
+  return reopened_.empty() ? std::nullopt : claimed(owed_by(order));
 }
 
-std::optional<Refusal> Screener::frozen_or_suspended(const Settlement& s) const {
-  if (auto refusal = customers_.frozen(s)) return refusal;
+std::optional<FoundReason> Screener::frozen_or_suspended(const Settlement& s) const {
+  if (auto found = customers_.frozen(s)) return found;
   if (rules_.banks.empty()) return std::nullopt;
   for (const PaymentSide& party : parties_of(s))
     if (suspended(rules_, party.bank))
-      return Refusal{Errc::bank_suspended, party.field, say_order("bank_suspended", party.bank),
-                     say_order("active_bank")};
+      return FoundReason{{ReasonKind::bank_suspended, party.bank},
+                         {Errc::bank_suspended, party.field, say_order("bank_suspended", party.bank),
+                          say_order("active_bank")}};
   return std::nullopt;
+}
+
+std::optional<Refusal> Screener::refusal_of_parties(const Settlement& s, const char* field,
+                                                    std::span<const Reason> covered) const {
+  if (auto found = frozen_or_suspended(s)) return std::move(found->why);
+  const auto found = matches(s, covered);
+  return found.empty() ? std::nullopt
+                       : std::optional(Refusal{Errc::blocked_party, field, sentence_of(found)});
 }
 
 Settlement Screener::with_known_accounts(const SettlementOrder& order) const {

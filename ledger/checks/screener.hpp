@@ -30,13 +30,16 @@ class Screener {
     return {other, core_, records_, rules_, participants_, customers_, reopened_};
   }
   bool has_lists() const { return !lists_.empty(); }
-  /// Why compliance must review it: the order's texts or its parties are listed. Empty: it need not. Hits
-  /// that stand in a text of `approved` are left out.
-  Text held_because(const Settlement& s, std::string_view approved = {}) const;
-  /// Refuses it if the bank of a party is suspended, or one of its accounts is frozen.
-  std::optional<Refusal> barred_party(const Settlement& s) const;
-  /// The same without what a netting at a settlement bank may have settled.
-  std::optional<Refusal> frozen_or_suspended(const Settlement& s) const;
+  /// Returns a reason for each match of the order's parties and texts that is not `covered`, but at most
+  /// eight. Any further ones put it in review again after its approval.
+  FoundReasons matches(const Settlement& s, std::span<const Reason> covered = {}) const;
+  /// Returns the reason if one of its accounts is frozen, or the bank of a party is suspended.
+  std::optional<FoundReason> frozen_or_suspended(const Settlement& s) const;
+  /// Returns a refusal if either of these two finds a reason. It is for bookings that cannot wait.
+  std::optional<Refusal> refusal_of_parties(const Settlement& s, const char* field = "",
+                                            std::span<const Reason> covered = {}) const;
+  /// Returns a refusal if a netting at a settlement bank may have settled the order's obligation.
+  std::optional<Refusal> may_be_netted(const SettlementOrder& order) const;
   std::optional<Refusal> frozen(const Posting& posting) const { return customers_.frozen(posting); }
   /// No obligation is settled while a settlement bank may have settled it.
   std::optional<Refusal> before_the_lost_nettings() const;

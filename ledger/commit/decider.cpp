@@ -6,7 +6,6 @@
 #include "domain/records/decisions.hpp"
 #include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/funding.hpp"
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/commit/run_decider.hpp"
 #include "ledger/recovery/recovery_operations.hpp"
@@ -201,18 +200,19 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   }
   if (!open) return known;
   const auto& line = open->subject.difference;
-  known.may_be_booked = !known.closed && line.posting > 0 && !line.payment && line.item.starts_with("line") &&
+  known.may_be_booked = !known.closed && line.posting > 0 && !line.payment && line.item &&
+                        line.item->of == ItemName::Of::line &&
                         store_.returned_since_comparison(line.account, line.posting);
-  if (!known.closed && open->subject.kind == BreakSubject::Kind::statement && book_.settings().by_effect())
-    known.undecided = store_.undecided_about(line.account, id);
+  if (!known.closed && line.account)
+    known.undecided = refusal_if_unsettled(store_.evidence_of_break(line.account, id),
+                                           book_.settings().is_strict("matches"));
   if (!known.closed && !known.undecided && book_.recovery.known.was_restored) {
     known.references = store_.references_of_break(id);
     known.undecided = has_come_again(known.references);
   }
-  if (!known.closed && !known.undecided && line.account) known.undecided = store_.booked_by_hand(id);
   known.doubled_for = [this, id](AccountId owner) {
-    auto undone = store_.undone_credit(id, owner);
-    return undone || !book_.settings().by_effect() ? undone : store_.doubled_credit(id, owner);
+    return refusal_if_not_at_bank(store_.evidence_of_credit(id, owner),
+                                  book_.settings().is_strict("copied_credits"));
   };
   const SettlementId payment = open->subject.settlement(), leg = book_.transit().leg_of(payment);
   if (!payment || (!needs_facts(*open) && (known.closed || !Breaks::about_money(open->kind)))) return known;

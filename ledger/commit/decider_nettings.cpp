@@ -1,6 +1,7 @@
 // An obligation between two banks is settled once, by an order or by a netting.
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/commit/decider.hpp"
 #include "ledger/commit/run_decider.hpp"
 #include "text/catalogue/house/nettings.hpp"
@@ -76,8 +77,10 @@ Refusal Decider::ordered_before(const BookNetting& request) {
     // A netting cannot wait for the review that a new order would get.
     if (const auto tried = unpaid.find(keys[i]); tried != unpaid.end() && matters_later(tried->second))
       if (auto clearance = clearance_of_new_order(tries_of(first_try_of(tried->second)));
-          clearance.next != Clearance::Next::go)
-        return {Errc::already_resolved, field, std::move(clearance.why.detail), say_try("a_new_order")};
+          !clearance.is_clear())
+        return {Errc::already_resolved, field,
+                clearance.refusal ? clearance.refusal->detail : sentence_of(clearance.review),
+                say_try("a_new_order")};
   }
   return {};
 }

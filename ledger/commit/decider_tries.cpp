@@ -1,6 +1,5 @@
 // What the decider looks up about the other tries of an obligation, and about the facts of a payment.
 #include "domain/payouts/payout.hpp"
-#include "domain/settlements/holds.hpp"
 #include "ledger/bank_reference.hpp"
 #include "ledger/checks/merchant_check.hpp"
 #include "ledger/commit/decider.hpp"
@@ -84,7 +83,7 @@ std::optional<Submission> OrderDecider::refuse_repeat(const SettlementOrder& ord
                                   order.job ? input::reference : input::obligation_id,
                                   say_try("paid_by_other_door", paying->id.text(), order.obligation_id),
                                   say_try("other_end_to_end_id")}};
-  if (order.allow_repeat || book_.settings().controls < 2) return std::nullopt;
+  if (order.allow_repeat || !book_.settings().is_strict("equal_payout")) return std::nullopt;
   return Submission{.refusal = {Errc::obligation_exists, input::reference,
                                 say_try("equal_payout", paying->order.payout.id.text()),
                                 say_try("say_again")}};
@@ -92,12 +91,9 @@ std::optional<Submission> OrderDecider::refuse_repeat(const SettlementOrder& ord
 
 Submission OrderDecider::open_cleared(const Caller& caller, OpenSettlements::Item item, SettlementId first,
                                       const Clearance& clearance, const SettlementPtr& original) {
-  if (clearance.next == Clearance::Next::refuse) return {.refusal = clearance.why};
+  if (clearance.refusal) return {.refusal = *clearance.refusal};
   item.order.order.first_try = first;
-  if (clearance.next == Clearance::Next::review && item.admission.waiting != Waiting::compliance) {
-    item.admission.waiting = Waiting::compliance;
-    item.admission.waiting_detail = clearance.why.detail;
-  }
+  std::ranges::copy(clearance.review, std::back_inserter(item.admission.reasons));
   return record(caller, item, original);
 }
 
@@ -109,12 +105,11 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
     return {.refusal = {Errc::changed_meanwhile, "", say_merchant("plan_has_changed")}};
   if (book_.settings().has_recovery_hold())
     return {.refusal = {Errc::illegal_transition, "", say_recovery("waits_for_sign_off")}};
-  Text doubt;
+  Clearance clearance;
   for (const SettlementId id : made.carries)
     if (const auto slice = recorded(id))
-      doubt = and_also(std::move(doubt), doubt_about_carried(past_of(*slice, false), item.order.order));
-  const Clearance clearance{doubt.empty() ? Clearance::Next::go : Clearance::Next::review,
-                            {Errc::ok, "", doubt}};
+      std::ranges::move(doubt_about_carried(past_of(*slice, false), item.order.order),
+                        std::back_inserter(clearance.review));
   auto opened = open_cleared(caller, item, {}, clearance, {});
   if (opened.kind != Submission::Kind::accepted) return opened;
   made.payout = opened.settlement->order.payout.id;
@@ -151,12 +146,11 @@ Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::I
     const auto of_equal = clearance_of_new_order(tries_of(first_try_of(known.settlement)));
     paying = of_equal.payer;
     if (!paying->id && !first) first = first_try_of(known.settlement);
-    if (!paying->id && clearance.next == Clearance::Next::go) clearance = of_equal;
+    if (!paying->id && clearance.is_clear()) clearance = of_equal;
   }
   // A collection that has gone back is no try any more.
-  if (!known.pays && known.settlement->stopped == Stop::recalled && clearance.next == Clearance::Next::go)
-    clearance = {Clearance::Next::review,
-                 {Errc::ok, "", say_try("after_recall", known.settlement->id.text())}};
+  if (!known.pays && known.settlement->stopped == Stop::recalled && clearance.is_clear())
+    clearance.review = doubt_about({known.settlement});
   if (!paying->id && pays_obligation(order) && !order.allow_repeat) paying = clearance.payer;
   if (paying->id) {
     if (auto refused = refuse_repeat(order, paying)) return std::move(*refused);
@@ -183,17 +177,15 @@ Submission OrderDecider::replay(const Caller& caller, const OpenSettlements::Ite
   auto clearance = clearance_to_repeat(past_of(dead, false), rivals_of({dead}, tries));
   // The recall of any slice may mean the whole payout.
   for (const Try& one : tries)
-    if (clearance.next == Clearance::Next::go && one.settlement->stopped == Stop::recalled)
-      clearance = {Clearance::Next::review,
-                   {Errc::ok, "", say_try("after_recall", one.settlement->id.text())}};
-  if (clearance.next != Clearance::Next::refuse) {
+    if (clearance.is_clear() && one.settlement->stopped == Stop::recalled)
+      clearance.review = doubt_about(one);
+  if (!clearance.refusal) {
     const KnownPayment just_now = earlier_payment(item.order);
     const SettlementPtr since =
         just_now.pays ? just_now.settlement
                       : store_.paid_since(dead, item.order.order.payee.id).value_or(SettlementPtr());
-    if (since->id && since->order.payout.id != dead->order.payout.id)
-      clearance = {Clearance::Next::review,
-                   {Errc::ok, "", say_try("equal_payout_since", since->order.payout.id.text())}};
+    if (const PayoutId other = since->order.payout.id; since->id && other != dead->order.payout.id)
+      clearance.review = may_repeat(other.text(), say_try("equal_payout_since", other.text()));
   }
   return open_cleared(caller, item, first, clearance, dead);
 }

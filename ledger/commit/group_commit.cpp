@@ -14,7 +14,7 @@ constexpr std::size_t own_thread_from = 64;
 constexpr std::size_t ahead_from = 512;
 }  // namespace
 
-GroupCommit::GroupCommit(LedgerStore& store, std::int64_t last, OnWritten on_written)
+GroupCommit::GroupCommit(BatchStore& store, std::int64_t last, OnWritten on_written)
     : store_(store), last_(last), last_numbered_(last), on_written_(std::move(on_written)) {}
 
 bool GroupCommit::ready(const Commit& commit) {

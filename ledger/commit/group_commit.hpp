@@ -40,7 +40,7 @@ class GroupCommit {
   using OnWritten = std::function<void(std::int64_t number)>;
 
   /// `last`: number of the last durable batch. Without `on_written`, next_durable() writes all batches.
-  GroupCommit(LedgerStore& store, std::int64_t last, OnWritten on_written);
+  GroupCommit(BatchStore& store, std::int64_t last, OnWritten on_written);
 
   /// Hands a batch in. At most two batches are written at a time, so this may have to wait for earlier ones.
   /// A large batch is on its way when this returns. So the caller can send the answers of earlier batches
@@ -75,7 +75,7 @@ class GroupCommit {
   /// Writes a batch when the one before is durable. `ahead`: its new rows before that.
   void write(const LedgerBatch& rows, std::shared_future<void> before, bool ahead);
 
-  LedgerStore& store_;
+  BatchStore& store_;
   std::int64_t last_;           // returned by next_durable()
   std::int64_t last_numbered_;  // handed in
   OnWritten on_written_;

@@ -4,6 +4,7 @@
 #include "domain/bank.hpp"
 #include "domain/books/cover.hpp"
 #include "domain/books/journal_entry.hpp"
+#include "domain/reconciliation/break_evidence.hpp"
 #include "domain/recovery/lost_item.hpp"
 #include "domain/recovery/references.hpp"
 #include "domain/rules/risk.hpp"
@@ -55,10 +56,6 @@ struct AfterRestore {
   /// Those of the debits that match no entry yet, each with our account that shows it.
   std::map<std::string, AccountId> open_lines = {};
 };
-/// The idempotency key of the adjustment that ends such a break. Clients cannot send a key with a blank.
-inline std::string adjustment_key(std::string_view kind, const SettlementId& settlement) {
-  return std::string(kind) + " of " + settlement.text();
-}
 
 /// How many orders may wait without a hold. One client must not use up the room of the others.
 struct WaitingLimits {
@@ -74,8 +71,8 @@ struct LedgerSnapshot {
   std::vector<SettlementPtr> open;  // not final
   std::vector<OperatorAction> pending_actions;
   std::vector<OpenBreak> open_breaks;
-  /// Among `open`: two people have released it after a review, and have read this text.
-  std::vector<std::pair<SettlementId, std::string>> released;
+  /// For each approval of an order among `open`, the reasons that it covers.
+  std::vector<std::pair<SettlementId, Reasons>> approved;
   Records records = {};
   std::vector<Incident> open_incidents = {};
   /// Those of the last 24 hours that rules against fraud count. Empty if there is no such rule.
@@ -136,9 +133,30 @@ struct NettedBefore {
   JournalId journal;
 };
 
-class LedgerStore {
+/// The part of the store that GroupCommit uses. Two batches can be on their way at once, each in a lane of
+/// its own: a connection that writes (decision 0024).
+class BatchStore {
  public:
-  virtual ~LedgerStore() = default;
+  virtual ~BatchStore() = default;
+  /// Can a batch use this lane now? Answers at once. Lane 0 is always there for a batch that is alone.
+  /// REQUIRES: no batch is in this lane.
+  virtual bool lane_ready(int lane) = 0;
+  /// Writes the rows of a batch that do not depend on other commits: new orders, entries, events. The batch
+  /// before may still be on its way in the other lane. The rows become visible with `commit`. If they cannot
+  /// be written here, `commit` writes them again and reports the error. Both are called from the batch's
+  /// thread.
+  virtual void write_ahead(const LedgerBatch&) = 0;
+  /// Writes the batch, all or nothing, and returns when it is durable. Waits for a database that is away. If
+  /// the answer to COMMIT is lost, the recorded batch number shows whether it happened. Throws Fenced. After
+  /// any other exception nothing was written, and the caller must discard its ledger in memory.
+  /// REQUIRES: the batch before is durable.
+  virtual void commit(const LedgerBatch& batch) = 0;
+};
+
+/// The store returns facts, and the ledger judges them. No function has a default, so that no store leaves
+/// out a guard unnoticed.
+class LedgerStore : public BatchStore {
+ public:
   /// Takes the ledger over under a new epoch, and loads it. The writer also calls this after a refused batch.
   /// Rows that were written ahead are dropped.
   virtual LedgerSnapshot take_over() = 0;
@@ -157,13 +175,13 @@ class LedgerStore {
   /// A collection between banks pays its obligation by its second leg, which names no first try. For an order
   /// these are such legs, and for such a leg also the orders. A leg has its payer's vostro as
   /// `debit_account`.
-  virtual std::vector<Try> tries_over_legs(const Settlement&) { return {}; }
+  virtual std::vector<Try> tries_over_legs(const Settlement&) = 0;
   /// The transfers that have one of these transfer_ids, of any wallet and in any state. One statement for any
   /// number of ids.
   virtual std::vector<SettlementPtr> find_transfers(std::span<const std::string_view> ids) = 0;
   /// Those of these pairs whose payer has never paid the payee, as far as their last 1,000 payments show.
   /// Only a rule against fraud asks. One statement for any number of pairs.
-  virtual std::vector<RiskPair> find_new_pairs(std::span<const RiskPair> /*pairs*/) { return {}; }
+  virtual std::vector<RiskPair> find_new_pairs(std::span<const RiskPair> pairs) = 0;
   virtual std::optional<KnownFunding> find_funding(const std::string& caller, const std::string& key) = 0;
   /// The funding of this account, or without one of any, with the same reference (domain/rules/funding.hpp).
   virtual std::optional<KnownFunding> find_funding(AccountId account, const std::string& reference) = 0;
@@ -171,69 +189,46 @@ class LedgerStore {
   /// Those of these obligations that a netting has settled: the same id between the same banks.
   virtual std::vector<NettedBefore> find_netted(const std::vector<Obligation>& obligations) = 0;
   /// By its id, or else by its reference.
-  virtual std::optional<NettingRun> find_run(JournalId, const std::string& /*reference*/) {
-    return std::nullopt;
-  }
-  virtual bool is_open_run(JournalId) { return false; }
+  virtual std::optional<NettingRun> find_run(JournalId, const std::string& reference) = 0;
+  virtual bool is_open_run(JournalId) = 0;
   /// False: there is no netting, so orders need not ask.
   virtual bool may_have_nettings() const = 0;
   /// For an id that `find` does not know.
-  virtual bool is_archived(SettlementId) { return false; }
+  virtual bool is_archived(SettlementId) = 0;
   /// Was this break ever opened with this text?
   virtual bool break_was_told(const std::string& kind, SettlementId settlement,
                               const std::string& detail) = 0;
   virtual PaymentHistory history_of(SettlementId settlement) = 0;
   virtual std::optional<SettlementPtr> find(SettlementId id) = 0;
   /// Nothing: it is open, or its difference went elsewhere.
-  virtual std::optional<SuspenseItem> suspense_item(BreakId /*closed*/) { return std::nullopt; }
+  virtual std::optional<SuspenseItem> suspense_item(BreakId closed) = 0;
 
-  // What the statements of banks say. A ledger without statements has none of this.
+  // What the statements of banks say.
 
-  virtual std::vector<UnnamedCredit> unnamed_credits(const Settlement&) { return {}; }
+  virtual std::vector<UnnamedCredit> unnamed_credits(const Settlement&) = 0;
   /// Was a return of this amount booked on our account after its last comparison?
-  virtual bool returned_since_comparison(AccountId, std::int64_t /*amount*/) { return false; }
-  /// What people must decide before they book this break of our account: an upload, or a suggestion.
-  virtual std::optional<Refusal> undecided_about(AccountId, BreakId) { return std::nullopt; }
-  /// Why the credit of this break cannot go to that account: the bank may have got it only once.
-  virtual std::optional<Refusal> doubled_credit(BreakId, AccountId) { return std::nullopt; }
-  /// The same two questions, as far as they hold at each level of the controls.
-  virtual std::optional<Refusal> booked_by_hand(BreakId) { return std::nullopt; }
-  virtual std::optional<Refusal> undone_credit(BreakId, AccountId) { return std::nullopt; }
-  virtual void bring_up_to_date(AfterRestore&) {}
-  virtual LostItems lost_items() { return {}; }
+  virtual bool returned_since_comparison(AccountId, std::int64_t amount) = 0;
+  virtual BreakEvidence evidence_of_break(AccountId ours, BreakId id) = 0;
+  virtual CreditEvidence evidence_of_credit(BreakId id, AccountId owner) = 0;
+  virtual void bring_up_to_date(AfterRestore&) = 0;
+  virtual LostItems lost_items() = 0;
   /// The references that the booking of this break uses up.
-  virtual std::vector<std::string> references_of_break(BreakId) { return {}; }
+  virtual std::vector<std::string> references_of_break(BreakId) = 0;
 
   // The house's own books.
-  virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros /*now*/) { return {}; }
+  virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros now) = 0;
   /// Without an id: all that are under way.
-  virtual std::vector<OwnTransfer> own_transfers(SettlementId) { return {}; }
-  virtual std::vector<FalseArrival> false_arrivals() { return {}; }
+  virtual std::vector<OwnTransfer> own_transfers(SettlementId) = 0;
+  virtual std::vector<FalseArrival> false_arrivals() = 0;
   /// The part of the suspense account's balance that no item explains.
-  virtual std::int64_t suspense_rest(Currency) { return 0; }
+  virtual std::int64_t suspense_rest(Currency) = 0;
   /// A recent payment of this account with this amount.
-  virtual SettlementId payment_like(AccountId, std::int64_t /*amount*/) { return {}; }
+  virtual SettlementId payment_like(AccountId, std::int64_t amount) = 0;
   /// True if the last comparison has found no line for this entry, and no break has booked it since.
-  virtual bool lacks_its_line(EntryId) { return false; }
+  virtual bool lacks_its_line(EntryId) = 0;
   /// As in Closing.
-  virtual std::string figures_until(Date) { return {}; }
+  virtual std::string figures_until(Date) = 0;
 
-  // Two batches can be on their way at once, each in a lane of its own: a connection that writes (decision
-  // 0024). Only GroupCommit knows of lanes.
-
-  /// Can a batch use this lane now? Answers at once. Lane 0 is always there for a batch that is alone.
-  /// REQUIRES: no batch is in this lane.
-  virtual bool lane_ready(int /*lane*/) { return true; }
-  /// Writes the rows of a batch that do not depend on other commits: new orders, entries, events. The batch
-  /// before may still be on its way in the other lane. The rows become visible with `commit`. If they cannot
-  /// be written here, `commit` writes them again and reports the error. Both are called from the batch's
-  /// thread.
-  virtual void write_ahead(const LedgerBatch&) {}
-  /// Writes the batch, all or nothing, and returns when it is durable. Waits for a database that is away. If
-  /// the answer to COMMIT is lost, the recorded batch number shows whether it happened. Throws Fenced. After
-  /// any other exception nothing was written, and the caller must discard its ledger in memory.
-  /// REQUIRES: the batch before is durable.
-  virtual void commit(const LedgerBatch& batch) = 0;
   /// Is this the last batch that the database has? Waits for a database that is away. Throws Fenced.
   /// REQUIRES: nothing is being written.
   virtual bool end_with(std::int64_t batch) = 0;

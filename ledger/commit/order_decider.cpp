@@ -273,7 +273,7 @@ std::optional<OrdersTried> OrderDecider::try_orders(const TryOrders& asked) {
       ++i;
     }
   }
-  auto tried = book_.risk_check.try_orders(request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
+  auto tried = check_payroll(book_.checks, request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
   for (std::size_t i = 0; i < unpayable.size(); ++i)
     if (unpayable[i]) tried.verdicts[i].refusal = std::move(*unpayable[i]);
   return tried;

@@ -3,6 +3,7 @@
 #include "domain/access/access_key.hpp"
 #include "domain/input.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -24,7 +25,7 @@ void ComplianceOperations::load(const std::map<std::string, std::string>& conten
     if (ListPtr& list = contents_[digest]; !list)
       list = std::make_shared<const ScreeningList>(stored_entries(stored->second));
   }
-  lists_.near = settings_.controls >= 2;
+  lists_.near = settings_.is_strict("near_matches");
   lists_.file = settings_.blocked_file();
   read_records();
 }
@@ -52,7 +53,7 @@ ComplianceOperations::OpenHits ComplianceOperations::open_hits() const {
   for (const auto& [id, s] : open_.all())
     if (can_be_stopped(s))
       for (const PartyHit& one : screener_.hits_of(screener_.names_of(*s)))
-        if (one.holds()) all.emplace(id, json_strings({one.name.text, one.hit.list, one.hit.entry->name}));
+        if (one.holds()) all[id].push_back({ReasonKind::sanctions_match, one.hit.subject});
   return all;
 }
 
@@ -64,12 +65,15 @@ void ComplianceOperations::stop_where(const std::function<bool(const Settlement&
 }
 
 void ComplianceOperations::stop_payments(const OpenHits& before, LedgerBatch& batch) {
-  std::set<SettlementId> listed;
-  for (const auto& hit : open_hits())
-    if (!before.contains(hit)) listed.insert(hit.first);
-  if (listed.empty() && !book_.has_freezes()) return;
+  if (!screener_.has_lists() && !book_.has_freezes()) return;
   stop_where(
-      [&](const Settlement& s) { return can_be_stopped(s) && (listed.contains(s.id) || book_.frozen(s)); },
+      [&](const Settlement& s) {
+        const auto old = before.find(s.id);
+        return can_be_stopped(s) &&
+               !apply_checks(checks_,
+                             {CheckMoment::new_list, s, {}, old == before.end() ? Reasons{} : old->second})
+                    .found.empty();
+      },
       batch);
 }
 
@@ -100,7 +104,7 @@ Count ComplianceOperations::screen_again(const ScreenAgain&, LedgerBatch& batch)
           // Money in transit must arrive somewhere. A release is that of the first try.
           const bool is_ordered = !s.order.parent || is_slice(s.order) || gives_back(s.order);
           return is_ordered && !holds_nothing(s.status) && s.accepted_at == 0 && !collects(s.order) &&
-                 !screener_.held_because(s, open_.approved_of(s.id)).empty();
+                 !apply_checks(checks_, {CheckMoment::new_list, s}).found.empty();
         },
         batch);
   return {static_cast<std::int64_t>(batch.stopped.size() - stopped)};

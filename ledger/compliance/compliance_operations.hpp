@@ -5,7 +5,7 @@
 #include "ledger/compliance/customer_operations.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 
-#include <set>
+#include <map>
 
 namespace settled {
 
@@ -13,14 +13,15 @@ class ComplianceOperations {
  public:
   ComplianceOperations(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records,
                        ScreeningLists& lists, CustomerBook& book, const OpenOrders& open,
-                       const Screener& screener, SettlementSteps& steps, CustomerOperations& customers)
+                       const CheckFacts& checks, SettlementSteps& steps, CustomerOperations& customers)
       : settings_(settings),
         core_(core),
         records_(records),
         lists_(lists),
         book_(book),
         open_(open),
-        screener_(screener),
+        screener_(checks.screener),
+        checks_(checks),
         steps_(steps),
         customers_(customers) {}
   /// Throws if a stored list is missing, or is not the one that its record names.
@@ -39,11 +40,11 @@ class ComplianceOperations {
   InWords in_words(const Record& proposal) const;
 
  private:
-  using OpenHits = std::set<std::pair<SettlementId, std::string>>;
-  /// Of the payments that hold money.
+  using OpenHits = std::map<SettlementId, Reasons>;
+  /// Returns the matches that the payments with a hold have now.
   OpenHits open_hits() const;
-  /// Stops those that are frozen, or have a hit which they did not have before. One that has left ends as its
-  /// bank says, and nothing follows it but its way back, which two people review.
+  /// Stops those that are frozen, or have a match that they did not have before. A payment that was sent ends
+  /// as its bank says. Only its reversal can follow it, and that is reviewed.
   void stop_payments(const OpenHits& before, LedgerBatch& batch);
   /// Runs a change of the records, and follows it.
   RecordsFound following(const std::function<RecordsFound()>& change, LedgerBatch& batch);
@@ -58,6 +59,7 @@ class ComplianceOperations {
   CustomerBook& book_;
   const OpenOrders& open_;
   const Screener& screener_;
+  const CheckFacts& checks_;
   SettlementSteps& steps_;
   CustomerOperations& customers_;
   std::map<std::string, ListPtr> contents_;  // in force or proposed, by their SHA-256

@@ -1,6 +1,7 @@
 #include "ledger/compliance/customer_book.hpp"
 
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "text/catalogue/house/compliance.hpp"
 
 namespace settled {
@@ -86,11 +87,12 @@ std::optional<Refusal> CustomerBook::frozen(const Posting& posting, bool is_held
   return account_is_unavailable(posting.amount > 0);
 }
 
-std::optional<Refusal> CustomerBook::frozen(const Settlement& s) const {
+std::optional<FoundReason> CustomerBook::frozen(const Settlement& s) const {
   if (freezes_.empty()) return std::nullopt;
   for (const Posting& posting : postings(s))
     if (posting.amount > 0 || !gives_back(s.order))
-      if (auto refusal = frozen(posting, !holds_nothing(s.status))) return refusal;
+      if (auto refusal = frozen(posting, !holds_nothing(s.status)))
+        return FoundReason{{ReasonKind::account_frozen, posting.account.text()}, std::move(*refusal)};
   return std::nullopt;
 }
 

@@ -35,7 +35,7 @@ class CustomerBook {
   /// Why a freeze forbids this entry. `is_held`: the money of a debit is among the account's holds.
   std::optional<Refusal> frozen(const Posting& posting, bool is_held = false) const;
   /// The same for all entries of a payment. A refund may still reach its account.
-  std::optional<Refusal> frozen(const Settlement& s) const;
+  std::optional<FoundReason> frozen(const Settlement& s) const;
 
  private:
   bool forbids(const Uuid& subject, std::span<const AccountId> accounts, const Posting& posting,

@@ -41,9 +41,9 @@ struct PlannedPart {
   Settlement s;
   std::string idempotency_key;
 };
-/// The settlements that one commit records for a planned order. Most orders are one. The first is the one
-/// that its client knows. It takes the draft's settlement away.
-std::vector<PlannedPart> parts_of(const PlanFacts& facts, Draft& draft, const std::string& key);
+/// Returns the parts into which a planned payout was cut, and nothing for any other order. Its client knows
+/// the first.
+std::vector<PlannedPart> parts_of(const PlanFacts& facts, const Draft& draft, const std::string& key);
 
 Objection plan_between_banks(const PlanFacts& facts, Draft& draft);
 Objection plan_bank_collection(const PlanFacts& facts, Draft& draft);

@@ -5,12 +5,8 @@
 
 namespace settled {
 
-std::vector<PlannedPart> parts_of(const PlanFacts& facts, Draft& draft, const std::string& key) {
+std::vector<PlannedPart> parts_of(const PlanFacts& facts, const Draft& draft, const std::string& key) {
   std::vector<PlannedPart> parts;
-  if (draft.slices.empty()) {
-    parts.push_back({std::move(draft.s), key});
-    return parts;
-  }
   const Settlement &whole = draft.s, &dead = draft.original;
   std::int64_t before = 0;
   for (const SliceCut& cut : draft.slices) {

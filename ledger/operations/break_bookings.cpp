@@ -35,9 +35,7 @@ Result<BreakOperations::Difference> BreakOperations::difference_in_transit(Settl
                    say_control("places_for_transit", s.order.amount.currency.code())};
   const Settlement elsewhere{
       .order = {.amount = s.order.amount}, .debit_account = s.debit_account, .credit_account = to->id};
-  if (auto refusal = screener_.barred_party(elsewhere)) return std::move(*refusal);
-  if (auto why = screener_.held_because(elsewhere); !why.empty())
-    return Refusal{Errc::blocked_party, input::book_to, std::move(why)};
+  if (auto refusal = screener_.refusal_of_parties(elsewhere, input::book_to)) return std::move(*refusal);
   found.other = to->id;
   return found;
 }
@@ -88,10 +86,7 @@ std::optional<Refusal> BreakOperations::barred(const Posting& posting, AccountId
       .order = {.payer = {.name = payer}, .amount = {size_of(posting), core_.accounts().at(other).currency}},
       .debit_account = posting.amount > 0 ? posting.account : other,
       .credit_account = posting.amount > 0 ? other : posting.account};
-  auto refusal = screener_.barred_party(s);
-  if (auto why = refusal ? Text() : screener_.held_because(s); !why.empty())
-    refusal = Refusal{Errc::blocked_party, input::book_to, std::move(why)};
-  if (refusal) return refusal;
+  if (auto refusal = screener_.refusal_of_parties(s, input::book_to)) return refusal;
   return posting.amount > 0 ? funds_.beyond_receivers_tier(s, input::book_to) : std::nullopt;
 }
 
@@ -208,7 +203,7 @@ std::string BreakOperations::closing_value(const OpenBreak& open, const std::str
   return break_closing_value(open.kind, open.subject.settlement(), book_to, words, entries);
 }
 
-void BreakOperations::post_funding(const Posting& ours, AccountId beneficiary, const std::string& key,
+void BreakOperations::post_funding(const Posting& ours, AccountId beneficiary, const BookedFor& cause,
                                    const std::string& reference, const std::string& value_date,
                                    LedgerBatch& batch) {
   const Micros now = settings_.clock();
@@ -218,12 +213,13 @@ void BreakOperations::post_funding(const Posting& ours, AccountId beneficiary, c
   core_.count_turnover({beneficiary, -ours.amount}, now, batch);
   batch.fundings.push_back({.journal = journal,
                             .caller = std::string(runtime_client),
-                            .idempotency_key = key,
+                            .idempotency_key = cause.key,
                             .account = beneficiary,
                             .amount = amount,
                             .at = now,
                             .reference = reference,
-                            .value_date = value_date});
+                            .value_date = value_date,
+                            .booked_for = cause});
   core_.event(batch, now, "account.funded", beneficiary.uuid,
               JsonObject{}
                   .text("journal", journal.text())
@@ -237,10 +233,10 @@ void BreakOperations::close_with(const OpenBreak& open, const Difference& differ
                                  const std::string& reason, BreakFacts& known, LedgerBatch& batch) {
   const SettlementPtr s = known.payment.settlement;
   if (difference.fee > 0 && difference.fee > s->tax)
-    facts_.adjust({s->debit_account, difference.fee - s->tax}, s->fee_account, adjustment_key("fee", s->id),
+    facts_.adjust({s->debit_account, difference.fee - s->tax}, s->fee_account, correction_of(s->id, "fee"),
                   batch);
   if (difference.fee > 0 && s->tax > 0)
-    facts_.adjust({s->debit_account, s->tax}, s->tax_account, adjustment_key("tax", s->id), batch);
+    facts_.adjust({s->debit_account, s->tax}, s->tax_account, correction_of(s->id, "tax"), batch);
   if (known.closed) return give_to_owner(open, difference, known.payment, batch);
   if (open.kind == Breaks::not_arrived) batch.own_transfer_ends.push_back({s->id, {}, settings_.clock()});
   if (open.kind == Breaks::not_credited)
@@ -250,22 +246,23 @@ void BreakOperations::close_with(const OpenBreak& open, const Difference& differ
                        {Errc::booked_elsewhere, "", say_control("booked_elsewhere", reason)}, batch);
     transit_.take(difference.leg);
   }
-  // Matching finds the item by the key. Money can be in transit again after a compensation, so that key names
-  // the settlement that had it last.
-  const bool of_statement = open.subject.kind == BreakSubject::Kind::statement;
+  // Money can be in transit again after a compensation, so its booking names the settlement that had it last.
   const SettlementId payment = difference.leg ? difference.leg : open.subject.settlement();
-  auto key = of_statement ? open.subject.difference.item + " of " + open.id.text()
-                          : adjustment_key(open.kind, payment);
   const bool is_fact = keeps_facts(open, s);
-  if (is_fact)
-    key = of_statement ? key + " for " + payment.text() : FactBook::next_key(open.kind, known.payment);
+  auto cause =
+      is_fact ? FactBook::next_correction(open.kind, known.payment) : correction_of(payment, open.kind);
+  if (const auto item = open.subject.difference.item;
+      item && open.subject.kind == BreakSubject::Kind::statement)
+    cause = {is_fact ? BookedFor::As::break_of_payment : BookedFor::As::closed_break,
+             item->text() + " of " + open.id.text() + (is_fact ? " for " + payment.text() : ""), item,
+             open.id, is_fact ? payment : SettlementId{}};
 
   if (is_fact)
-    book_as_fact(open, difference, key, known.payment, batch);
+    book_as_fact(open, difference, cause, known.payment, batch);
   else if (difference.is_funding)
-    post_funding(difference.posting, difference.other, key, open.subject.reference, "", batch);
+    post_funding(difference.posting, difference.other, cause, open.subject.reference, "", batch);
   else if (difference.posting.account)
-    facts_.adjust(difference.posting, difference.other, key, batch);
+    facts_.adjust(difference.posting, difference.other, cause, batch);
   steps_.end_break(open.kind.c_str(), open.subject.id, by, reason, batch);
   if (!difference.other)
     std::get<ClosedBreakRow>(batch.breaks.back()).in_suspense = difference.posting.amount;
@@ -288,13 +285,13 @@ ActionAnswered BreakOperations::close_break(const CloseBreak& request, LedgerBat
   if (book_to.empty()) book_to = proposed ? proposed.text() : to_suspense;
   auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.refusal = std::move(difference.refusal())};
-  if (request.book_to.empty() && settings_.by_effect() && Breaks::has_no_bearer(open->subject))
+  if (request.book_to.empty() && settings_.is_strict("suspense") && Breaks::has_no_bearer(open->subject))
     return {.refusal = {Errc::missing_field, input::book_to, say_reconciliation("loss_has_no_bearer"),
                         say_reconciliation("name_the_bearer")}};
   if (known.closed || is_about_a_report(*open) || open->kind == Breaks::not_arrived ||
       open->kind == Breaks::not_credited || open->subject.kind == BreakSubject::Kind::statement ||
       (settings_.two_people && Breaks::about_money(open->kind)) ||
-      (settings_.by_effect() && difference->posting.account)) {
+      (settings_.is_strict("suspense") && difference->posting.account)) {
     auto asked =
         records_.change({.caller = request.caller,
                          .kind = std::string(break_closing_type.name),

@@ -31,7 +31,9 @@ std::int64_t left_in_suspense(const BreakFacts& known) {
              : known.in_suspense;
 }
 
-std::string key_of_owner(BreakId closed) { return "owner of " + closed.text(); }
+BookedFor for_owner_of(BreakId closed) {
+  return {.as = BookedFor::As::owner, .key = "owner of " + closed.text(), .of_break = closed};
+}
 
 /// After a compensation, that is what was taken back from it and has come back since.
 std::int64_t owed_to_payer(const PastPayment& past) {
@@ -143,13 +145,14 @@ std::int64_t moved_from_payer(const UnnamedCredit& credit, const PastPayment& pa
 void recover_by_credit(const UnnamedCredit& credit, FactBook& facts, PastPayment& past, LedgerBatch& batch) {
   const auto bearers = bearers_of(credit, past);
   if (const auto lost = std::min(credit.amount, past.position(Reliance::with_lines).lost); lost > 0)
-    facts.set_aside(past, by_people(FactKind::set_aside, -lost), FactBook::next_key("loss", past), batch);
+    facts.set_aside(past, by_people(FactKind::set_aside, -lost), FactBook::next_correction("loss", past),
+                    batch);
   if (credit.closed) batch.out_of_suspense.push_back(credit.closed);
   const AccountId holder = credit.closed ? AccountId{} : past.settlement->debit_account;
   for (const auto& [bearer, part] : bearers) {
     if (bearer != holder)
       facts.adjust(holder ? Posting{holder, part} : Posting{bearer, -part}, holder ? bearer : AccountId{},
-                   FactBook::next_key("recovery", past), batch);
+                   FactBook::next_correction("recovery", past), batch);
     PaymentFact recovery = by_people(FactKind::set_aside, part);
     recovery.journal = credit.journal;
     recovery.account = bearer;
@@ -279,11 +282,11 @@ void BreakOperations::join_credit(const UnnamedCredit& credit, PastPayment& past
                       .journal = credit.journal};
   if (credit.closed) {
     booking.journal = facts_.adjust({past.settlement->debit_account, -credit.amount}, {},
-                                    key_of_owner(credit.closed), batch);
+                                    for_owner_of(credit.closed), batch);
     batch.out_of_suspense.push_back(credit.closed);
   }
   facts_.add(past, line, batch);
-  facts_.give_back(past, std::move(booking), "", batch);
+  facts_.give_back(past, std::move(booking), {}, batch);
 }
 
 void BreakOperations::decide_reports(const Difference& difference, PastPayment& past, LedgerBatch& batch) {
@@ -302,7 +305,7 @@ void BreakOperations::decide_reports(const Difference& difference, PastPayment& 
 }
 
 void BreakOperations::book_as_fact(const OpenBreak& open, const Difference& difference,
-                                   const std::string& key, PastPayment& past, LedgerBatch& batch) {
+                                   const BookedFor& cause, PastPayment& past, LedgerBatch& batch) {
   const SettlementPtr s = past.settlement;
   const auto amount = difference.posting.amount;
   if (is_about_a_report(open)) decide_reports(difference, past, batch);
@@ -324,12 +327,12 @@ void BreakOperations::book_as_fact(const OpenBreak& open, const Difference& diff
     const bool is_late = open.kind == difference::paid_twice && s->status != Status::COMPLETED;
     booking.code = is_late ? Breaks::late_success : open.kind;
     booking.account = difference.other;
-    facts_.set_aside(past, std::move(booking), key, batch);
+    facts_.set_aside(past, std::move(booking), cause, batch);
   } else if (mutant("return_credited_twice")) {
-    facts_.adjust(difference.posting, difference.other, key, batch);
+    facts_.adjust(difference.posting, difference.other, cause, batch);
   } else {
     booking.code = reason_of_return(past);
-    facts_.give_back(past, std::move(booking), key, batch);
+    facts_.give_back(past, std::move(booking), cause, batch);
   }
 }
 
@@ -407,9 +410,9 @@ void BreakOperations::give_to_owner(const OpenBreak& closed, const Difference& d
                                     LedgerBatch& batch) {
   const auto [owner, posted] = difference.posting;
   const auto amount = -posted;
-  const JournalId journal =
-      facts_.adjust(difference.posting, {},
-                    difference.is_part ? FactBook::next_key("part", past) : key_of_owner(closed.id), batch);
+  const JournalId journal = facts_.adjust(
+      difference.posting, {},
+      difference.is_part ? FactBook::next_correction("part", past) : for_owner_of(closed.id), batch);
   if (difference.is_funding) batch.fundings.back().reference = closed.subject.reference;
   if (!difference.is_part) batch.out_of_suspense.push_back(closed.id);
   if (!keeps_facts(closed, past.settlement)) return;
@@ -426,7 +429,7 @@ void BreakOperations::give_to_owner(const OpenBreak& closed, const Difference& d
     return facts_.add(past, std::move(booking), batch);
   }
   booking.code = reason_of_return(past);
-  facts_.give_back(past, std::move(booking), "", batch);
+  facts_.give_back(past, std::move(booking), {}, batch);
   // The bank has never debited it. For the payer that is a return.
   if (const auto untold = -past.position(Reliance::with_lines).to_payer; untold > 0)
     facts_.add(past, by_people(FactKind::returned, untold), batch);

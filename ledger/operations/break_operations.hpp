@@ -126,7 +126,7 @@ class BreakOperations {
   /// side.
   std::optional<Refusal> barred(const Posting& posting, AccountId other, const std::string& payer = {}) const;
   /// Money has come in on our account at a bank, and belongs to a participant's.
-  void post_funding(const Posting& ours, AccountId beneficiary, const std::string& key,
+  void post_funding(const Posting& ours, AccountId beneficiary, const BookedFor& cause,
                     const std::string& reference, const std::string& value_date, LedgerBatch& batch);
 
  private:
@@ -163,7 +163,7 @@ class BreakOperations {
   Result<Difference> by_the_facts(const OpenBreak& open, Difference difference,
                                   const PastPayment& past) const;
   std::optional<Refusal> beyond_what_is_owed(const Difference& difference, const PastPayment& past) const;
-  void book_as_fact(const OpenBreak& open, const Difference& difference, const std::string& key,
+  void book_as_fact(const OpenBreak& open, const Difference& difference, const BookedFor& cause,
                     PastPayment& past, LedgerBatch& batch);
   void decide_reports(const Difference& difference, PastPayment& past, LedgerBatch& batch);
   void join_credit(const UnnamedCredit& credit, PastPayment& past, LedgerBatch& batch);

@@ -47,7 +47,7 @@ std::string FactBook::in_words(const Posting& posting, AccountId other) const {
          debit + ", credit " + credit;
 }
 
-JournalId FactBook::adjust(const Posting& posting, AccountId other, const std::string& key,
+JournalId FactBook::adjust(const Posting& posting, AccountId other, const BookedFor& cause,
                            LedgerBatch& batch) {
   const Micros now = settings_.clock();
   const Money amount{size_of(posting), core_.accounts().at(posting.account).currency};
@@ -57,26 +57,27 @@ JournalId FactBook::adjust(const Posting& posting, AccountId other, const std::s
   core_.transfer(posting.account, other, journal.uuid, posting.amount, now, batch);
   batch.fundings.push_back({.journal = journal,
                             .caller = std::string(runtime_client),
-                            .idempotency_key = key,
+                            .idempotency_key = cause.key,
                             .account = posting.account,
                             .amount = amount,
                             .at = now,
-                            .kind = "adjustment"});
+                            .kind = "adjustment",
+                            .booked_for = cause});
   core_.event(batch, now, "account.adjusted", posting.account.uuid,
               JsonObject{}
                   .text("journal", journal.text())
                   .text("amount", format_amount(amount.minor, amount.currency))
                   .text("currency", amount.currency.code())
                   .text("booking", words)
-                  .text("for", key)
+                  .text("for", cause.key)
                   .done());
   return journal;
 }
 
-void FactBook::set_aside(PastPayment& past, PaymentFact fact, const std::string& key, LedgerBatch& batch) {
+void FactBook::set_aside(PastPayment& past, PaymentFact fact, const BookedFor& cause, LedgerBatch& batch) {
   fact.kind = FactKind::set_aside;
   fact.journal =
-      adjust({outside_posting(past.settlement).value().account, fact.amount}, fact.account, key, batch);
+      adjust({outside_posting(past.settlement).value().account, fact.amount}, fact.account, cause, batch);
   add(past, std::move(fact), batch);
 }
 
@@ -100,14 +101,14 @@ std::optional<Refusal> FactBook::cannot_give_back(const Settlement& s, std::int6
   return std::nullopt;
 }
 
-std::string FactBook::next_key(std::string_view what, const PastPayment& past) {
+BookedFor FactBook::next_correction(std::string_view what, const PastPayment& past) {
   const auto booked =
       std::ranges::count_if(past.history.facts, [](const PaymentFact& one) { return bool(one.journal); });
-  return adjustment_key(std::string(what) + (booked == 0 ? "" : ' ' + std::to_string(booked + 1)),
-                        past.settlement->id);
+  return correction_of(past.settlement->id,
+                       std::string(what) + (booked == 0 ? "" : ' ' + std::to_string(booked + 1)));
 }
 
-void FactBook::give_back(PastPayment& past, PaymentFact fact, const std::string& key, LedgerBatch& batch) {
+void FactBook::give_back(PastPayment& past, PaymentFact fact, const BookedFor& cause, LedgerBatch& batch) {
   Settlement s = past.settlement;
   const Currency currency = s.order.amount.currency;
   const Micros now = settings_.clock();
@@ -117,17 +118,18 @@ void FactBook::give_back(PastPayment& past, PaymentFact fact, const std::string&
          "a payer gets back no more than it has paid");
   if (fact.amount > 0 || s.returned == 0) s.return_reason = s.returned == 0 ? "" : fact.code;
   if (!fact.journal && fact.amount < 0) {
-    fact.journal = adjust({s.credit_account, fact.amount}, s.debit_account, key, batch);
+    fact.journal = adjust({s.credit_account, fact.amount}, s.debit_account, cause, batch);
   } else if (!fact.journal) {
     fact.journal = {settings_.ids()};
     core_.transfer(s.credit_account, s.debit_account, fact.journal.uuid, fact.amount, now, batch);
     batch.fundings.push_back({.journal = fact.journal,
                               .caller = std::string(runtime_client),
-                              .idempotency_key = key,
+                              .idempotency_key = cause.key,
                               .account = s.credit_account,
                               .amount = {fact.amount, currency},
                               .at = now,
-                              .kind = "return"});
+                              .kind = "return",
+                              .booked_for = cause});
   }
   JsonObject json;
   json.text("journal", fact.journal.text())

@@ -26,15 +26,14 @@ class FactBook {
   void add(PastPayment& past, PaymentFact fact, LedgerBatch& batch);
 
   /// A journal that is no settlement. `posting` is one side, and `other` takes the other; none: suspense.
-  /// Matching finds the entry by the key.
-  JournalId adjust(const Posting& posting, AccountId other, const std::string& key, LedgerBatch& batch);
+  JournalId adjust(const Posting& posting, AccountId other, const BookedFor& cause, LedgerBatch& batch);
   /// "500 XOF: debit nostro DAKRSNDA acc_…, credit suspense".
   std::string in_words(const Posting& posting, AccountId other) const;
   /// What the settlement posts on our account at its bank.
   std::optional<Posting> outside_posting(const Settlement& s) const;
 
   /// Posts a difference of the payment on our account at its bank. The fact has amount, account and code.
-  void set_aside(PastPayment& past, PaymentFact fact, const std::string& key, LedgerBatch& batch);
+  void set_aside(PastPayment& past, PaymentFact fact, const BookedFor& cause, LedgerBatch& batch);
   /// What suspense has of a posting that is now made on our account at the bank. That account must not count
   /// it twice.
   static std::int64_t in_suspense(const PastPayment& past, const Posting& outside);
@@ -42,9 +41,9 @@ class FactBook {
   std::optional<Refusal> cannot_give_back(const Settlement& s, std::int64_t amount) const;
   /// Books the fact's amount from our account at the bank to the payer; a negative one the other way. If the
   /// fact has a journal, that has done it already. The fee stays.
-  void give_back(PastPayment& past, PaymentFact fact, const std::string& key, LedgerBatch& batch);
-  /// Each booking of a payment has a key of its own.
-  static std::string next_key(std::string_view what, const PastPayment& past);
+  void give_back(PastPayment& past, PaymentFact fact, const BookedFor& cause, LedgerBatch& batch);
+  /// Returns the cause of a booking that a payment can have several times.
+  static BookedFor next_correction(std::string_view what, const PastPayment& past);
 
   /// Closes the breaks whose proposals were made of other facts. The next comparison opens what is left.
   void end_differences(SettlementId payment, const std::string& by, const std::string& why,

@@ -111,9 +111,9 @@ void FactOperations::settle(PastPayment& past, LedgerBatch& batch) {
     PaymentFact booking = last_return(past);
     for (const auto& [bearer, part] : recoveries_of(now.recovered, s, past.history.facts))
       facts_.set_aside(past, {.channel = booking.channel, .amount = part, .account = bearer},
-                       FactBook::next_key("recovery", past), batch);
+                       FactBook::next_correction("recovery", past), batch);
     booking.amount = now.to_payer;
-    if (now.to_payer > 0) facts_.give_back(past, booking, FactBook::next_key("return", past), batch);
+    if (now.to_payer > 0) facts_.give_back(past, booking, FactBook::next_correction("return", past), batch);
     constexpr auto booked = "what has come back was booked";
     facts_.end_differences(s->id, runtime, booked, batch);
     if (came_back_whole(past.settlement))

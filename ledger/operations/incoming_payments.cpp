@@ -1,6 +1,7 @@
 // Money that another house sends. The same checks run twice: before our yes, where they refuse it, and when
 // it has arrived, where they send it to suspense.
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/operations/order_opener.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -15,9 +16,7 @@ std::optional<Refusal> SettlementSteps::cannot_credit(const Settlement& s) const
     return Refusal{Errc::account_closed, "", say_account("this_account_closed", wallet->id.text())};
   if (funds_.customers().frozen(s))
     return Refusal{Errc::account_unavailable, "", say_incoming("wallet_is_frozen")};
-  if (auto refusal = screener_.barred_party(s)) return refusal;
-  if (auto why = screener_.held_because(s); !why.empty())
-    return Refusal{Errc::blocked_party, "", std::move(why)};
+  if (auto refusal = checks_.screener.refusal_of_parties(s)) return refusal;
   if (breaks_.find(Breaks::bank_notice, s.id))
     return Refusal{Errc::invalid_value, "", say_incoming("rail_has_objected")};
   if (auto refusal = too_much_for(*wallet, s.order.amount)) return refusal;
@@ -62,12 +61,11 @@ Submission OrderOpener::open_incoming(Settlement s, const OpenSettlements::Item&
                                            : Refusal{Errc::invalid_value, "", arrival.objection};
   if (!against && !arrival.is_final && item.admission.refusal.code != Errc::ok)
     against = item.admission.refusal;
-  Checked found{item.admission};
-  if (!against) found.risk = risk_check_.assess_risk(s, found.admission);
+  OrderCheck checked{CheckMoment::opening, s};
+  if (!against) checked.risk = checks_.risk.assess_new(s);
   // A scheme cannot wait for a review.
-  if (const auto& risk = found.risk)
-    against =
-        risk->admission ? Refusal{Errc::risk_refused, "", risk->admission->waiting_detail} : risk->refusal;
+  if (checked.risk && !checked.risk->found.empty())
+    against = Refusal{Errc::risk_refused, "", sentence_of(checked.risk->found)};
   if (against && !arrival.is_final) return {.refusal = std::move(*against)};
 
   // From here on it cannot fail.
@@ -78,7 +76,7 @@ Submission OrderOpener::open_incoming(Settlement s, const OpenSettlements::Item&
   steps_.lock_and_send(s, s.created_at, batch);
   s.accepted_at = s.created_at;
   auto row = record(std::move(s), item.order.idempotency_key, item.order.request_digest, batch);
-  count(row->caller, row, row->order.amount, found, batch);
+  count(row->caller, row, row->order.amount, checked, batch);
   return {.kind = Submission::Kind::accepted, .settlement = std::move(row)};
 }
 
@@ -88,17 +86,14 @@ OrderPreview OrderOpener::preview_incoming(Settlement s) const {
   const AccountRow* wallet = core_.accounts().find(s.credit_account);
   if (s.order.amount.minor > 0 || !wallet || wallet->status != AccountStatus::open)
     return {.refusal = steps_.cannot_credit(s).value_or(Refusal{})};
-  const Customer* customer = funds_.customers().of_wallet(wallet->id);
+  const Customer* customer = checks_.funds.customers().of_wallet(wallet->id);
   return {.payee = customer ? customer->name : core_.accounts().whole(*wallet).name};
 }
 
-std::optional<Refusal> OrderOpener::check_return(const Draft& refund, Checked& found) const {
-  const Settlement& paid = refund.original;
-  if (!steps_.waits_in_suspense(paid.id))
-    return Refusal{Errc::already_resolved, input::subject, say_incoming("break_is_closed", paid.id.text()),
-                   say_incoming("disburse_instead")};
-  found.hold(say_incoming("return_from_suspense", in_metadata(paid.order, not_credited_member)));
-  return std::nullopt;
+std::optional<Refusal> OrderOpener::cannot_return(const Settlement& paid) const {
+  if (paid.order.flow != Flow::not_credited || steps_.waits_in_suspense(paid.id)) return std::nullopt;
+  return Refusal{Errc::already_resolved, input::subject, say_incoming("break_is_closed", paid.id.text()),
+                 say_incoming("disburse_instead")};
 }
 
 }  // namespace settled

@@ -2,6 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -113,9 +114,9 @@ std::vector<SettlementPtr> NettingOperations::waiting_in(const NettingWindow& wi
     if (s.order.flow == Flow::between_banks && s.order.amount.currency == window.currency && of_the_day(s) &&
         (!window.one_method || s.order.method == window.method) && takes_part(s.order.payer.bank) &&
         takes_part(s.order.payee.bank) && !one_bank(s.order.payer.bank, s.order.payee.bank) &&
-        !without_answer.contains(s.id) && s.stopped == Stop::no && !screener_.barred_party(s) &&
+        !without_answer.contains(s.id) &&
         !screener_.frozen({vostro_of(s.order.payee.bank, window.currency).id, -s.order.amount.minor}) &&
-        screener_.held_because(s, open_.approved_of(s.id)).empty() && !recovery_.paid_before(s))
+        apply_checks(checks_, {CheckMoment::netting, s}).found.empty())
       orders.push_back(*found);
   }
   std::sort(orders.begin(), orders.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
@@ -154,7 +155,8 @@ std::optional<Refusal> NettingOperations::barred(const BookNetting& request) con
       if (suspended(rules_, *bank))
         return Refusal{Errc::bank_suspended, field, say_order("bank_suspended", *bank),
                        say_order("active_bank")};
-      if (auto why = screener_.held_because({.order = {.payer = {.bank = *bank}, .amount = o.amount}});
+      if (auto why =
+              sentence_of(screener_.matches({.order = {.payer = {.bank = *bank}, .amount = o.amount}}));
           !why.empty())
         return Refusal{Errc::blocked_party, field, say_decision("blocked_bank", *bank, why),
                        say_decision("unblocked_bank")};
@@ -224,7 +226,7 @@ std::optional<Refusal> NettingOperations::why_infeasible(const DryRun& plan,
 NettingBooked NettingOperations::book_netting(JournalId journal, const BookNetting& request,
                                               LedgerBatch& batch) {
   if (auto refusal = screener_.before_the_lost_nettings()) return {.refusal = std::move(*refusal)};
-  if (auto refusal = request.by_window ? std::nullopt : recovery_.cannot_net(request))
+  if (auto refusal = request.by_window ? std::nullopt : checks_.recovery.cannot_net(request))
     return {.refusal = std::move(*refusal)};
   std::vector<Settlement> orders;
   if (request.by_window) {

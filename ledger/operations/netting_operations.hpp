@@ -13,16 +13,15 @@ namespace settled {
 
 class NettingOperations {
  public:
-  NettingOperations(const LedgerBookSettings& settings, LedgerCore& core, const Rules& rules,
-                    OpenOrders& open, ReopenedRuns& reopened, const Screener& screener,
-                    const Recovery& recovery, OnBehalf& on_behalf, SettlementSteps& steps)
-      : settings_(settings),
+  NettingOperations(LedgerCore& core, const Rules& rules, OpenOrders& open, ReopenedRuns& reopened,
+                    const CheckFacts& checks, OnBehalf& on_behalf, SettlementSteps& steps)
+      : settings_(checks.settings),
         core_(core),
         rules_(rules),
         open_(open),
         reopened_(reopened),
-        screener_(screener),
-        recovery_(recovery),
+        screener_(checks.screener),
+        checks_(checks),
         on_behalf_(on_behalf),
         steps_(steps) {}
 
@@ -61,7 +60,7 @@ class NettingOperations {
   OpenOrders& open_;
   ReopenedRuns& reopened_;
   const Screener& screener_;
-  const Recovery& recovery_;
+  const CheckFacts& checks_;
   OnBehalf& on_behalf_;
   SettlementSteps& steps_;
 };

@@ -2,8 +2,8 @@
 
 #include "domain/payouts/payout.hpp"
 #include "domain/settlements/allowed.hpp"
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -57,15 +57,12 @@ class Rooms {
 };
 }  // namespace
 
-bool OrderQueue::held(const std::string& connector) const {
-  return connector_hold(records_.records(), connector).held();
-}
-
 Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch& batch) {
   Released out;
   const Micros now = settings_.clock();
   const bool recovering = settings_.recovering();
-  if (recovery_.known.was_restored) end_reviews_after_restore(batch);
+  const Recovery& recovery = checks_.recovery;
+  if (recovery.known.was_restored) end_reviews_after_restore(batch);
   AwaitedAccounts awaited;  // by orders that have had their turn in this call
   std::erase_if(netted_until_,
                 [now](const auto& one) { return one.second < now || one.second > now + one_second; });
@@ -83,10 +80,15 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
       out.bank_is_full = true;
       continue;
     }
-    const Recovery::Verdict verdict = recovery_.of_waiting_order(waits);
-    if (waits->release_at > now && verdict.next != Recovery::Verdict::Next::review) continue;
+    // An order for a later day has its turn now only if a restore puts it in review.
+    if (waits->release_at > now &&
+        std::ranges::none_of(recovery.reasons_of(waits), [](const FoundReason& one) {
+          return one.reason.kind == ReasonKind::maybe_paid_before_restore;
+        }))
+      continue;
+    // A paused connector lets none of its orders expire.
     if (waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 && now >= waits->next_cut_off &&
-        !held(waits->connector) && !verdict.may_be_paid) {
+        !connector_hold(records_.records(), waits->connector).held() && !recovery.may_be_paid(waits)) {
       out.ended.push_back(steps_.fail_waiting(
           waits,
           {Errc::insufficient_funds, "", say_order("not_funded_in_time", clock_time(waits->next_cut_off))},
@@ -103,26 +105,19 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
     }
     Settlement s = waits;
     take_times_of(gate, s);
-    Turn turn = with_verdict(verdict, turn_of(s, gate, is_full(s), awaited));
-    switch (turn.next) {
-      case Turn::Next::go: {
-        rooms.take(s.connector);
-        auto row = release(std::move(s), now, batch);
-        if (verdict.next == Recovery::Verdict::Next::ask) row = steps_.stop(row, Stop::restored, batch);
-        (final_status(row->status) ? out.ended : out.started).push_back(row);
-        break;
-      }
-      case Turn::Next::wait:
-        out.bank_is_full = out.bank_is_full || turn.waiting == Waiting::bank;
-        if (turn.lacks) awaited.add(s.id, s.order.priority, turn.lacks->id);
-        wait_on(std::move(s), turn, now, batch);
-        break;
-      case Turn::Next::review:
-        hold_for_review(std::move(s), turn.why, batch, turn.decide_by);
-        break;
-      case Turn::Next::fail:
-        if (!recovering) out.ended.push_back(steps_.fail_waiting(s, turn.refusal, batch));
-        break;
+    auto checked = check_turn(s, gate, is_full(s), awaited);
+    if (checked.effect == CheckEffect::no) {
+      rooms.take(s.connector);
+      const bool is_only_matched = recovering && recovery.is_only_matched(s);
+      auto row = release(std::move(s), now, batch);
+      if (is_only_matched) row = steps_.stop(row, Stop::restored, batch);
+      (final_status(row->status) ? out.ended : out.started).push_back(row);
+    } else if (checked.effect != CheckEffect::stop) {
+      out.bank_is_full = out.bank_is_full || checked.found.front().reason.kind == ReasonKind::bank_busy;
+      if (checked.lacks_funds) awaited.add(s.id, s.order.priority, checked.lacks_funds->id);
+      wait_on(std::move(s), checked, batch);
+    } else if (!recovering) {
+      out.ended.push_back(steps_.fail_waiting(s, checked.refusal(), batch));
     }
   }
   open_.awaited() = std::move(awaited);
@@ -131,14 +126,25 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   return out;
 }
 
-OrderQueue::Turn OrderQueue::with_verdict(const Recovery::Verdict& verdict, Turn turn) const {
-  using Next = Recovery::Verdict::Next;
-  if (verdict.next == Next::refuse) return {.next = Turn::Next::fail, .refusal = verdict.why};
-  if (verdict.next == Next::review) return {.next = Turn::Next::review, .why = verdict.why.detail};
-  if (verdict.next == Next::wait)
-    return {.next = Turn::Next::wait, .waiting = Waiting::window, .why = verdict.why.detail};
-  if (turn.next != Turn::Next::fail || !verdict.may_be_paid || settings_.recovering()) return turn;
-  return {.next = Turn::Next::review, .why = and_also(turn.refusal.detail, say_try("a_bank_shows_it"))};
+OrderCheck OrderQueue::check_turn(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
+                                  const AwaitedAccounts& awaited) const {
+  FoundReasons known;
+  if (gate && !gate->open) known.push_back(closed_window(s.order, gate->reason));
+  if (bank_is_full && !on_us(core_, s))
+    known.push_back(
+        found_reason(ReasonKind::bank_busy, s.connector, say_order("waits_for_room", s.connector)));
+  auto checked = apply_checks(
+      checks_, {.moment = CheckMoment::turn, .s = s, .known = std::move(known), .awaited = &awaited});
+  // An order that a statement shows as paid must not fail as unpaid, because its client would order it again.
+  if (checked.effect == CheckEffect::stop &&
+      checked.found.front().reason.kind != ReasonKind::paid_before_restore && !settings_.recovering() &&
+      checks_.recovery.may_be_paid(s)) {
+    checked.effect = CheckEffect::review;
+    checked.lacks_funds = nullptr;
+    checked.found = {found_reason(ReasonKind::maybe_paid_before_restore, "",
+                                  and_also(checked.refusal().detail, say_try("a_bank_shows_it")))};
+  }
+  return checked;
 }
 
 Result<SettlementPtr> OrderQueue::pay_now(SettlementId id, LedgerBatch& batch) {
@@ -154,51 +160,10 @@ Result<SettlementPtr> OrderQueue::pay_now(SettlementId id, LedgerBatch& batch) {
   return paid;
 }
 
-OrderQueue::Turn OrderQueue::turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
-                                     const AwaitedAccounts& awaited) {
-  using Next = Turn::Next;
-  if (s.stopped != Stop::no && !is_second_leg(s))
-    return {.next = Next::fail, .refusal = refusal_of(s.stopped)};
-  if (gate && !gate->open) return {.next = Next::wait, .waiting = Waiting::window, .why = gate->reason};
-  if (const auto refused = open_.refused_to(s.order.payee.id); !refused.empty() && pays_beneficiary(s.order))
-    return {.next = Next::review, .why = say_try("beneficiary_refused", refused.front().text())};
-  if (auto held = risk_.held_at_its_turn(s, open_.approved_of(s.id)))
-    return {.next = Next::review, .why = std::move(held->why), .decide_by = held->until};
-  if (auto refusal = closed_while_waiting(core_, s))
-    return {.next = Next::fail, .refusal = std::move(*refusal)};
-  // Only money that goes back waits without a connector. The next reversal looks for one again.
-  if (s.connector.empty()) return {.next = Next::fail, .refusal = no_connector(s.order)};
-  // A suspension or a freeze may end, so the order does not. It holds nothing, and no other order waits
-  // behind it. Only a recovery asks its bank first, so the hold for lost nettings must not hinder that.
-  if (auto refusal = settings_.recovering() ? screener_.frozen_or_suspended(s) : screener_.barred_party(s))
-    return {.next = Next::wait, .waiting = Waiting::window, .why = std::move(refusal->detail)};
-  if (const AccountRow* account = funds_.account_to_wait_for(s, awaited)) {
-    if (!s.queue_if_short) return {.next = Next::fail, .refusal = funds_.insufficient(*account, s)};
-    return {.next = Next::wait,
-            .waiting = Waiting::liquidity,
-            .why = funds_.why_to_wait_for(*account, s),
-            .lacks = account};
-  }
-  if (auto why = funds_.takes_a_reserve(s); !why.empty() && !was_shown(why, open_.approved_of(s.id)))
-    return {.next = Next::review, .why = std::move(why)};
-  // The list of blocked parties may have changed while the order waited.
-  if (auto why = screener_.held_because(s, open_.approved_of(s.id)); !why.empty())
-    return {.next = Next::review, .why = std::move(why)};
-  if (auto refusal = funds_.beyond_ceilings_now(s))
-    return {.next = Next::fail, .refusal = std::move(*refusal)};
-  if (auto refusal = on_us(core_, s) ? funds_.cannot_receive(s) : std::nullopt)
-    return {.next = Next::fail, .refusal = std::move(*refusal)};
-  if (bank_is_full && !on_us(core_, s))
-    return {.next = Next::wait, .waiting = Waiting::bank, .why = say_order("waits_for_room", s.connector)};
-  if (auto refusal = is_own_transfer(s.order) ? own_.cannot_leave(s) : std::nullopt)
-    return {.next = Next::fail, .refusal = std::move(*refusal)};
-  return {.next = Next::go};
-}
-
 SettlementPtr OrderQueue::release(Settlement s, Micros now, LedgerBatch& batch) {
   const Waiting waited_for = s.waiting;
   steps_.lock_and_send(s, now, batch);
-  if (!needs_approval(s.order)) risk_.count_at_its_turn(s);
+  if (!needs_approval(s.order)) checks_.risk.count_at_its_turn(s);
   core_.event(batch, now, event_kind(s.status), s.id.uuid, released_payload(s, waited_for));
   SettlementPtr row(std::move(s));
   open_.forget_waiting(row);
@@ -207,25 +172,16 @@ SettlementPtr OrderQueue::release(Settlement s, Micros now, LedgerBatch& batch) 
   return row;
 }
 
-void OrderQueue::wait_on(Settlement s, const Turn& turn, Micros now, LedgerBatch& batch) {
-  // How much an account lacks changes with every entry. That alone is not worth a row.
-  const bool same_reason = s.waiting == turn.waiting &&
-                           (turn.waiting == Waiting::liquidity || turn.why.in(Lang::en) == s.waiting_detail);
-  if (same_reason && s.release_at == open_.at(s.id)->release_at) return;
-  s.waiting = turn.waiting;
-  set_waiting_detail(s, turn.why);
-  core_.event(batch, now, "settlement.waiting", s.id.uuid, waiting_payload(s));
-  const SettlementPtr row(std::move(s));
-  batch.change_again(row, Status::PENDING);
-  open_.keep(row);
-}
-
-void OrderQueue::hold_for_review(Settlement s, const Text& why, LedgerBatch& batch, Micros decide_by) {
-  s.status = *next(s.status, Event::validate);
-  s.waiting = Waiting::compliance;
-  if (review_outlasts_window(s.order) || decide_by != 0) s.next_cut_off = decide_by;  // see held_by_rule
-  set_waiting_detail(s, why);
-  core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));
+void OrderQueue::wait_on(Settlement s, const OrderCheck& checked, LedgerBatch& batch) {
+  // A sentence may change with every entry, such as the sum that an account lacks. That is not worth a row.
+  if (checked.effect == CheckEffect::wait && s.release_at == open_.at(s.id)->release_at &&
+      std::ranges::equal(s.reasons, checked.found, {}, {}, &FoundReason::reason))
+    return;
+  keep_back(s, checked);
+  if (checked.effect == CheckEffect::review)
+    core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, review_payload(s));
+  else
+    core_.event(batch, settings_.clock(), "settlement.waiting", s.id.uuid, waiting_payload(s));
   const SettlementPtr row(std::move(s));
   batch.change_again(row, Status::PENDING);
   open_.keep(row);
@@ -251,14 +207,14 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
     const auto* gate = at->second;
     const auto release_at = gate->open ? now : gate->opens_at;
     const bool has_own_end = review_outlasts_window(s.order) && s.waiting == Waiting::compliance;
-    const auto cut_off = has_own_end ? s.next_cut_off : gate->next_cut_off;  // see held_by_rule
+    const auto cut_off = has_own_end ? s.next_cut_off : gate->next_cut_off;
     if (release_at == s.release_at && cut_off == s.next_cut_off && gate->value_date == s.value_date) continue;
     s.release_at = release_at;
     s.next_cut_off = cut_off;
     s.value_date = gate->value_date;
     if (s.waiting == Waiting::window)
-      set_waiting_detail(
-          s, gate->open ? say_order("windows_changed") : say_order("windows_changed_why", gate->reason));
+      set_reasons(s, {closed_window(s.order, gate->open ? say_order("windows_changed")
+                                                        : say_order("windows_changed_why", gate->reason))});
     core_.event(batch, now, "settlement.waiting", s.id.uuid, waiting_payload(s));
     const auto status = s.status;
     const SettlementPtr row(std::move(s));
@@ -271,15 +227,14 @@ Released OrderQueue::plan_waiting(const ReleaseWaiting& request, LedgerBatch& ba
 void OrderQueue::end_reviews_after_restore(LedgerBatch& batch) {
   std::vector<Settlement> free;
   for (const SettlementId id : open_.waiting().under_review())
-    if (const Settlement& s = open_.at(id); recovery_.has_waited_enough(s)) free.push_back(s);
+    if (const Settlement& s = open_.at(id); checks_.recovery.has_waited_enough(s)) free.push_back(s);
   std::ranges::sort(free, {}, &Settlement::id);
   for (Settlement& s : free) end_review(std::move(s), batch);
 }
 
 void OrderQueue::end_review(Settlement s, LedgerBatch& batch) {
   s.status = *next(s.status, Event::postpone);
-  s.waiting = Waiting::window;
-  set_waiting_detail(s, say_try("statements_have_come"));
+  set_reasons(s, {found_reason(ReasonKind::next_turn, "", say_try("statements_have_come"))});
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, waiting_payload(s));
   const SettlementPtr row(std::move(s));
   batch.change_again(row, Status::VALIDATING);
@@ -301,7 +256,7 @@ void OrderQueue::end_undecided(Released& released, LedgerBatch& batch) {
   const Micros now = settings_.clock();
   std::vector<SettlementPtr> late;
   for (const SettlementId id : open_.waiting().under_review())
-    if (const SettlementPtr& s = open_.at(id); held_by_rule(s) && s->next_cut_off <= now) late.push_back(s);
+    if (const SettlementPtr& s = open_.at(id); expiry_of(s) != 0 && expiry_of(s) <= now) late.push_back(s);
   std::sort(late.begin(), late.end(), [](const auto& a, const auto& b) { return a->id < b->id; });
   for (const SettlementPtr& s : late)
     released.ended.push_back(steps_.fail_waiting(

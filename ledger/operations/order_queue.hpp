@@ -1,16 +1,7 @@
 // Orders that wait without a hold: for their settlement window, for funds, for room at their bank, or for a
 // decision of two people.
 #pragma once
-#include "ledger/books/own_transfers.hpp"
-#include "ledger/checks/funds_check.hpp"
-#include "ledger/checks/risk_check.hpp"
-#include "ledger/checks/screener.hpp"
-#include "ledger/ledger_book_settings.hpp"
 #include "ledger/operations/settlement_steps.hpp"
-#include "ledger/recovery/recovery.hpp"
-#include "ledger/state/ledger_core.hpp"
-#include "ledger/state/open_orders.hpp"
-#include "ledger/state/record_book.hpp"
 
 #include <map>
 
@@ -18,19 +9,14 @@ namespace settled {
 
 class OrderQueue {
  public:
-  OrderQueue(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
-             OpenOrders& open, RiskCheck& risk, const Screener& screener, FundsCheck& funds,
-             const Recovery& recovery, SettlementSteps& steps, const OwnTransfers& own)
-      : settings_(settings),
+  OrderQueue(LedgerCore& core, const RecordBook& records, OpenOrders& open, const CheckFacts& checks,
+             SettlementSteps& steps)
+      : settings_(checks.settings),
         core_(core),
         records_(records),
         open_(open),
-        risk_(risk),
-        screener_(screener),
-        funds_(funds),
-        recovery_(recovery),
-        steps_(steps),
-        own_(own) {}
+        checks_(checks),
+        steps_(steps) {}
 
   /// Gives each order that waits its turn: the most urgent first, then the oldest. If an account cannot pay
   /// an order, later orders on the same account wait, too, even if it could pay them.
@@ -49,40 +35,23 @@ class OrderQueue {
   ActionAnswered dismiss(const CancelSettlement& request, const SettlementPtr& dead, LedgerBatch& batch);
 
  private:
-  /// What the checks say about an order whose turn it is.
-  struct Turn {
-    enum class Next : std::uint8_t { go, wait, review, fail };
-    Next next = Next::go;
-    Waiting waiting = Waiting::no;      // wait: for this
-    Text why;                           // wait and review: for people
-    const AccountRow* lacks = nullptr;  // wait: for funds of this account
-    Refusal refusal;                    // fail
-    Micros decide_by = 0;               // review: for a rule against fraud
-  };
-  Turn turn_of(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
-               const AwaitedAccounts& awaited);
-  Turn with_verdict(const Recovery::Verdict& verdict, Turn turn) const;
-  /// A connector that people hold lets none of its orders expire.
-  bool held(const std::string& connector) const;
+  OrderCheck check_turn(const Settlement& s, const ReleaseWaiting::Gate* gate, bool bank_is_full,
+                        const AwaitedAccounts& awaited) const;
   SettlementPtr release(Settlement s, Micros at, LedgerBatch& batch);
-  void wait_on(Settlement s, const Turn& turn, Micros at, LedgerBatch& batch);
-  void hold_for_review(Settlement s, const Text& why, LedgerBatch& batch, Micros decide_by = 0);
+  /// Records that a PENDING order waits on, or goes into review.
+  void wait_on(Settlement s, const OrderCheck& checked, LedgerBatch& batch);
   void end_review(Settlement s, LedgerBatch& batch);
   /// Those that waited only for the statements after a restore need no people.
   void end_reviews_after_restore(LedgerBatch& batch);
-  /// Payments that a rule holds, and about which nobody has decided in time, fail.
+  /// Fails the orders whose review has expired.
   void end_undecided(Released& released, LedgerBatch& batch);
 
   const LedgerBookSettings& settings_;
   LedgerCore& core_;
   const RecordBook& records_;
   OpenOrders& open_;
-  RiskCheck& risk_;
-  const Screener& screener_;
-  FundsCheck& funds_;
-  const Recovery& recovery_;
+  const CheckFacts& checks_;
   SettlementSteps& steps_;
-  const OwnTransfers& own_;
   std::map<Currency, Micros> netted_until_;
 };
 

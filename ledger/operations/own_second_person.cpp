@@ -1,7 +1,7 @@
 // A payment above the sum of its participant's own rule waits for a second person of that participant. The
 // decision is recorded as an action, but it is no release by the house: it covers no hit of the blocked list.
 #include "domain/records/words.hpp"
-#include "domain/settlements/holds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/operations/two_people.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/controls.hpp"
@@ -12,8 +12,8 @@
 namespace settled {
 namespace {
 bool waits_for(const Settlement& s, const std::string& participant) {
-  return awaits_own_second_person(s) &&
-         (participant.empty() || own_request_of(s).value().participant == participant);
+  return waits_only_for(s, ReasonKind::participant_limit) &&
+         (participant.empty() || s.reasons.front().subject == participant);
 }
 }  // namespace
 
@@ -23,8 +23,9 @@ OperatorAction TwoPeople::own_action(const Settlement& s) {
                    .settlement = s.id,
                    .verdict = "confirm",
                    .reason = "the participant's own rule",
-                   .requested_by = own_request_of(s).value().client,
-                   .requested_at = s.created_at};
+                   .requested_by = s.caller,
+                   .requested_at = s.created_at,
+                   .covers = s.reasons};
   a.shown = shown_text(a, s);
   a.digest = sha256(a.shown);
   return a;

@@ -4,6 +4,7 @@
 #include "domain/reconciliation/differences.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/settlement_events.hpp"
 #include "telemetry/mutant.hpp"
@@ -18,16 +19,11 @@
 
 namespace settled {
 namespace {
-void wait_no_more(Settlement& s) {
-  s.waiting = Waiting::no;
-  set_waiting_detail(s, {});
-}
-
 /// The payment did not leave, so it waits for its bank. If not one byte left us, this send does not count.
 void take_back_send(Settlement& s, const RailAnswer& answer) {
-  s.waiting = Waiting::bank;
-  set_waiting_detail(s, answer.detail.empty() ? say_order("not_taken_yet", s.connector)
-                                              : say_order("not_sent_yet", cause_of(answer)));
+  set_reasons(s, {found_reason(ReasonKind::bank_unavailable, s.connector,
+                               answer.detail.empty() ? say_order("not_taken_yet", s.connector)
+                                                     : say_order("not_sent_yet", cause_of(answer)))});
   if (answer.reached > Reached::nowhere) return;
   --s.attempts;
   if (s.sent_at == s.last_sent_at) s.sent_at = s.last_sent_at = 0;
@@ -35,6 +31,7 @@ void take_back_send(Settlement& s, const RailAnswer& answer) {
 
 void postpone(Settlement& s, const AdvanceSettlement& step) {
   s.waiting = Waiting::bank;
+  s.reasons = {{ReasonKind::bank_unavailable, s.connector}};
   if (step.next_cut_off != 0) {
     s.next_cut_off = step.next_cut_off;
     s.value_date = step.value_date;
@@ -67,7 +64,7 @@ AdvanceSettlement in_place_of_send(AdvanceSettlement step, const Settlement& s) 
 std::string_view code_to_record(const Settlement& s, std::string_view code,
                                 const LedgerBookSettings& settings) {
   const bool tips_off =
-      settings.controls >= 2 && !s.order.owner.empty() && code == to_string(Errc::blocked_party);
+      settings.is_strict("tipping_off") && !s.order.owner.empty() && code == to_string(Errc::blocked_party);
   return tips_off ? to_string(Errc::risk_refused) : code;
 }
 
@@ -87,7 +84,7 @@ void take_step(Settlement& s, Event event, const AdvanceSettlement& step, Micros
     ++s.attempts;
     s.last_sent_at = now;
     if (s.sent_at == 0) s.sent_at = now;
-    wait_no_more(s);
+    set_reasons(s, {});
   }
   if (event == Event::not_sent) take_back_send(s, step.attempt.answer);
   if (event == Event::postpone) postpone(s, step);
@@ -177,7 +174,7 @@ void SettlementSteps::open_contradiction(const Settlement& s, const RailAnswer& 
 void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micros now, LedgerBatch& batch) {
   s.finalized_at = now;
   s.unknown_since = 0;
-  wait_no_more(s);
+  set_reasons(s, {});
   s.failure_code = code_to_record(s, step.failure_code, settings_);
   s.decline = step.decline;
   set_failure_detail(s, step.failure_detail);
@@ -225,7 +222,7 @@ void SettlementSteps::lock_and_send(Settlement& s, Micros at, LedgerBatch& batch
     return;
   }
   s.status = Status::EXECUTING;
-  wait_no_more(s);
+  set_reasons(s, {});
   s.locked_at = s.sent_at = s.last_sent_at = at;
   s.attempts = 1;
   if (!(s.order.parent && mutant("successor_without_hold"))) core_.hold(s, batch);
@@ -237,8 +234,8 @@ void SettlementSteps::send_or_queue_slice(Settlement& s, LedgerBatch& batch) {
   const SliceLoad& load = open_.slices();
   if (!load.has_line(s.connector) && !load.is_full(s, settings_.terms_of(s.connector)->payouts))
     return lock_and_send(s, s.created_at, batch);
-  s.waiting = Waiting::bank;
-  set_waiting_detail(s, say_order("waits_for_room", s.connector));
+  set_reasons(s,
+              {found_reason(ReasonKind::bank_busy, s.connector, say_order("waits_for_room", s.connector))});
 }
 
 // No other bank takes part, so there is no intent to record before and no outcome to wait for. The money
@@ -246,15 +243,15 @@ void SettlementSteps::send_or_queue_slice(Settlement& s, LedgerBatch& batch) {
 void SettlementSteps::walk_on_us(Settlement& s, Micros at) {
   s.status = Status::FUNDS_LOCKED;
   for (const Event event : {Event::send, Event::confirm, Event::confirm}) s.status = *next(s.status, event);
-  wait_no_more(s);
+  set_reasons(s, {});
   s.locked_at = s.sent_at = s.last_sent_at = s.confirmed_at = s.finalized_at = at;
   s.last_outcome = to_string(Outcome::completed);
 }
 
 void SettlementSteps::record_failed(Settlement& s, const Refusal& why) {
-  const Refusal refusal = recovery_.paid_before(s).value_or(why);
+  const Refusal refusal = checks_.recovery.paid_before(s).value_or(why);
   s.status = Status::FAILED;
-  wait_no_more(s);
+  set_reasons(s, {});
   s.failure_code = code_to_record(s, to_string(refusal.code), settings_);
   set_failure_detail(s, refusal.detail);
   s.finalized_at = settings_.clock();
@@ -278,9 +275,7 @@ std::optional<Refusal> SettlementSteps::ends_blindly() const {
 }
 
 std::optional<Refusal> SettlementSteps::cannot_pay_inside(const Settlement& s) const {
-  if (auto refusal = screener_.frozen_or_suspended(s)) return refusal;
-  if (auto why = screener_.held_because(s, open_.approved_of(s.id)); !why.empty())
-    return Refusal{Errc::blocked_party, "", std::move(why)};
+  if (auto refusal = checks_.screener.refusal_of_parties(s, "", open_.approved_of(s.id))) return refusal;
   if (const AccountRow* lacking = funds_.short_account(s)) return funds_.insufficient(*lacking, s);
   return too_much_for(core_.accounts().at(s.credit_account), s.order.amount);
 }

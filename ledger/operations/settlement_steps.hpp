@@ -2,11 +2,8 @@
 // operations move money through these.
 #pragma once
 #include "domain/settlements/tries.hpp"
-#include "ledger/checks/funds_check.hpp"
-#include "ledger/checks/screener.hpp"
-#include "ledger/kinds/kinds.hpp"
+#include "ledger/checks/order_checks.hpp"
 #include "ledger/ledger_book_settings.hpp"
-#include "ledger/recovery/recovery.hpp"
 #include "ledger/state/breaks.hpp"
 #include "ledger/state/incidents.hpp"
 #include "ledger/state/ledger_core.hpp"
@@ -22,8 +19,7 @@ class SettlementSteps {
  public:
   SettlementSteps(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records, OpenOrders& open,
                   PendingActions& actions, Breaks& breaks, Transit& transit, Incidents& incidents,
-                  RiskBook& risk, const Screener& screener, FundsCheck& funds, const PlanFacts& facts,
-                  const Recovery& recovery)
+                  RiskBook& risk, const PlanFacts& facts, const CheckFacts& checks)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -33,10 +29,9 @@ class SettlementSteps {
         transit_(transit),
         incidents_(incidents),
         risk_(risk),
-        screener_(screener),
-        funds_(funds),
+        funds_(checks.funds),
         facts_(facts),
-        recovery_(recovery) {}
+        checks_(checks) {}
 
   /// Returns nothing if the settlement is not in flight. Then the store has it.
   std::optional<SettlementFound> advance(const AdvanceSettlement& step, LedgerBatch& batch);
@@ -133,10 +128,9 @@ class SettlementSteps {
   Transit& transit_;
   Incidents& incidents_;
   RiskBook& risk_;
-  const Screener& screener_;
   FundsCheck& funds_;
   const PlanFacts& facts_;
-  const Recovery& recovery_;
+  const CheckFacts& checks_;
 };
 
 }  // namespace settled

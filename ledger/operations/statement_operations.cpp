@@ -62,7 +62,8 @@ bool StatementOperations::fund(AccountId account, const IncomingMoney& credit, L
     return false;
   // From here on it cannot fail.
   const ItemName line{ItemName::Of::line, credit.line};
-  break_operations_.post_funding(posting, beneficiary.id, line.text() + " by rule", credit.reference,
+  break_operations_.post_funding(posting, beneficiary.id,
+                                 {BookedFor::As::rule, line.text() + " by rule", line}, credit.reference,
                                  day_text(credit.day), batch);
   steps_.end_break(difference::unknown_to_us, id_of_item(account, line), std::string(runtime_client),
                    "it has funded its account, by rule", batch);
@@ -78,14 +79,14 @@ BreakSubject StatementOperations::subject_of(AccountId account, const StatementB
                        .reference = found.reference,
                        .amount = {size_of(posting), ours.currency},
                        .difference = {.account = account,
-                                      .item = found.item.text(),
+                                      .item = found.item,
                                       .posting = found.posting,
                                       .book_to = found.book_to,
                                       .booking = facts_.in_words(posting, found.book_to),
                                       .payment = found.payment}};
   if (found.compensates)
     subject.difference.booking = "compensate " + found.payment.text() + ": its entries are reversed";
-  if (settings_.by_effect() && Breaks::has_no_bearer(subject)) subject.difference.booking.clear();
+  if (settings_.is_strict("suspense") && Breaks::has_no_bearer(subject)) subject.difference.booking.clear();
   return subject;
 }
 

@@ -1,7 +1,7 @@
 // What the ledger opens when a settlement has ended and its money has to go on or back.
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/bank_reference.hpp"
-#include "ledger/checks/account_checks.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 #include "ledger/settlement_events.hpp"
 #include "text/catalogue/orders.hpp"
@@ -36,7 +36,6 @@ Settlement SettlementSteps::follower_of(const Settlement& ended, SettlementOrder
 }
 
 SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, LedgerBatch& batch) {
-  if (!open_.refused_to(ended->order.payee.id).empty()) return {};
   Settlement s = follower_of(ended, next_try_of(ended));
   s.order.payout.amount = s.order.amount.minor;
   s.debit_account = ended->debit_account;
@@ -44,15 +43,13 @@ SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, Ledger
   const auto cut = facts_.slicer.cut(s.order, 1);
   if (!cut) return {};
   facts_.slicer.apply(cut->front(), s);
-  if (screener_.barred_party(s) || !screener_.held_because(s).empty()) return {};
+  if (!apply_checks(checks_, {CheckMoment::next_bank, s}).found.empty()) return {};
 
   // From here on it cannot fail.
-  if (s.next_cut_off == 0 || s.created_at < s.next_cut_off) {
+  if (s.next_cut_off == 0 || s.created_at < s.next_cut_off)
     send_or_queue_slice(s, batch);
-  } else {
-    s.waiting = Waiting::window;
-    set_waiting_detail(s, say_payout("waits_for_next_session"));
-  }
+  else
+    set_reasons(s, {closed_window(s.order, say_payout("waits_for_next_session"))});
   s.opened_as = s.status;
   core_.event(batch, s.created_at, event_kind(s.status), s.id.uuid, opened_payload(s));
   SettlementPtr row(std::move(s));
@@ -89,7 +86,8 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
     s.credit_account = goes_on ? ended->debit_account : ended->credit_account;
   }
   Draft draft{.s = s, .before = &*ended};
-  auto refusal = plan(facts_, draft);
+  FoundReasons known;
+  if (auto refusal = plan(facts_, draft)) known.push_back({{ReasonKind::no_route}, std::move(*refusal)});
   if (s.fee != 0) open_house_accounts(s, batch);
   // Before a restore, this leg may have been paid, or its money may have gone back. So its bank is asked, and
   // the stop takes the place of the send. The way back has its old reference.
@@ -97,26 +95,21 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   if ((ended->stopped != Stop::no || only_asks) && !reverses(s.order)) {
     s.stopped = std::max(ended->stopped, only_asks ? Stop::restored : Stop::no);
     batch.stopped.push_back({s.id, s.stopped});
-    if (!only_asks) refusal = refusal_of(s.stopped);
   }
-  // It would go back to a listed party, or come from one. Its turn in the queue puts it in review.
-  if (auto why = reverses(s.order) ? screener_.held_because(s) : Text(); !why.empty())
-    refusal = Refusal{Errc::blocked_party, "", std::move(why)};
-  if (!refusal && s.connector.empty()) refusal = no_connector(s.order);
-  if (!refusal) refusal = closed_while_waiting(core_, s);
-  if (!refusal) refusal = screener_.barred_party(s);
-  if (!refusal)
-    if (const AccountRow* lacking = funds_.short_account(s)) refusal = funds_.insufficient(*lacking, s);
-  if (!refusal && !reverses(ended->order)) {
+  auto checked = apply_checks(checks_, {CheckMoment::next_leg, s, std::move(known)});
+  FoundReasons& found = checked.found;
+  if (found.empty() && !reverses(ended->order)) {
     lock_and_send(s, now, batch);
   } else if (s.queue_if_short || settings_.recovering()) {  // its bank may have it already
-    s.waiting = Waiting::bank;
-    set_waiting_detail(s,
-                       refusal ? refusal->detail : say_order("money_not_taken_back", ended->failure_detail));
+    found.insert(
+        found.begin(),
+        found_reason(ReasonKind::retry_later, s.connector,
+                     found.empty() ? say_order("money_not_taken_back", ended->failure_detail) : Text()));
+    set_reasons(s, found);
     // The first refusal may be a mishap. After that, a bank does not change its mind in seconds.
     s.release_at = now + (ended->release_at == 0 ? first_reversal_pause : settings_.reversal_pause);
   } else {
-    record_failed(s, *refusal);
+    record_failed(s, checked.refusal());
   }
   s.opened_as = s.status;
   core_.event(batch, now, event_kind(s.status), s.id.uuid, opened_payload(s));

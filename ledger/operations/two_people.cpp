@@ -2,9 +2,9 @@
 
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/allowed.hpp"
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/payer_charge.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/operations/break_operations.hpp"
 #include "ledger/settlement_events.hpp"
 #include "security/digest.hpp"
@@ -70,19 +70,6 @@ std::int64_t out_of_suspense(const PastPayment& past, const Posting& outside) {
   const bool books_late = s.status != Status::COMPLETED && can_come_back(s);
   return FactBook::in_suspense(past, outside) +
          (books_late ? FactBook::in_suspense(past, {outside.account, -outside.amount}) : 0);
-}
-
-bool was_held_for_its_beneficiary(const Settlement& s) {
-  return is_held_for(s, "beneficiary_refused") || is_held_for(s, "replay_after_compliance");
-}
-
-Errc code_of_rejection(const Settlement& s) {
-  if (held_by_rule(s)) return Errc::risk_refused;
-  if (is_held_for(s, "held_for_compliance")) return Errc::blocked_party;
-  if (is_held_for(s, "refund_takes_reserve")) return Errc::insufficient_funds;
-  const bool for_a_right = is_held_for(s, "beyond_daily_sum") || is_held_for(s, "other_beneficiary") ||
-                           awaits_own_second_person(s);
-  return for_a_right ? Errc::risk_refused : Errc::blocked_party;
 }
 
 ActionAnswered refused(const OperatorAction& action, const SettlementPtr& s, Refusal refusal) {
@@ -163,6 +150,7 @@ ActionAnswered TwoPeople::propose(ActionId id, const ProposeAction& request, con
   if (auto refusal = does_not_fit(a, past)) return {.settlement = settlement, .refusal = std::move(*refusal)};
 
   // From here on it cannot fail.
+  if (a.kind == ActionKind::decide) a.covers = s.reasons;
   a.shown = shown_text(a, s);
   a.digest = sha256(a.shown);
   if (const OperatorAction* older = actions_.of(s.id))
@@ -188,7 +176,7 @@ ActionAnswered TwoPeople::approve(JournalId journal, const ApproveAction& reques
   if (cannot && cannot->code == Errc::same_person) return refused(a, settlement, std::move(*cannot));
   if (auto refusal = does_not_fit(a, past)) return refused(a, settlement, std::move(*refusal));
   if (cannot) return refused(a, settlement, std::move(*cannot));
-  if (shown_text(a, s) != a.shown)
+  if (a.kind == ActionKind::decide ? a.covers != s.reasons : shown_text(a, s) != a.shown)
     return refused(a, settlement, {Errc::digest_mismatch, input::digest, say_decision("changed_since")});
   switch (a.kind) {
     case ActionKind::compensate:
@@ -235,7 +223,7 @@ void TwoPeople::post_after_suspense(const Postings& all, const Uuid& journal, st
   for (const Posting& one : all)
     if (const auto there = one.account == outside ? out_of_suspense(past, one) : 0; there != 0)
       facts_.set_aside(past, {.channel = FactChannel::people, .amount = -there},
-                       adjustment_key(what, past.settlement->id), batch);
+                       correction_of(past.settlement->id, what), batch);
   core_.post(all, journal, settings_.clock(), batch);
 }
 
@@ -281,7 +269,6 @@ ActionAnswered TwoPeople::compensate(JournalId journal, OperatorAction a, const 
   return {.action = std::move(a), .settlement = row};
 }
 
-// A party of the order is blocked, or it is fraud: the order ends.
 ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& approver,
                                           const SettlementPtr& s, LedgerBatch& batch) {
   if (auto refusal = steps_.ends_blindly()) return refused(a, s, std::move(*refusal));
@@ -289,7 +276,7 @@ ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& a
   // From here on it cannot fail.
   record_approval(a, approver, batch);
   auto why = Text::from_stored(s->phrase).value_or(verbatim(s->waiting_detail));
-  const auto code = code_of_rejection(s);
+  const auto code = code_after_rejection(a.covers);
   const auto rejected =
       is_own_transfer(s->order)
           ? Refusal{Errc::cancelled, "", say_order("cancelled_by", a.requested_by, a.reason)}
@@ -299,18 +286,23 @@ ActionAnswered TwoPeople::reject_reviewed(OperatorAction a, const std::string& a
   return {.action = std::move(a), .settlement = all.front()};
 }
 
-// The order is in order: it gets its turn with the next look at the queue.
+// The order gets its turn with the next look at the queue, and is checked again then.
 ActionAnswered TwoPeople::release_reviewed(OperatorAction a, const std::string& approver,
                                            const SettlementPtr& s, LedgerBatch& batch) {
   // There is nothing to check but what `approve` has checked. From here on it cannot fail.
   record_approval(a, approver, batch);
   auto all = open_.reviewed_with(s);
-  if (was_held_for_its_beneficiary(s) && !open_.refused_to(s->order.payee.id).empty()) {
+  // Further payouts to this beneficiary need no review once the approvers have read all its refusals.
+  const auto is_covered = [&a](SettlementId id) {
+    return std::ranges::count(a.covers, Reason{ReasonKind::beneficiary_refused, id.text()}) > 0;
+  };
+  if (const auto refusals = open_.refused_to(s->order.payee.id);
+      !refusals.empty() && std::ranges::all_of(refusals, is_covered)) {
     batch.refused_slices.push_back({{}, s->order.payee.id});
     open_.forget_refused(s->order.payee.id);
   }
   for (SettlementPtr& one : all) {
-    open_.note_released(one->id, a.shown);
+    open_.note_approved(one->id, a.covers);
     one = release(a, one, batch);
   }
   return {.action = std::move(a), .settlement = all.front()};
@@ -320,14 +312,15 @@ SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s
   if (const OperatorAction* other = actions_.of(s->id))
     actions_.supersede(*other, a.approved_at, core_, batch);
   Settlement released = s;
-  if (held_by_rule(s)) released.next_cut_off = 0;
-  if (const auto own = own_request_of(s); own && !awaits_own_second_person(s)) {
-    set_waiting_detail(released, for_own_second_person(own->client, own->participant));
+  if (expiry_of(s) != 0) released.next_cut_off = 0;
+  if (const Reason* own = find_reason(s->reasons, ReasonKind::participant_limit);
+      own && s->reasons.size() > 1) {
+    set_reasons(released, {{*own, {.detail = say_control("own_second_person", s->caller, own->subject)}}});
     core_.event(batch, a.approved_at, "settlement.waiting", s->id.uuid, waiting_payload(released));
   } else {
     released.status = *next(s->status, Event::postpone);
-    released.waiting = Waiting::window;
-    set_waiting_detail(released, say_order("released_by", a.requested_by, a.approved_by, a.reason));
+    set_reasons(released, {found_reason(ReasonKind::next_turn, "",
+                                        say_order("released_by", a.requested_by, a.approved_by, a.reason))});
     core_.event(
         batch, a.approved_at, event_kind(released.status), s->id.uuid,
         JsonObject{}.text("status", to_string(released.status)).raw("steps", R"(["PENDING"])").done());

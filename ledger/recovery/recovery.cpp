@@ -4,9 +4,10 @@
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/payouts/payout.hpp"
 #include "domain/rails/connector_hold.hpp"
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/bank_reference.hpp"
+#include "ledger/kinds/kinds.hpp"
 #include "security/digest.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/house/compliance.hpp"
@@ -20,9 +21,17 @@
 
 namespace settled {
 namespace {
-using Next = Recovery::Verdict::Next;
+FoundReasons until_sign_off() {
+  return {found_reason(ReasonKind::recovery, "", say_recovery("waits_for_sign_off"))};
+}
+FoundReasons maybe_paid(Text why) {
+  return {found_reason(ReasonKind::maybe_paid_before_restore, "", std::move(why))};
+}
 
-Recovery::Verdict verdict_of(Next next, Text why) { return {next, {Errc::ok, "", std::move(why)}}; }
+bool is_of_a_customer(const LedgerCore& core, AccountId id) {
+  const AccountRow* account = core.accounts().find(id);
+  return account && of_a_customer(account->kind);
+}
 
 Refusal is_paid_already() { return {Errc::already_resolved, "", say_merchant("paid_before_restore")}; }
 
@@ -104,78 +113,73 @@ bool Recovery::may_have_left(const Settlement& s, const std::string& connector) 
   return names_payment(known.kept_references, s.reference) || has_relative_among(known.lost_references, s);
 }
 
-Recovery::Verdict Recovery::judge(const Settlement& s, const std::string& connector, bool is_new) const {
-  if (is_used_up(s, is_new)) return {Next::refuse, is_paid_already()};
-  const auto is_customers = [this](AccountId id) {
-    const AccountRow* account = core_.accounts().find(id);
-    return account && of_a_customer(account->kind);
-  };
-  const bool is_inside = is_customers(s.debit_account) && is_customers(s.credit_account);
-  // A payout may have gone to another bank than it would now, and a bank that takes files answers no
-  // question.
-  const bool cannot_be_asked =
-      !is_inside && (is_slice(s.order) || settings_.terms_of(s.connector)->takes_files);
+bool Recovery::is_approved(const Settlement& s, ReasonKind kind) const {
+  return find_reason(open_.approved_of(s.id), kind) != nullptr;
+}
+
+bool Recovery::is_inside(const Settlement& s) const {
+  return is_of_a_customer(core_, s.debit_account) && is_of_a_customer(core_, s.credit_account);
+}
+
+bool Recovery::cannot_be_asked(const Settlement& s) const {
+  return !is_inside(s) && (is_slice(s.order) || settings_.terms_of(s.connector)->takes_files);
+}
+
+bool Recovery::is_only_matched(const Settlement& s) const {
+  return settings_.has_recovery_hold() && cannot_be_asked(s) && account_showing(known, s) == s.credit_account;
+}
+
+FoundReasons Recovery::reasons_of(const Settlement& s, const Draft* draft) const {
+  const bool is_new = draft != nullptr;
+  if (!known.was_restored && !settings_.recovering() && !is_second_leg(s)) return {};
+  if (is_used_up(s, is_new)) return {{{ReasonKind::paid_before_restore}, is_paid_already()}};
 
   if (settings_.has_recovery_hold()) {
-    const AccountId shown_by = account_showing(known, s);
-    if (cannot_be_asked && !is_new && shown_by && shown_by == s.credit_account) return {Next::ask};
+    if (!is_new && is_only_matched(s)) return {};
     // If the data folder knows what has left, any other order is new. Its hold would take a lost one's money.
-    const bool is_known_as_new = is_customers(s.debit_account) && !known.kept_references.empty() &&
-                                 !shown_by && !names_payment(known.kept_references, s.reference);
-    return is_inside || cannot_be_asked || is_known_as_new
-               ? verdict_of(Next::wait, say_recovery("waits_for_sign_off"))
-               : Verdict{};
+    const bool is_known_as_new = is_of_a_customer(core_, s.debit_account) && !known.kept_references.empty() &&
+                                 !account_showing(known, s) &&
+                                 !names_payment(known.kept_references, s.reference);
+    return is_inside(s) || cannot_be_asked(s) || is_known_as_new ? until_sign_off() : FoundReasons{};
   }
-  // At level 1 no sign-off follows the quarantine, so two people decide about each such order of the backup.
+  const bool is_released = is_approved(s, ReasonKind::maybe_paid_before_restore);
+  // Under legacy controls no sign-off follows the quarantine, so each such order of the backup is reviewed.
   if (settings_.quarantined()) {
-    if (is_new) return {};
-    if (cannot_be_asked) return verdict_of(Next::review, say_payout("may_have_left_before_restore"));
-    return is_inside ? verdict_of(Next::wait, say_recovery("waits_for_sign_off")) : Verdict{};
+    if (is_new || !(is_inside(s) || cannot_be_asked(s))) return {};
+    return is_inside(s) || is_released ? until_sign_off()
+                                       : maybe_paid(say_payout("may_have_left_before_restore"));
   }
-  if (open_.is_released(s.id)) return {};
+  if (is_released) return {};
   // A second leg waits only after a restore. Its bank has not been asked, and only a recovery asks first.
-  if (is_second_leg(s)) return verdict_of(Next::review, say_compliance("leg_after_restore"));
+  if (is_second_leg(s)) return maybe_paid(say_compliance("leg_after_restore"));
   if (s.stopped != Stop::no) return {};
-  // A new order waits first, so that it counts for the daily sums: it may leave without people.
-  if (awaits_statements(s))
-    return verdict_of(is_new ? Next::wait : Next::review, say_try("awaits_statements"));
+  if (awaits_statements(s) && !is_approved(s, ReasonKind::awaits_statement))
+    return {found_reason(ReasonKind::awaits_statement, "", say_try("awaits_statements"))};
   if (!from_treasury(s.order)) return {};
-  if (may_have_left(s, connector)) return verdict_of(Next::review, say_try("a_bank_shows_it"));
+  const bool is_one_part = is_new ? draft->slices.size() <= 1 : whole_amount(s.order) == s.order.amount.minor;
+  const std::string& connector =
+      is_new && !draft->slices.empty() ? draft->slices.front().connector : s.connector;
+  if (may_have_left(s, is_one_part ? connector : "")) return maybe_paid(say_try("a_bank_shows_it"));
   // With a hold it would be sent when the connector is released, whatever statements have shown by then.
-  if (const auto pause = connector_hold(records_, s.connector); pause.by == runtime_client)
-    return verdict_of(Next::wait, say_recovery("connector_is_paused", s.connector));
-  return {};
+  if (connector_hold(records_, s.connector).by != runtime_client) return {};
+  return {found_reason(ReasonKind::recovery, s.connector, say_recovery("connector_is_paused", s.connector))};
 }
 
-Recovery::Verdict Recovery::of_new_order(const Settlement& s, const std::string& connector,
-                                         const std::optional<Refusal>& refusal) const {
-  if (!known.was_restored && !settings_.recovering()) return {};
-  const auto paid = paid_before(s);
-  if (!refusal) {
-    Verdict verdict = judge(s, connector, true);
-    verdict.may_be_paid = paid || settings_.recovering();
-    return verdict;
-  }
-  if (paid) return {Next::refuse, *paid};
+Refusal Recovery::refusal_of_new_order(const Settlement& s, Refusal refusal) const {
+  if (paid_before(s) || is_used_up(s, true)) return is_paid_already();
   const bool is_doubtful = names_payment(known.kept_references, s.reference) ||
-                           (settings_.has_recovery_hold() && may_come_of_a_restore(refusal->code));
-  if (!is_doubtful || s.order.job) return {};
-  return {Next::refuse,
-          {Errc::account_unavailable, "", say_recovery("refused_but_may_be_paid", refusal->detail),
-           say_compliance("same_key_later")}};
+                           (settings_.has_recovery_hold() && may_come_of_a_restore(refusal.code));
+  if (!is_doubtful || s.order.job) return refusal;
+  return {Errc::account_unavailable, "", say_recovery("refused_but_may_be_paid", refusal.detail),
+          say_compliance("same_key_later")};
 }
 
-Recovery::Verdict Recovery::of_waiting_order(const Settlement& s) const {
-  if (!known.was_restored && !settings_.recovering() && !is_second_leg(s)) return {};
-  Verdict verdict = judge(s, whole_amount(s.order) == s.order.amount.minor ? s.connector : "", false);
-  verdict.may_be_paid = settings_.recovering() || (paid_before(s) && !open_.is_released(s.id));
-  return verdict;
+bool Recovery::may_be_paid(const Settlement& s) const {
+  return settings_.recovering() || (paid_before(s) && !is_approved(s, ReasonKind::maybe_paid_before_restore));
 }
 
 bool Recovery::has_waited_enough(const Settlement& s) const {
-  // The release with schema 78 put orders into review until the end of its hold.
-  return is_held_only_for(s, "until_hold_ends") ||
-         (is_held_only_for(s, "awaits_statements") && !awaits_statements(s));
+  return waits_only_for(s, ReasonKind::awaits_statement) && !awaits_statements(s);
 }
 
 std::optional<Refusal> Recovery::cannot_net(const BookNetting& request) const {
@@ -192,7 +196,7 @@ std::optional<Refusal> Recovery::cannot_net(const BookNetting& request) const {
 }
 
 std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings) {
-  if (!settings.two_people || settings.by_effect()) return std::nullopt;
+  if (!settings.two_people || settings.is_strict("restore")) return std::nullopt;
   return Refusal{Errc::illegal_transition, "", say_merchant("needs_hold_after_restore")};
 }
 

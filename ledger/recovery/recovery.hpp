@@ -10,29 +10,24 @@
 
 namespace settled {
 
+struct Draft;
+
 class Recovery {
  public:
   Recovery(const LedgerBookSettings& settings, const LedgerCore& core, const Records& records,
            const OpenOrders& open)
       : settings_(settings), core_(core), records_(records), open_(open) {}
 
-  struct Verdict {
-    enum class Next : std::uint8_t {
-      go,
-      ask,     // It takes its hold and its rail is asked, but it is never sent.
-      wait,    // It holds nothing, and goes on by itself.
-      review,  // Two people decide.
-      refuse,  // It is not recorded; if it waits already, it ends.
-    };
-    Next next = Next::go;
-    Refusal why = {};
-    /// It must not end as unpaid, because its client would order it again.
-    bool may_be_paid = false;
-  };
-  /// Judges a new order. `connector` is that of a payout's only slice, and `refusal` what the checks say.
-  Verdict of_new_order(const Settlement& s, const std::string& connector,
-                       const std::optional<Refusal>& refusal) const;
-  Verdict of_waiting_order(const Settlement& s) const;
+  /// Returns why a restore keeps this order back, if it does. Only a new order has a `draft`.
+  FoundReasons reasons_of(const Settlement& s, const Draft* draft = nullptr) const;
+  /// Returns the answer for a new order that the checks have refused. After a restore that may be another
+  /// one.
+  Refusal refusal_of_new_order(const Settlement& s, Refusal refusal) const;
+  /// Returns true if the order must not end as unpaid, because its client would order it again.
+  bool may_be_paid(const Settlement& s) const;
+  /// Returns true if a statement shows this waiting order. It takes its hold to be matched, but is never
+  /// sent.
+  bool is_only_matched(const Settlement& s) const;
   /// Returns true if the reason for this review has passed, so that it needs no people.
   bool has_waited_enough(const Settlement& s) const;
   /// Returns the answer for an order whose payment a statement has shown.
@@ -46,7 +41,11 @@ class Recovery {
   AfterRestore known;
 
  private:
-  Verdict judge(const Settlement& s, const std::string& connector, bool is_new) const;
+  bool is_approved(const Settlement& s, ReasonKind kind) const;
+  bool is_inside(const Settlement& s) const;
+  /// Returns true for a payout, which may have gone to another bank than it would now, and for an order whose
+  /// bank takes files and so answers no inquiry.
+  bool cannot_be_asked(const Settlement& s) const;
   /// Returns true while a bank that takes files has no statement that covers the lost period.
   bool awaits_statements(const Settlement& s) const;
   /// Returns true if the rail of `connector` would not recognise a payment that has left for this order.

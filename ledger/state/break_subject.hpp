@@ -1,6 +1,7 @@
 // What a break is about: a settlement, a notice to the hub, a bank's file, or a difference that a statement
 // shows.
 #pragma once
+#include "domain/reconciliation/matching.hpp"
 #include "domain/settlements/settlement.hpp"
 
 #include <cstdint>
@@ -22,7 +23,7 @@ struct BreakSubject {
   /// Of a difference: where it is, and the booking that is proposed.
   struct Difference {
     AccountId account = {};  // ours at the bank
-    std::string item = {};   // an ItemName
+    std::optional<ItemName> item = {};
     std::int64_t posting = 0;
     AccountId book_to = {};     // none: suspense
     std::string booking = {};   // in words

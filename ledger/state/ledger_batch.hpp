@@ -7,6 +7,7 @@
 #include "domain/rails/incident.hpp"
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/facts.hpp"
+#include "ledger/state/booked_for.hpp"
 #include "ledger/state/break_subject.hpp"
 #include "messages/operating.hpp"
 #include "messages/records.hpp"
@@ -81,6 +82,7 @@ struct FundingRow {
   std::string reference = {}, value_date = {};
   std::string kind = "funding";  // or "adjustment", the difference of a break; "return"; "entry", which may
                                  // have more lines, and has their debits as its amount
+  BookedFor booked_for = {};
 };
 
 /// An own transfer has arrived or, without a journal, is written off.

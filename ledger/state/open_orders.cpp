@@ -56,9 +56,13 @@ std::span<const SettlementId> OpenOrders::refused_to(const PartyId& beneficiary)
   return at == refused_.end() ? std::span<const SettlementId>() : at->second;
 }
 
-std::string_view OpenOrders::approved_of(SettlementId id) const {
-  const auto at = released_.find(id);
-  return at == released_.end() ? std::string_view() : at->second;
+void OpenOrders::note_approved(SettlementId id, const Reasons& covers) {
+  std::ranges::copy(covers, std::back_inserter(approved_[id]));
+}
+
+std::span<const Reason> OpenOrders::approved_of(SettlementId id) const {
+  const auto at = approved_.find(id);
+  return at == approved_.end() ? std::span<const Reason>() : at->second;
 }
 
 void OpenOrders::keep(const SettlementPtr& s) {
@@ -73,7 +77,7 @@ void OpenOrders::keep(const SettlementPtr& s) {
 }
 
 void OpenOrders::drop(SettlementId id) {
-  if (!released_.empty()) released_.erase(id);
+  if (!approved_.empty()) approved_.erase(id);
   const auto dropped = open_.extract(id);
   if (!dropped) return;
   const Settlement& s = dropped.mapped();
@@ -89,8 +93,8 @@ void OpenOrders::forget_waiting(const Settlement& s) {
   waiting_.remove(s);
   awaited_.remove(s.id);
   const bool has_left = !final_status(s.status);
-  auto release = released_.extract(s.id);
+  auto approvals = approved_.extract(s.id);
   drop(s.id);
-  if (release && has_left) released_.insert(std::move(release));
+  if (approvals && has_left) approved_.insert(std::move(approvals));
 }
 }  // namespace settled

@@ -1,6 +1,6 @@
 // The settlements that are not final, and among them the orders that wait without a hold.
 #pragma once
-#include "domain/settlements/holds.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "ledger/state/awaited_accounts.hpp"
 #include "ledger/state/slice_load.hpp"
 #include "ledger/state/waiting_orders.hpp"
@@ -14,11 +14,7 @@ namespace settled {
 
 class OpenOrders {
  public:
-  /// `released`: those that two people have released after a review, with the text that they have read.
-  OpenOrders(WaitingLimits limits, const std::vector<std::pair<SettlementId, std::string>>& released)
-      : waiting_(limits) {
-    for (const auto& [id, shown] : released) note_released(id, shown);
-  }
+  explicit OpenOrders(WaitingLimits limits) : waiting_(limits) {}
 
   const std::unordered_map<SettlementId, SettlementPtr>& all() const { return open_; }
   std::vector<SettlementPtr> oldest_first() const;
@@ -55,10 +51,9 @@ class OpenOrders {
   }
   void forget_refused(const PartyId& beneficiary) { refused_.erase(beneficiary.text()); }
 
-  bool is_released(SettlementId id) const { return released_.contains(id); }
-  void note_released(SettlementId id, const std::string& shown) { released_[id] += reasons_in(shown); }
-  /// The reasons that all its releases have shown. They cover nothing else.
-  std::string_view approved_of(SettlementId id) const;
+  void note_approved(SettlementId id, const Reasons& covers);
+  /// Returns the reasons that the order's approvals cover.
+  std::span<const Reason> approved_of(SettlementId id) const;
 
  private:
   std::unordered_map<SettlementId, SettlementPtr> open_;
@@ -66,7 +61,7 @@ class OpenOrders {
   WaitingOrders waiting_;
   SliceLoad slices_;
   AwaitedAccounts awaited_;
-  std::unordered_map<SettlementId, std::string> released_;
+  std::unordered_map<SettlementId, Reasons> approved_;
   std::unordered_map<std::string, std::vector<SettlementId>> refused_;
 };
 

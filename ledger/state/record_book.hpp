@@ -14,7 +14,7 @@ Refusal not_a_person(const Caller& caller);
 
 class RecordBook {
  public:
-  /// `two_people`: a change that widens a right is a proposal, too. `by_effect`: see LedgerBookSettings.
+  /// `two_people`: a change that widens a right is a proposal, too. `by_effect`: the strict control "keys".
   explicit RecordBook(Records records, std::span<const RecordType> types = record_types(),
                       bool two_people = false, bool by_effect = false)
       : records_(std::move(records)),

@@ -79,9 +79,7 @@ RiskVerdict RiskBook::try_after(RiskBook& tried, const RiskPayment& payment, std
     before_[i].total +=
         std::min(tried.before_[i].total, std::numeric_limits<std::int64_t>::max() - before_[i].total);
   }
-  auto found = verdict(payment, tier, tried.new_pairs_);
-  if (found.action != RiskRule::Action::refuse) tried.note(payment);
-  return found;
+  return verdict(payment, tier, tried.new_pairs_);
 }
 
 void RiskBook::note(const RiskPayment& payment) {

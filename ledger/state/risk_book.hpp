@@ -34,7 +34,7 @@ class RiskBook {
 
   /// `tier`: of the payer's wallet here. The answer is valid until the rules change.
   RiskVerdict judge(const RiskPayment& payment, std::int64_t tier);
-  /// The same for a payment that is only tried, after those in `tried`. It joins them unless it is refused.
+  /// The same for a payment that is only tried, after those in `tried`.
   /// REQUIRES: both books have read the same rules.
   RiskVerdict try_after(RiskBook& tried, const RiskPayment& payment, std::int64_t tier);
   /// Counts a payment that was accepted. It also counts if nothing is paid in the end.

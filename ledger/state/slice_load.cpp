@@ -1,7 +1,7 @@
 #include "ledger/state/slice_load.hpp"
 
-#include "domain/settlements/holds.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 
 #include <utility>
 
@@ -35,8 +35,8 @@ void SliceLoad::count(const Settlement& s, int sign) {
   }
   const Micros from = due_from(s);
   // A participant could let one wait for its own second person for ever, and nobody may sign a refill.
-  const bool is_only_proposed =
-      awaits_own_second_person(s) || (is_own_transfer(s.order) && s.waiting == Waiting::compliance);
+  const bool is_only_proposed = waits_only_for(s, ReasonKind::participant_limit) ||
+                                (is_own_transfer(s.order) && s.waiting == Waiting::compliance);
   const auto amount = is_only_proposed ? 0 : sign * s.order.amount.minor;
   add_to(due_, std::tuple(s.credit_account, std::string(), from), amount);
   if (!s.order.owner.empty()) add_to(due_, std::tuple(s.credit_account, s.order.owner, from), amount);

@@ -54,7 +54,7 @@ void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const Re
 
 /// So the configuration of a house that may lose their payments sets the holds, whichever backup it restores.
 void keep_level_of_plans_and_settlement_banks(const PartContext& context) {
-  if (!has_production_rules(context.config.environment) || controls_by_effect(context.config)) return;
+  if (!has_production_rules(context.config.environment) || is_strict(context.config, "restore")) return;
   if (!context.records.get()->names(merchant_plan_type.name).empty() ||
       has_run_at_a_bank(context.database_url.text()))
     throw StartFailure(EX_CONFIG, say_merchant("needs_hold_after_restore").in(Lang::en));
@@ -215,7 +215,7 @@ void wait_for_the_books(PartContext& context) {
     note_lost_payments(context.database_url.text(),
                        [&lost](const auto& take) { std::ranges::for_each(lost, take); });
   for (const auto& hold : context.books.holds_after_restore(
-           *context.records.get(), context.database_url.text(), controls_by_effect(context.config)))
+           *context.records.get(), context.database_url.text(), is_strict(context.config, "restore")))
     if (!has_recorded(context.supervision.system(), context.actors.ledger, hold))
       throw StartFailure(EX_UNAVAILABLE, "the " + hold.kind + " cannot be set after this restore.");
   note_environment(context.database_url.text(), to_string(context.config.environment), context.clock());

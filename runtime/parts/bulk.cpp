@@ -90,7 +90,7 @@ void start_bulk(PartContext& context) {
             return bulk_alone_max(*context.records.get(), currency, context.clock())
                 .value_or(production ? 0 : largest_balance);
           },
-      .doubts_lost_files = controls_by_effect(context.config),
+      .doubts_lost_files = is_strict(context.config, "restore"),
       .awaits_sign_off = [&context] { return context.books.awaits_sign_off(); },
       .quarantined = [&context] { return context.books.quarantined(); },
       .drafts_before =

@@ -108,7 +108,7 @@ void start_scheduler(PartContext& context) {
                                 .key = context.process.seal_key(),
                                 .period_max = context.config.history.seal_every,
                                 .seals = context.process.seals,
-                                .form = context.config.security.controls < 2 ? 1 : 2};
+                                .form = is_strict(context.config, "seals") ? 2 : 1};
   auto settings = scheduler_settings(context.config);
   settings.intake = context.actors.intake;
   settings.ledger = context.actors.ledger;

@@ -40,7 +40,7 @@ TokenRules token_rules(const Process& process, const std::string& own_secret) {
           .provider = process.identity_provider,
           .names = {oidc.issuer, oidc.audience, oidc.client_id, oidc.redirect_uri},
           .own_secret = own_secret,
-          .strict_for_people = controls_by_effect(config),
+          .strict_for_people = is_strict(config, "sign_in"),
           .applications = oidc.applications};
 }
 
@@ -134,8 +134,9 @@ void make_front(PartContext& context) {
                .environment = to_string(context.config.environment),
                .tokens = token_rules(context.process, token_secret),
                .controls = context.config.security.controls,
-               .of_keys = {controls_by_effect(context.config),
-                           context.config.environment == Environment::production},
+               .of_keys = {is_strict(context.config, "keys"),
+                           context.config.environment == Environment::production &&
+                               is_strict(context.config, "test_keys")},
                .connector_secrets = context.config.security.connector_secrets},
       .allowed_origins = allowed_origins(context.config.server),
       .pages_folder = pages_folder(context.process.program_dir),

@@ -191,7 +191,7 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
            .queue = type.capability.takes_files ? factory.queue_of(c.name) : nullptr,
            .records = factory.records,
            .screen = factory.screen,
-           .controls_by_effect = controls_by_effect(factory.config)});
+           .controls_by_effect = is_strict(factory.config, "sdk")});
   } catch (const WrongSetting& wrong) {
     made.problems.push_back({Errc::invalid_value, "/settings/" + wrong.setting, wrong.text});
   } catch (const SecurityError& wrong) {

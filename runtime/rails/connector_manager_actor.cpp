@@ -21,7 +21,7 @@ namespace {
 /// A connector keeps the secrets that it has.
 std::vector<Refusal> foreign_secrets(const Config& config, const std::string& value,
                                      const std::vector<SecretInUse>& kept) {
-  if (!controls_by_effect(config)) return {};
+  if (!is_strict(config, "secrets")) return {};
   const auto& prefixes = config.security.connector_secrets;
   std::vector<Refusal> refused;
   for (const ForeignSecret& one : secrets_outside(prefixes, value))

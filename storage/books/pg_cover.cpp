@@ -43,7 +43,7 @@ StatedBalance read_stated(pqxx::transaction_base& tx, Account account, Date day,
 /// Of the break `b`: its credit is somebody's, and not that of a funding by hand, which is owed already.
 constexpr const char* is_open_deposit = R"(b.state = 'open' and b.kind = 'unknown_to_us' and b.posting > 0
     and not exists (select from accounts where id = b.book_to and kind = 'clearing'))";
-constexpr const char* line_of_break = R"(substring(b.item from '^line (\d+)')::bigint)";
+constexpr const char* line_of_break = "case b.item_kind when 'line' then b.item_id end";
 
 /// What a statement has credited up to the day, and the books have got later or not yet.
 Total read_unbooked_deposits(pqxx::transaction_base& tx, AccountId account, Date day, Micros end) {
@@ -52,8 +52,8 @@ Total read_unbooked_deposits(pqxx::transaction_base& tx, AccountId account, Date
       select {0} as id from breaks b where account_id = $1 and {1}
       union select {0} from breaks b
             where account_id = $1 and kind = 'unknown_to_us' and closed_at >= {2} and (in_suspense > 0 or cleared_at is not null)
-      union select substring(idem_key from '^line (\d{{1,18}})')::bigint from journal_entries
-            where id between {3} and {4} and kind = 'funding' and caller = 'settled')",
+      union select for_item_id from journal_entries
+            where id between {3} and {4} and kind = 'funding' and for_item_kind = 'line')",
                   line_of_break, is_open_deposit, moment(end), id_at(end), id_at(end + 5 * one_week));
   return total_from(
       tx.exec_params1("select sum(v.minor)" + best_lines_of(lines) +
@@ -67,13 +67,12 @@ Total read_unbooked_deposits(pqxx::transaction_base& tx, AccountId account, Date
 std::string strays_since(Micros since) {
   return fmt::format(R"((
       with funded as materialized (
-        select caller, idem_key, letters_of(reference) as letters from journal_entries j
+        select booked_as, for_break, letters_of(reference) as letters from journal_entries j
         where id > {0} and (select kind in ('wallet','vostro') from accounts where id = j.account_id))
       select * from (
         select id, account_id, posting, reference, opened_at as at, state <> 'open' as is_booked, in_suspense from breaks b
         where account_id in ($1, $2) and kind = 'unknown_to_us' and (state = 'open' or closed_at > {1} and {2} <> 'nothing')
-          and not exists (select from funded where caller = 'settled' and idem_key = item || ' of ' || type_id('brk', b.id))
-          and not exists (select from funded where caller = 'settled' and idem_key = 'owner of ' || type_id('brk', b.id))
+          and not exists (select from funded where for_break = b.id and booked_as in ('break', 'owner'))
         union all
         select null, account_id, amount, reference, at, true, 0 from journal_entries j
         where id > {0} and account_id in ($1, $2) and (kind = 'funding' or kind = 'entry' and exists (

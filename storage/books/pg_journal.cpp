@@ -26,7 +26,7 @@ constexpr const char* lines_of_page = R"(
     select journal_id, about.* from (select distinct journal_id from page) p left join lateral (
       select true, flow::text, obligation_id, purpose, null::date from settlement_transactions where id = journal_id
       union all
-      select false, case when r.name is not null then 'entry' when caller = 'settled' and idem_key like '% arriving' then 'own_arrival' else j.kind end,
+      select false, case when r.name is not null then 'entry' when booked_as = 'arrival' then 'own_arrival' else j.kind end,
              concat_ws(' ', r.name, nullif(reference, '')), coalesce(r.reason, case caller when 'settled' then idem_key end), value_date
       from journal_entries j left join records r on r.kind = 'journal_entry' and r.state = 'in_force'
         and r.name = (select entry from manual_lines where journal_id = j.id limit 1) where j.id = p.journal_id
@@ -97,8 +97,8 @@ bool entry_lacks_its_line(pqxx::transaction_base& tx, EntryId id) {
       select from manual_lines made
       join reconciliation_open_items o on o.account_id = made.account_id and not o.is_line and o.id = entry_of(made.account_id, made.journal_id, made.at)
       where made.entry = $1 and not exists (
-        select from breaks b join journal_entries j on j.caller = 'settled' and j.idem_key = b.item || ' of ' || type_id('brk', b.id)
-        where b.account_id = o.account_id and b.item = 'entry ' || o.id))";
+        select from breaks b join journal_entries j on j.for_break = b.id and j.booked_as = 'break'
+        where b.account_id = o.account_id and b.item_kind = 'entry' and b.item_id = o.id))";
   return !tx.exec_params(query, id.text()).empty();
 }
 

@@ -71,18 +71,17 @@ std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, Settleme
 }
 
 std::vector<FalseArrival> read_false_arrivals(pqxx::transaction_base& tx) {
-  // Matching finds the entry by the beginning of the key.
   const auto query = fmt::format(R"(
-      select t.id, to_account, j.amount - gone, case gone when 0 then item || ' ' else '' end || what
+      select t.id, to_account, j.amount - gone, case gone when 0 then entry else 0 end
       from (select t.*, {} as gone from {} where arrival is not null and credit_match is null and archived_sum is null) t
       join journal_entries j on j.id = t.arrival and j.amount > gone,
-      lateral (select 'entry ' || entry_of(to_account, arrival, ended_at), type_id('set', t.id) || ' has not arrived') named(item, what)
-      where not exists (select from journal_entries where caller = 'settled' and idem_key in (what, item || ' ' || what))
-        and not exists (select from breaks b where account_id = to_account and b.item = named.item and (state = 'open' or closed_by <> 'settled')))",
+      entry_of(to_account, arrival, ended_at) entry
+      where not exists (select from journal_entries where for_settlement = t.id and booked_as = 'false_arrival')
+        and not exists (select from breaks b where account_id = to_account and item_kind = 'entry' and item_id = entry and (state = 'open' or closed_by <> 'settled')))",
                                  committed_amount, with_settlement);
   std::vector<FalseArrival> all;
   for (const auto& row : tx.exec(query))
-    all.push_back({{uuid_in(row[0])}, {uuid_in(row[1])}, number_in(row[2]), row[3].c_str()});
+    all.push_back({{uuid_in(row[0])}, {uuid_in(row[1])}, number_in(row[2]), row[3].as<std::int64_t>(0)});
   return all;
 }
 

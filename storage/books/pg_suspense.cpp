@@ -66,10 +66,10 @@ const char* const is_still_in_suspense = R"(in_suspense <> 0 and case
       then left(reference, 16) not in (select left(reference, 16) from settlement_transactions
                                        where status = 'COMPLETED' and left(reference, 16) in (table unknown_references))
       else settlement_id is not null or not exists (
-        select from breaks back join ledger_entries e on e.account_id = back.account_id and e.version = substring(back.item from '^entry (\d+)')::bigint
+        select from breaks back join ledger_entries e on e.account_id = back.account_id and back.item_kind = 'entry' and e.version = back.item_id
         join journal_entries j on j.id = e.journal_id
         where back.account_id = breaks.account_id and (back.state = 'open' or back.in_suspense <> 0)
-          and j.caller = 'settled' and j.idem_key = breaks.item || ' of ' || type_id('brk', breaks.id)) end)";
+          and j.for_break = breaks.id and j.booked_as = 'break') end)";
 
 SuspenseFound read_suspense_items(pqxx::transaction_base& tx) {
   std::vector<SuspenseFound::Item> items;
@@ -120,13 +120,13 @@ std::vector<ClearingEntry> read_fundings_without_money(pqxx::transaction_base& t
       R"(
     select e.version, j.kind = 'funding', j.id, j.account_id, e.amount, (extract(epoch from j.at) * 1e6)::bigint,
            case when j.kind <> 'adjustment' then j.reference else (
-             select reference from breaks where account_id = j.account_id and item = split_part(j.idem_key, ' of ', 1) limit 1) end,
+             select reference from breaks where id = j.for_break and j.booked_as <> 'owner' and account_id = j.account_id) end,
            case when j.kind = 'funding' and e.amount < 0 then {} else false end
     from ledger_entries e join journal_entries j on j.id = e.journal_id where e.account_id = $1 and e.version > $2::bigint - 100000
     union all
     select null, false, b.id, b.account_id, -posting, (extract(epoch from opened_at) * 1e6)::bigint, reference, false from breaks b
     where state = 'open' and book_to = $1 and posting > 0 and exists (select {} where v.evidence) order by 1)",
-      is_on_a_statement, best_lines_of(R"(select substring(b.item from '^line (\d+)')::bigint as id)"));
+      is_on_a_statement, best_lines_of("select b.item_id as id where b.item_kind = 'line'"));
   std::vector<ClearingEntry> entries;
   for (const auto& row : tx.exec_params(query, clearing[0][0].c_str(), number_in(clearing[0][1]))) {
     using enum ClearingEntry::Of;
@@ -147,7 +147,7 @@ Total read_unshown(pqxx::transaction_base& tx, AccountId account, Micros now) {
   const auto query = fmt::format(R"(
     select sum(amount) from (
       select * from journal_entries j where id > {} and account_id = $1
-        and (kind = 'funding' or idem_key like 'set% arriving' or exists (select from manual_lines where journal_id = j.id and account_id = $1 and amount > 0))
+        and (kind = 'funding' or booked_as = 'arrival' and for_item_id is null or exists (select from manual_lines where journal_id = j.id and account_id = $1 and amount > 0))
         -- The bank that paid has shown this one.
         and not exists (select from own_transfers where arrival = j.id and debit_match is not null) offset 0) j
     where not {})",

@@ -1,6 +1,5 @@
 // What has become of the rows of a file: their settlements.
 #include "domain/account.hpp"
-#include "domain/settlements/holds.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -16,14 +15,11 @@ namespace settled {
 namespace {
 using Of = PgArray::Of;
 
-/// With $1 the job and $2 the place of the row in its keys: the rows that have a problem now.
-const std::string with_trouble = R"(
-  with trouble as (
-    select n from bulk_rows where job = $1::uuid and errors <> ''
-    union
-    select substr(idem_key, $2)::bigint from settlement_transactions
-    where job = $1::uuid and parent is null
-      and (status in ('FAILED','ROLLED_BACK') or unknown_since is not null or returned > 0)) )";
+/// With the parameters of `rows_with_payment`: the rows that have a problem now.
+const std::string with_trouble =
+    "with trouble as (select n from bulk_rows where job = $1::uuid and errors <> '' union select n from (" +
+    rows_with_payment("status in ('FAILED','ROLLED_BACK') or unknown_since is not null or returned > 0") +
+    ") paid) ";
 /// As the index open_settlements has it.
 const std::string payment_is_open =
     "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
@@ -144,14 +140,14 @@ BulkRows rows_of_page(pqxx::transaction_base& tx, const ReadBulkItems& q, std::i
     cut(page.rows, 0);
     return page;
   }
-  const auto place = bulk_key_start(q.job).size() + 1;
+  const auto key_start = bulk_key_start(q.job);
   BulkRows page;
   if (q.after < second_part) {
     page = bulk_rows_from(
         tx.exec_params(with_trouble + "select " + bulk_row_columns +
                            " from bulk_rows where job = $1::uuid and n > $3 and n in (select n from "
                            "trouble) order by n limit $4",
-                       job, place, q.after, q.limit + 1));
+                       job, key_start, q.after, q.limit + 1));
     cut(page.rows, 0);
     if (next != 0) return page;
   }
@@ -159,7 +155,7 @@ BulkRows rows_of_page(pqxx::transaction_base& tx, const ReadBulkItems& q, std::i
       tx.exec_params(with_trouble + "select " + bulk_row_columns +
                          " from bulk_rows where job = $1::uuid and n > $3 and n not in (select n "
                          "from trouble) order by n limit $4",
-                     job, place, std::max<std::int64_t>(0, q.after - second_part), q.limit + 1));
+                     job, key_start, std::max<std::int64_t>(0, q.after - second_part), q.limit + 1));
   page.rows.insert(page.rows.end(), std::make_move_iterator(others.rows.begin()),
                    std::make_move_iterator(others.rows.end()));
   // A page that ends among the first rows begins the second part again: its cursor is before its first row.

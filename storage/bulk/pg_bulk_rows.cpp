@@ -316,11 +316,7 @@ pqxx::result select_unpaid(pqxx::transaction_base& tx, const BulkJob& job, const
                            const std::string& more) {
   const bool stopped_after_approval = job.state == BulkState::STOPPED && !job.approved_by.empty();
   const auto start = bulk_key_start(job.id);
-  return tx.exec_params(
-      R"(
-      with ended as (
-        select id, substr(idem_key, $2)::bigint as n from settlement_transactions
-        where job = $1::uuid and parent is null and status in ('FAILED','ROLLED_BACK')),
+  return tx.exec_params("with ended as (" + rows_with_payment("status in ('FAILED','ROLLED_BACK')") + R"(),
       failed as (
         select n from ended where not exists (
           with recursive tries(id) as (
@@ -330,19 +326,18 @@ pqxx::result select_unpaid(pqxx::transaction_base& tx, const BulkJob& job, const
           where s.status not in ('FAILED','ROLLED_BACK') or s.decline::text = 'compliance' or s.stopped = 'recalled'
              or exists (select from breaks b where b.settlement_id = s.id
                                                   and (b.state = 'open' or b.kind = 'late_success'))))
-      select )" +
-          columns + R"( from bulk_rows r
+      select )" + columns + R"( from bulk_rows r
       where job = $1::uuid
         and not exists (select from bulk_portions p where p.job = r.job and p.last_row is null and r.n >= p.first_row)
         and (n in (select n from failed)
-             or ((refused or ($5 and errors = '' and not exists (
+             or ((refused or ($4 and errors = '' and not exists (
                     select from bulk_portions p
                     where p.job = r.job and r.n between p.first_row and coalesce(p.last_row, r.n))))
                  and not exists (select from settlement_keys s
-                                 where s.caller = $3 and s.idem_key = $4::text || r.n
+                                 where s.caller = $3 and s.idem_key = $2::text || r.n
                                  offset 0))) )" +
-          more,
-      to_string(job.id.uuid), start.size() + 1, job.approved_by, start, stopped_after_approval);
+                            more,
+                        to_string(job.id.uuid), start, job.approved_by, stopped_after_approval);
 }
 }  // namespace
 
@@ -374,5 +369,16 @@ std::int64_t refuse_bulk_rows(pqxx::transaction_base& tx, BulkId job, const std:
       "where r.job = $1::uuid and r.n = t.n and r.errors = ''",
       to_string(job.uuid), bulk_row_numbers(places), pqxx::binarystring(errors.bytes()));
   return static_cast<std::int64_t>(changed.affected_rows());
+}
+
+// Both sides are grouped by the key. A join might compare each row with each payment, because the server has
+// no statistics of a new job.
+std::string rows_with_payment(std::string_view condition) {
+  return R"(
+      select max(n) as n, (array_agg(id) filter (where id is not null))[1] as id from (
+        select ($2::text || n) collate "C", n, null::uuid from bulk_rows where job = $1::uuid
+        union all
+        select idem_key, null, id from settlement_transactions where job = $1::uuid and parent is null and ()" +
+         std::string(condition) + ")) keyed(key, n, id) group by key having count(id) > 0";
 }
 }  // namespace settled

@@ -14,6 +14,10 @@
 
 namespace settled {
 
+/// Returns SQL for the number `n` and the payment `id` of each row of the job $1 whose first payment meets
+/// the condition. $2 is the beginning of the job's keys.
+std::string rows_with_payment(std::string_view condition);
+
 /// Inserts or replaces the whole row of a job.
 void write_bulk_job(pqxx::transaction_base& tx, const BulkJob& job);
 /// With `to_change`, other transactions wait until this one has ended.

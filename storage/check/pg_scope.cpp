@@ -168,6 +168,24 @@ class ScopeMaker {
 };
 }  // namespace
 
+std::string tables_of_older_schema(pqxx::transaction_base& tx) {
+  if (!tx.exec("select from pg_attribute where attrelid = to_regclass('breaks') and attname = 'item_id'")
+           .empty())
+    return {};
+  return R"(
+    journal_entries as (
+      select j.*, kind.booked_as, substring(idem_key from '^line (\d{1,18}) ')::bigint as for_item_id, b.id as for_break, s.id as for_settlement
+      from journal_entries j
+      left join (values ('owner', 'owner of brk%'), ('break', '_% %_ of brk' || repeat('_', 27)), ('rule', '% by rule'), ('arrival', '% arriving'),
+                        ('not_credited', 'not_credited of %')) kind(booked_as, pattern) on caller = 'settled' and idem_key like pattern
+      left join breaks b on type_id('brk', b.id) = substring(idem_key from 'brk_\w+')
+      left join (select id from settlement_transactions where debit_account in (select id from accounts where kind = 'own_transit')
+                                                           or credit_account in (select id from accounts where kind = 'suspense')) s
+        on type_id('set', s.id) = substring(idem_key from 'set_\w+')),
+    breaks as (select b.*, split_part(name, ' ', 1) as item_kind, substring(name from ' (\d+)')::bigint as item_id
+               from breaks b, lateral (select to_jsonb(b) ->> 'item') named(name)) )";
+}
+
 std::string whole_ledger(pqxx::transaction_base& tx) {
   const std::string tables = R"(
     their_events as not materialized (table events), their_followers as (table settlement_transactions),

@@ -27,4 +27,9 @@ std::string whole_ledger(pqxx::transaction_base& tx);
 std::string scope_of_period(pqxx::transaction_base& tx, int number);
 /// What came after the last period, and all that is open.
 std::string scope_of_present(pqxx::transaction_base& tx);
+
+/// A backup of an older release is checked without migrations. Returns `journal_entries` and `breaks` with
+/// the columns of migration 81 that the checks read, for SQL's `with`. For today's schema the text is empty.
+std::string tables_of_older_schema(pqxx::transaction_base& tx);
+
 }  // namespace settled

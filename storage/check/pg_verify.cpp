@@ -274,8 +274,7 @@ constexpr SqlCheck audits[] = {
     // A line that has ended a doubt, or has funded an account by rule, is on a statement that is evidence.
     {"statement evidence", R"(
       with used as (
-        select 'jrn:' || id as subject, split_part(idem_key, ' ', 2)::bigint as line from journal_entries
-        where caller = 'settled' and idem_key like 'line % by rule'
+        select 'jrn:' || id as subject, for_item_id as line from journal_entries where booked_as = 'rule'
         union all
         select 'set:' || subject, substring(payload from '"line":([0-9]{1,18})')::bigint from events
         where kind not like 'settlement%' and kind = 'statement.shows_payment')

@@ -1,4 +1,5 @@
 // The audits of tries, of facts, and of the tables of the hub.
+#include "storage/check/pg_scope.hpp"
 #include "storage/check/pg_verify.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_facts.hpp"
@@ -11,7 +12,7 @@ constexpr SqlCheck fact_audits[] = {
       select 'set:' || s.id, 'an open break, a refund or a booking: one of them', ways || ' of them'
       from settlement_transactions s,
            lateral (select (select count(*) from breaks where settlement_id = s.id and kind = 'not_credited' and state = 'open')
-                         + (select count(*) from journal_entries where caller = 'settled' and idem_key = 'not_credited of ' || type_id('set', s.id))
+                         + (select count(*) from journal_entries where for_settlement = s.id and booked_as = 'not_credited')
                          + (s.refunded > 0)::int as ways) counted
       where s.kind = 'collection' and s.status = 'COMPLETED' and ways <> 1
         and s.credit_account in (select id from accounts where kind = 'suspense'))"},
@@ -97,15 +98,17 @@ std::span<const SqlCheck> sql_fact_audits() { return fact_audits; }
 
 std::vector<OverCredit> over_credited(pqxx::transaction_base& tx) {
   const auto now = micros_from(tx.exec1("select now()")[0].c_str());
+  const auto older = tables_of_older_schema(tx);
   std::vector<Settlement> returned;
   std::vector<SettlementId> ids;
-  for (const auto& row :
-       tx.exec(std::string("select ") + settlement_columns + R"( from settlement_transactions s
+  for (const auto& row : tx.exec("select " + settlement_columns + R"( from (select *)" +
+                                 (older.empty() ? "" : ", '' as reasons") +
+                                 R"( from settlement_transactions) s
       where returned <> 0 and status = 'COMPLETED'
         and id not in (select settlement_id from breaks where state = 'open' and settlement_id is not null))"))
     ids.push_back(returned.emplace_back(settlement_from_row(row)).id);
 
-  auto facts = read_facts(tx, ids);
+  auto facts = read_facts(tx, ids, older);
   std::vector<OverCredit> found;
   for (const Settlement& s : returned) {
     const auto& of_it = facts[s.id];

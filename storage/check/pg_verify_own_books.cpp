@@ -11,8 +11,8 @@ std::span<const SqlCheck> sql_own_book_audits() {
       select 'set:' || id, 'a settlement out of its account, and at most one arrival of no more', concat_ws(', ', s.status, 'arrivals of ' || coalesce(j.total, 0))
       from (select * from own_transfers where archived_sum is null) t
       full join (select * from settlement_transactions where kind = 'own_transfer') s using (id)
-      left join (select substring(idem_key from '(set_\w+) arriving$') as transfer, array_agg(id) || array_agg(account_id) as ids, sum(amount) as total
-                 from journal_entries where caller = 'settled' and idem_key like '% arriving' group by 1) j on j.transfer = type_id('set', id)
+      left join (select for_settlement as transfer, array_agg(id) || array_agg(account_id) as ids, sum(amount) as total
+                 from journal_entries where booked_as = 'arrival' group by 1) j on j.transfer = id
       where (t.from_account, t.to_account) is distinct from (s.credit_account, s.own_account)
          or (t.arrival is not null and t.arrival > all(select last_journal from archive_end) or j.ids is not null)
             and (j.ids = array[t.arrival, t.to_account] and j.total <= s.amount and s.status = 'COMPLETED') is not true)"},

@@ -50,7 +50,10 @@ bool has_column(Transaction& tx, const char* table, const char* column) {
 }
 
 void run(Transaction& tx, const SqlCheck& check, Verdict& verdict) {
-  const auto rows = tx.exec(select_findings({&check, 1}, whole_ledger(tx), findings_per_check));
+  const auto query = select_findings({&check, 1}, whole_ledger(tx), findings_per_check);
+  const auto older = tables_of_older_schema(tx);
+  const auto rows =
+      tx.exec(older.empty() ? query : "with " + older + "select * from (" + query + ") findings");
   if (rows.empty()) return;
   for (const auto& row : rows)
     report(verdict, {check.name, with_type_ids(row[0].as<std::string>("")),

@@ -96,7 +96,7 @@ std::vector<Concern> concerning_fundings(pqxx::transaction_base& tx) {
         with entries as (
           select e.version, e.amount, upper(case when j.kind = 'funding' then j.reference else (
                    select undone.reference from ledger_entries its join journal_entries undone on undone.id = its.journal_id
-                   where its.account_id = j.account_id and its.version = substring(j.idem_key from '^entry (\d+) of brk')::bigint
+                   where its.account_id = j.account_id and j.for_break is not null and j.for_item_kind = 'entry' and its.version = j.for_item_id
                      and undone.kind = 'funding') end) as reference
           from ledger_entries e join journal_entries j on j.id = e.journal_id
           where e.account_id = c.id and e.version > (select greatest(version_before(c.id, current_date - 366), c.version - 100000))),

@@ -95,7 +95,7 @@ std::string record_of(const pqxx::row& row, const RecordList& list) {
     else if (name == "amount" || name == "in_suspense")
       record.text(name, amount_text(field, row));
     else if (type == int8 || type == int4 || name == "positions" || name == "obligations" ||
-             name == "settlements")  // JSON as it is
+             name == "settlements" || name == "reasons")  // JSON as it is
       record.raw(name, text);
     else if (type == timestamptz)
       record.text(name, rfc3339(micros_from(text)));

@@ -72,11 +72,14 @@ constexpr const char* unpaid_orders = R"((
   select * from settlement_transactions where compensated_by is not null
     and id = any(array(select settlement_id from breaks where kind = 'late_refusal'))) settlement_transactions)";
 
-/// A retry has a key made of the unpaid order's id, so the index of keys finds these few rows.
-constexpr const char* retries =
-    R"((
-  select s.* from settlement_keys k, lateral (select * from settlement_transactions where id = k.id offset 0) s
-  where k.idem_key like 'retry-set\_%' offset 0) settlement_transactions)";
+/// A retry has the key that is made of an earlier attempt's id.
+constexpr const char* is_a_retry = R"(first_try is not null and idem_key in (
+  select 'retry-' || type_id('set', settlement_transactions.first_try)
+  union all
+  select 'retry-' || type_id('set', earlier.id) from settlement_transactions earlier
+  where earlier.first_try = settlement_transactions.first_try))";
+constexpr const char* later_attempts =
+    "(select * from settlement_transactions where first_try is not null offset 0) settlement_transactions";
 
 // An order is still owed unless one of these two finds something. `offset 0` makes the server look up each
 // order in the index. As a join, it might read all settlements.
@@ -129,9 +132,11 @@ Conditions::Conditions(const ListSettlements& q, std::vector<std::string> wallet
     add(same);
     source_ = "(select * from settlement_transactions where " + same + " offset 0) settlement_transactions";
   }
-  if (q.is_retry) source_ = retries;
+  if (q.is_retry) {
+    add(is_a_retry);
+    source_ = later_attempts;
+  }
   if (q.still_owed) {
-    if (q.is_retry) add("idem_key like 'retry-set\\_%'");
     source_ = unpaid_orders;
     add("failure_code is distinct from 'already_resolved'");  // it was paid before a restore
     add("not exists (" + same_order_later + ") and id not in (" + paid_after_the_end + ")");

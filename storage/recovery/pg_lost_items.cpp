@@ -20,12 +20,12 @@ using Kind = LostItem::Kind;
 
 /// As SQL: the break `b` is that of a line which names no payment of the books.
 constexpr const char* is_of_a_stray_line =
-    "b.kind = 'unknown_to_us' and b.settlement_id is null and b.item like 'line %'";
+    "b.kind = 'unknown_to_us' and b.settlement_id is null and b.item_kind = 'line'";
 
 /// As SQL: joins `v`, the line of the break `b`.
 std::string line_of_break() {
   return "cross join lateral (select v.* " +
-         best_lines_of(R"(select substring(b.item from '^line (\d+)')::bigint as id)") + ") v";
+         best_lines_of("select b.item_id as id where b.item_kind = 'line'") + ") v";
 }
 
 std::vector<std::string> references_in(const pqxx::field& keys) {

@@ -21,22 +21,20 @@ constexpr const char* facts_of_payments = R"(
       -- Debits that people have booked by themselves: one of another amount, and that of a payment which a restored backup had
       -- lost or never sent. If that was sent again to another bank, no line of its own account shows the debit.
       select told.kind, told.channel, told.amount, '', '', b.code, true, told.journal,
-             case when j.idem_key like 'owner of %' then j.account_id else a.id end, j.at, 0
-      from (select b.id, b.item, b.posting, b.account_id, 'set_aside', '' from unknown_references u
+             case when j.booked_as = 'owner' then j.account_id else a.id end, j.at, 0
+      from (select b.id, b.posting, b.account_id, 'set_aside', '' from unknown_references u
             join breaks b on b.kind = 'unknown_to_us' and b.state = 'closed' and b.posting < 0 and left(b.reference, 16) = u.reference
                          and (b.settlement_id is null or b.account_id <> s.credit_account)
             where u.reference = left(s.reference, 16) and not exists (  -- the sum of several payments
-              select from bank_statement_lines where id = substring(b.item from '^line (\d+)$')::bigint and keys ~ '^ST\w+ ST' and b.posting <> -s.amount)
+              select from bank_statement_lines where b.item_kind = 'line' and id = b.item_id and keys ~ '^ST\w+ ST' and b.posting <> -s.amount)
           union all
-            select id, item, posting, account_id, case kind when 'amount_differs' then 'differed' else 'set_aside' end, kind
+            select id, posting, account_id, case kind when 'amount_differs' then 'differed' else 'set_aside' end, kind
             from breaks where settlement_id = s.id and state = 'closed' and account_id = s.credit_account
               and (kind = 'amount_differs' or kind = 'unknown_to_us' and (posting <> -s.amount or s.status = 'FAILED')
                                               and (s.status <> 'COMPLETED' or opened_at < s.finalized_at))
-              and exists (select from bank_statement_lines where id = substring(item from '^line (\d+)$')::bigint and minor < 0)
-           ) b(id, item, posting, account_id, fact, code),
-        lateral (select * from journal_entries where caller = 'settled'
-                   and idem_key in (b.item || ' of ' || type_id('brk', b.id), 'owner of ' || type_id('brk', b.id))
-                 order by at desc limit 1) j
+              and exists (select from bank_statement_lines where item_kind = 'line' and id = item_id and minor < 0)
+           ) b(id, posting, account_id, fact, code),
+        lateral (select * from journal_entries where for_break = b.id and booked_as in ('break', 'owner') order by at desc limit 1) j
         left join lateral (select a.id from records r join accounts a on type_id('acc', a.id) = r.value::json ->> 'book_to'
                            where r.kind = 'break_closing' and r.name = type_id('brk', b.id) and r.state = 'in_force'
                            order by r.version desc limit 1) a on true,
@@ -85,11 +83,13 @@ std::string ids_text(std::span<const SettlementId> ids) {
 }
 
 std::map<SettlementId, std::vector<PaymentFact>> read_facts(pqxx::transaction_base& tx,
-                                                            std::span<const SettlementId> payments) {
+                                                            std::span<const SettlementId> payments,
+                                                            const std::string& tables) {
   static const std::string query = fmt::format(facts_of_payments, line_names_payment);
   std::map<SettlementId, std::vector<PaymentFact>> found;
   if (payments.empty()) return found;
-  for (const auto& row : tx.exec_params(query, ids_text(payments)))
+  for (const auto& row :
+       tx.exec_params(tables.empty() ? query : "with " + tables + query, ids_text(payments)))
     found[{uuid_in(row["id"])}].push_back({.kind = fact_kind_from(row["kind"].c_str()).value(),
                                            .channel = fact_channel_from(row["channel"].c_str()).value(),
                                            .amount = row["amount"].as<std::int64_t>(),

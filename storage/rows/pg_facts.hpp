@@ -8,9 +8,11 @@
 
 namespace settled {
 
-/// Oldest first. A payment without facts is left out.
+/// Returns the facts, the oldest first. A payment without facts is left out. `tables` is a list for SQL's
+/// `with`.
 std::map<SettlementId, std::vector<PaymentFact>> read_facts(pqxx::transaction_base& tx,
-                                                            std::span<const SettlementId> payments);
+                                                            std::span<const SettlementId> payments,
+                                                            const std::string& tables = {});
 void insert_fact(pqxx::transaction_base& tx, SettlementId payment, const PaymentFact& fact);
 
 /// "{0192f0c1-…,0192f0c2-…}"

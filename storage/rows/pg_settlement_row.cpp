@@ -2,6 +2,7 @@
 
 #include "domain/calendars/calendar.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 
 #include <algorithm>
 #include <array>
@@ -110,6 +111,10 @@ constexpr PgColumn<S> kind_column{"kind",
                                   once,
                                   "settlement_kind"};
 
+constexpr PgColumn<S> reasons_column{
+    "reasons", PgArray::Of::text, [](PgArray& values, const S& s) { values.text(stored_form_of(s.reasons)); },
+    [](S& s, PgText text) { s.reasons = stored_reasons(text.value_or("")); }, always};
+
 const std::array settlements{
     column::of<S, &S::id>("id"),
     column::of<S, &S::caller>("caller"),
@@ -185,6 +190,7 @@ const std::array settlements{
     column::of<S, &S::stopped>("stopped", never),
     column::of<S, &S::tax>("tax"),
     column::optional_id<S, &S::tax_account>("tax_account"),
+    reasons_column,
 };
 
 using A = Account;

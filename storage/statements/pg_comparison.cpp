@@ -96,8 +96,8 @@ class Comparison {
 
   void mark_items_with_breaks() {
     for (const auto& row :
-         work_.run("select item from breaks where account_id = $1 and state = 'open'", id_)) {
-      const auto item = ItemName::from(row[0].c_str());
+         work_.run("select item_kind, item_id from breaks where account_id = $1 and state = 'open'", id_)) {
+      const auto item = item_in(row);
       if (!item || (item->of != ItemName::Of::line && item->of != ItemName::Of::entry)) continue;
       auto& items = (item->of == ItemName::Of::line ? in_.lines : in_.entries).items;
       if (const auto at = std::ranges::lower_bound(items, item->id, {}, &OpenItem::id);
@@ -357,7 +357,8 @@ class Comparison {
 
   void add_entries(const std::string& which) {
     const auto query = fmt::format(
-        "select version, amount, {}, bank, phone, job, funding, booked_for, reference, bank_reference "
+        "select version, amount, {}, bank, phone, job, funding, is_our_booking, reference, bank_reference, "
+        "for_item_kind, for_item_id, corrects "
         "from {} v where account_id = '{}' and {} order by version",
         day_number("day"), entries_sql, id_, which);
     copy_out(work_.handle(), query, [this](std::span<const PgText> row) {
@@ -371,20 +372,21 @@ class Comparison {
       if (const auto replaced = replaced_.find(entry.id); replaced != replaced_.end())
         in_.bookings.emplace(in_.bookings.begin(), static_cast<std::uint32_t>(in_.entries.items.size()),
                              ItemName{ItemName::Of::entry, replaced->second});
-      if (const auto key = row[7]) note_booking(*key, entry);
+      if (row[7] == "t")
+        note_booking(ItemName::from(row[10].value_or(""), integer_from<std::int64_t>(row[11])),
+                     {uuid_from(row[12].value_or("")).value_or(Uuid{})}, entry);
       in_.entries.add_entry(entry, {row[8].value_or(""), row[9].value_or("")});
     });
   }
 
-  /// The key of a journal that the ledger has made may begin with an item, and may end with a settlement.
-  void note_booking(std::string_view key, OpenItem& entry) {
+  /// Notes the item and the payment, if any, for which the ledger has made this entry.
+  void note_booking(std::optional<ItemName> item, SettlementId payment, OpenItem& entry) {
     const auto place = static_cast<std::uint32_t>(in_.entries.items.size());
-    if (const auto item = ItemName::from(key)) {
+    if (item) {
       in_.bookings.emplace_back(place, *item);
       entry.funding = item->of == ItemName::Of::opening;
     }
-    if (const auto settlement = SettlementId::from(key.substr(key.rfind(' ') + 1)))
-      adjustments_.emplace_back(place, *settlement);
+    if (payment) adjustments_.emplace_back(place, payment);
   }
 
   static std::string ids_text(const std::vector<OpenItem>& items, ItemGroups::Places places) {

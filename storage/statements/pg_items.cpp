@@ -35,8 +35,9 @@ const std::string entries_sql = R"((
            coalesce(case s.kind when 'collection' then s.from_bank else s.to_bank end, '') as bank,
            coalesce((case s.kind when 'collection' then s.payer_msisdn else s.payee_msisdn end)::text, '') as phone,
            j.kind = 'funding' and j.account_id = e.account_id as funding,
-           case when j.caller = 'settled' and (j.kind = 'funding' or j.account_id = e.account_id) then j.idem_key end
-             as booked_for
+           j.caller = 'settled' and (j.kind = 'funding' or j.account_id = e.account_id) as is_our_booking,
+           j.for_item_kind, j.for_item_id, j.for_break,
+           case when j.booked_as not in ('arrival', 'false_arrival') then j.for_settlement end as corrects
     from ledger_entries e
     left join compensation_transactions c on c.id = e.journal_id
     left join settlement_transactions s on s.id = coalesce(c.settlement_id, e.journal_id)
@@ -68,12 +69,11 @@ std::string fundings_around(const std::string& date) {
   return fmt::format(R"((
       select i.id as line, j.at, -e.amount as amount, j.reference, j.caller = 'settled' and {} as proved
       from ledger_entries e join journal_entries j on j.id = e.journal_id,
-           lateral (select substring(case when j.idem_key like 'owner of %'
-                                          then (select item from breaks where state = 'closed' and kind = 'unknown_to_us'
-                                                  and closed_by <> 'settled' and type_id('brk', id) = substr(j.idem_key, 10))
-                                          else j.idem_key end from '^line (\d+)')::bigint as id) i
+           lateral (select case when j.for_item_kind = 'line' then j.for_item_id when j.booked_as = 'owner' then (
+                      select item_id from breaks where id = j.for_break and item_kind = 'line' and state = 'closed'
+                                                   and kind = 'unknown_to_us' and closed_by <> 'settled') end as id) i
       where e.account_id = $1 and e.version > (select version_before($1, {} - 31)) and e.amount < 0
-        and (j.kind = 'funding' or j.idem_key like 'owner of %') and (j.caller <> 'settled' or i.id is not null)))",
+        and (j.kind = 'funding' or j.booked_as = 'owner') and (j.caller <> 'settled' or i.id is not null)))",
                      stands_beside_a_balance(), date);
 }
 

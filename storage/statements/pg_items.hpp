@@ -12,6 +12,11 @@
 
 namespace settled {
 
+/// Returns the item of a row of `breaks`, or nothing if that break is not about a statement.
+inline std::optional<ItemName> item_in(const pqxx::row& row) {
+  return ItemName::from(row["item_kind"].c_str(), row["item_id"].as<std::int64_t>(0));
+}
+
 /// One transaction, which sees one state of the database.
 class StatementWork {
  public:

@@ -100,7 +100,7 @@ constexpr const char* words_of_line = "concat_ws(' ', v.description, v.end_to_en
 constexpr const char* owner_of_entry = R"(
     coalesce((select account_id from journal_entries where id = v.journal_id and kind = 'funding' and account_id <> $1),
              (select account_id from journal_entries
-              where caller = 'settled' and idem_key = 'owner of ' || substring(booked_for from 'brk_\w+'))))";
+              where v.is_our_booking and for_break = v.for_break and booked_as = 'owner')))";
 
 AccountId open_account_named(StatementWork& work, const Account& ours, const NamedAccount& named) {
   const auto accounts =
@@ -213,14 +213,14 @@ LeftItem& item_named(Leftovers& left, ItemName name) {
 
 constexpr const char* decided_lines = R"(
     select unnest(lines) from reconciliation_matches where account_id = $1 and state = 'undone'
-    union all select split_part(item, ' ', 2)::bigint from breaks
-    where account_id = $1 and state = 'closed' and closed_by <> 'settled' and item like 'line %')";
+    union all select item_id from breaks
+    where account_id = $1 and state = 'closed' and closed_by <> 'settled' and item_kind = 'line')";
 
 /// Their break was open when people closed a gap of their size. That has taken the sign of a copy away.
 constexpr const char* lines_beside_closed_gaps = R"(
-    union all select split_part(b.item, ' ', 2)::bigint from breaks b join breaks gap using (account_id)
-    where account_id = $1 and b.state = 'open' and b.item like 'line %' and b.settlement_id is null and b.posting > 0
-      and gap.item ~ '^(gap|opening)' and gap.closed_by <> 'settled' and gap.closed_at > b.opened_at and -gap.posting >= b.posting / 2)";
+    union all select b.item_id from breaks b join breaks gap using (account_id)
+    where account_id = $1 and b.state = 'open' and b.item_kind = 'line' and b.settlement_id is null and b.posting > 0
+      and gap.item_kind in ('gap', 'opening') and gap.closed_by <> 'settled' and gap.closed_at > b.opened_at and -gap.posting >= b.posting / 2)";
 
 /// The line `w` counts, or speaks for one that does, and has not found a line that it takes back.
 constexpr const char* has_cancelled_nothing = R"(
@@ -455,9 +455,9 @@ void describe_leftovers(StatementWork& work, const Account& account, const Recon
   if (const auto lines = ids_of(ItemName::Of::line); !lines.empty())
     describe_lines(work, account, rule, left, array_text(lines));
   find_rival_credits(work, account, rule, left);
-  std::vector<LeftItem*> named_by_key;
+  std::vector<LeftItem*> corrections;
   for (const auto& row : work.run(fmt::format(R"(
-         select version, reference, settlement_id, booked_for, {}
+         select version, reference, settlement_id, case when is_our_booking then corrects end, {}
          from {} v where account_id = $1 and version = any($2::bigint[]))",
                                               owner_of_entry, entries_sql),
                                   to_string(account.id.uuid), array_text(ids_of(ItemName::Of::entry)))) {
@@ -465,14 +465,13 @@ void describe_leftovers(StatementWork& work, const Account& account, const Recon
     entry.reference = row[1].c_str();
     entry.payment.id = {uuid_in(row[2])};
     entry.beneficiary.account = {uuid_in(row[4])};
-    const std::string_view key = row[3].c_str();
-    if (const auto payment = SettlementId::from(key.substr(key.rfind(' ') + 1))) {
-      entry.payment.id = *payment;
-      named_by_key.push_back(&entry);
+    if (const SettlementId payment{uuid_in(row[3])}) {
+      entry.payment.id = payment;
+      corrections.push_back(&entry);
     }
   }
   read_left_payments(work, account, left);
-  for (LeftItem* entry : named_by_key)
+  for (LeftItem* entry : corrections)
     if (!left.payments.contains(entry->payment.id)) entry->payment.id = {};
   for (const auto& row :
        work.run("select id from accounts where kind = 'clearing' and bank = '' and currency = $1",

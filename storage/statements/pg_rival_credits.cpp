@@ -14,16 +14,16 @@ namespace {
 /// is about to.
 constexpr const char* fundings_by_lines = R"(
     with own as (
-      select j.id, j.kind, j.idem_key, j.reference from ledger_entries e join journal_entries j on j.id = e.journal_id
+      select j.id, j.kind, j.for_item_kind, j.for_item_id, j.reference from ledger_entries e join journal_entries j on j.id = e.journal_id
       where e.account_id = $2 and e.version > (select version_before($2, {})) and j.caller = 'settled')
-    select split_part(idem_key, ' ', 2), reference, id in (
+    select for_item_id, reference, id in (
              select journal_id from ledger_entries where account_id = $1 and version = any(array(
-               select substring(idem_key from '^entry (\d+)')::bigint from own where idem_key like 'entry %'
+               select for_item_id from own where for_item_kind = 'entry'
                union all
                select id from reconciliation_open_items o where account_id = $1 and not is_line and lacks_line
-                 and not exists (select from breaks b where b.account_id = $1 and b.item = 'entry ' || o.id
+                 and not exists (select from breaks b where b.account_id = $1 and b.item_kind = 'entry' and b.item_id = o.id
                                    and b.state = 'closed' and b.closed_by <> 'settled'))))
-    from own where kind = 'funding' and idem_key like 'line %')";
+    from own where kind = 'funding' and for_item_kind = 'line')";
 
 /// An upload says nothing about a line of evidence.
 constexpr const char* credits_with_repeats = R"(

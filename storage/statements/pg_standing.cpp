@@ -12,7 +12,7 @@ bool has_bookings(StatementWork& work, const std::string& file) {
   return !work.run(R"(
       select from bank_statements s where file_id = $1 and (
         exists (select from breaks b where b.account_id = s.account_id and state = 'closed' and closed_by <> 'settled'
-                  and item like 'line %' and split_part(item, ' ', 2)::bigint between first_line and last_line) or
+                  and item_kind = 'line' and item_id between first_line and last_line) or
         exists (select from reconciliation_matches where lines[1] between first_line and last_line and reason = 'booked')))",
                    file)
               .empty();
@@ -101,9 +101,9 @@ void doubt_what_followed(StatementWork& work, const std::string& account, const 
       update reconciliation_open_items o set lacks_line = true, taken_back = true
       from {} v
       where o.account_id = $1 and not o.is_line and v.account_id = $1 and v.version = o.id
-        and (substring(v.booked_for from '^line (\d+)')::bigint in (select unnest($3::bigint[]))
+        and (v.is_our_booking and v.for_item_kind = 'line' and v.for_item_id in (select unnest($3::bigint[]))
              or o.id in (select unnest($2::bigint[]))
-                and (v.booked_for is not null or v.settlement_id <> v.journal_id  -- a compensation
+                and (v.is_our_booking or v.settlement_id <> v.journal_id  -- a compensation
                      or exists (select from events where subject = v.journal_id and kind = 'statement.shows_payment'))))",
                        entries_sql),
            account, entries, lines);

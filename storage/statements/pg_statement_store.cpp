@@ -95,7 +95,7 @@ class PgStatementStore final : public StatementStore {
         select from bank_statements s join bank_statements_raw f on f.id = s.file_id
         join breaks b on b.account_id = s.account_id and b.state = 'open'
         where f.id = $1 and f.standing in ('unconfirmed','faulty')
-          and case when item like 'line %' then split_part(item, ' ', 2)::bigint between first_line and last_line
+          and case when item_kind = 'line' then item_id between first_line and last_line
                    else b.opened_at >= f.imported_at end
         limit 1)",
                       to_string(id.uuid))
@@ -106,7 +106,7 @@ class PgStatementStore final : public StatementStore {
     constexpr const char* bookings = R"(
         select from reconciliation_matches m join ledger_entries e on e.account_id = m.account_id and e.version = any(m.entries)
         join journal_entries j on j.id = e.journal_id
-        where m.id = $1 and m.state = 'matched' and j.caller = 'settled' and j.idem_key ~ '^(line|entry|opening|gap) ' limit 1)";
+        where m.id = $1 and m.state = 'matched' and j.for_item_id is not null limit 1)";
     return !begin()->run(bookings, match).empty();
   }
 
@@ -120,30 +120,30 @@ class PgStatementStore final : public StatementStore {
     // booking is a further one.
     for (const auto& row :
          begin()->run(fmt::format(R"(
-           select id, kind, item, posting, book_to, state = 'open', settlement_id,
-                  state = 'open' and (item like 'opening %' or item like 'gap %' or exists (
-                    select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
-                      and o.id = split_part(item, ' ', 2)::bigint))
+           select id, kind, item_kind, posting, book_to, state = 'open', settlement_id,
+                  state = 'open' and (item_kind in ('opening', 'gap') or exists (
+                    select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item_kind = 'line')
+                      and o.id = item_id))
                   and (exists ({}) or item in (select suggested.item from {})),
                   state <> 'open' and settlement_id is null and {} = 'nothing' and exists (
                     select from breaks half
                     where half.account_id = $1 and sign(half.posting) = -sign(b.posting)
                       and (half.kind, b.kind) in (('unexplained', 'unknown_to_us'), ('unknown_to_us', 'unexplained'))
-                      and half.opened_at < b.closed_at and b.opened_at < half.closed_at and {} <> 'nothing')
+                      and half.opened_at < b.closed_at and b.opened_at < half.closed_at and {} <> 'nothing'),
+                  item_id
            from breaks b
-           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and not starts_with(close_reason, $2) and (item like 'opening %' or item like 'gap %' or exists (
-             select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item like 'line %')
-               and o.id = split_part(item, ' ', 2)::bigint)))
+           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and not starts_with(close_reason, $2) and (item_kind in ('opening', 'gap') or exists (
+             select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item_kind = 'line')
+               and o.id = item_id)))
              and not (kind = 'paid_twice' and exists (
                select from journal_entries j, reconciled_accounts r
                join ledger_entries compared on compared.account_id = r.account_id and compared.version = r.last_version
-               where r.account_id = $1 and j.caller = 'settled' and j.at <= compared.at
-                 and j.idem_key = item || ' of ' || type_id('brk', b.id) || ' for ' || type_id('set', settlement_id))))",
+               where r.account_id = $1 and j.at <= compared.at and j.for_break = b.id and j.for_settlement = b.settlement_id)))",
                                   uploads_after_break, suggested_items, booked_to("b"), booked_to("half")),
                       to_string(account.uuid), std::string(closed_by_match)))
       breaks.push_back({.id = {uuid_in(row[0])},
                         .kind = row[1].c_str(),
-                        .item = ItemName::from(row[2].c_str()).value(),
+                        .item = item_in(row).value(),
                         .posting = number_in(row[3]),
                         .book_to = {uuid_in(row[4])},
                         .open = row[5].as<bool>(),

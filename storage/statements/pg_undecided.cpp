@@ -1,10 +1,6 @@
 #include "storage/statements/pg_undecided.hpp"
 
 #include "storage/statements/pg_items.hpp"
-#include "text/catalogue/banks/reconciliation.hpp"
-#include "text/catalogue/house/books.hpp"
-#include "text/catalogue/house/merchants.hpp"
-#include "text/catalogue/tries.hpp"
 
 #include <fmt/format.h>
 
@@ -12,8 +8,7 @@ namespace settled {
 namespace {
 /// The account has balances, and none of them can show yet whether the line of this break is a copy.
 bool awaits_a_balance(pqxx::transaction_base& tx, BreakId id) {
-  const auto line =
-      best_lines_of(R"(select substring(item from '^line (\d+)')::bigint as id from breaks where id = $1)");
+  const auto line = best_lines_of("select item_id as id from breaks where id = $1 and item_kind = 'line'");
   const auto query = fmt::format(R"(
       select {} where not {}
         and v.day >= (select max(last_day) from {} s where account_id = v.account_id and stage = 'compared'))",
@@ -23,20 +18,19 @@ bool awaits_a_balance(pqxx::transaction_base& tx, BreakId id) {
 
 /// The lost payment that has booked this break's line since the last comparison.
 SettlementId sent_again(pqxx::transaction_base& tx, BreakId id) {
-  const auto query =
-      fmt::format(R"(
-      select type_id('set', s.id) from breaks b join reconciled_accounts r using (account_id)
+  const auto query = fmt::format(R"(
+      select s.id from breaks b join reconciled_accounts r using (account_id)
       join lateral (select v.keys {}) line on true
       join ledger_entries e on e.account_id = b.account_id and sign(e.amount) = sign(b.posting)
                            and e.version > version_before(b.account_id, b.opened_at::date) and e.at > b.opened_at - interval '10 minutes'
       join settlement_transactions s on s.id = e.journal_id
       where b.id = $1 and b.kind = 'unknown_to_us' and b.settlement_id is null and exists (table restored_accounts)
-        and (e.version > r.last_version or b.item not in (select 'line ' || id from reconciliation_open_items where account_id = b.account_id and is_line))
+        and (e.version > r.last_version or b.item_id not in (select id from reconciliation_open_items where account_id = b.account_id and is_line))
         and string_to_array(line.keys, ' ') && array[s.reference, left(s.reference, 16), upper(regexp_replace(s.bank_reference, '[^0-9A-Za-z]', '', 'g'))]
       limit 1)",
-                  best_lines_of(R"(select substring(b.item from '^line (\d+)')::bigint as id)"));
+                                 best_lines_of("select b.item_id as id where b.item_kind = 'line'"));
   const auto found = tx.exec_params(query, to_string(id.uuid));
-  return found.empty() ? SettlementId{} : SettlementId::from(found[0][0].c_str()).value_or(SettlementId{});
+  return {found.empty() ? Uuid{} : uuid_in(found[0][0])};
 }
 }  // namespace
 
@@ -47,11 +41,11 @@ std::string booked_to(std::string_view alias) {
                      alias);
 }
 
-std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours, BreakId id) {
+BreakEvidence read_break_evidence(pqxx::transaction_base& tx, AccountId ours, BreakId id) {
   // The lines of an upload also count against the bank's balances.
   const auto own_line = best_lines_of(R"(
-      select split_part(b.item, ' ', 2)::bigint as id where b.item like 'line %'
-      union all select id from reconciliation_open_items where account_id = $1 and is_line and b.item ~ '^(gap|opening)')");
+      select b.item_id as id where b.item_kind = 'line'
+      union all select id from reconciliation_open_items where account_id = $1 and is_line and b.item_kind in ('gap', 'opening'))");
   constexpr const char* funded_since = R"(
       select from (select at from reconciliation_reports where account_id = $1 order by id desc limit 1) compared,
            unnest(array[b.account_id, b.book_to]) funded(id)
@@ -68,29 +62,6 @@ std::optional<Refusal> read_undecided(pqxx::transaction_base& tx, AccountId ours
              (select min(suggested.id) from {} where suggested.item = b.item) as suggestion, exists ({}) as funded
       from breaks b where b.id = $2)",
                                  own_line, uploads_after_break, suggested_items, funded_since);
-  const auto refusal = [](Text why, Text remedy) {
-    return Refusal{Errc::illegal_transition, input::subject, std::move(why), std::move(remedy)};
-  };
-  for (const auto& row : tx.exec_params(query, to_string(ours.uuid), to_string(id.uuid))) {
-    if (const StatementFileId file{uuid_in(row["own_file"])})
-      return refusal(say_reconciliation("break_of_upload", file.text()),
-                     say_reconciliation("decide_the_file", file.text()));
-    if (const StatementFileId file{uuid_in(row["later_file"])})
-      return refusal(say_reconciliation("upload_may_explain", file.text()),
-                     say_reconciliation("decide_the_file", file.text()));
-    if (row["funded"].as<bool>())
-      return refusal(say_reconciliation("funded_since_comparison"), say_try("compare_again"));
-    if (const std::string match = row["suggestion"].c_str(); !match.empty())
-      return refusal(say_reconciliation("suggestion_may_explain", match),
-                     say_reconciliation("decide_the_suggestion", match));
-  }
-  return std::nullopt;
-}
-
-std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId id) {
-  if (const SettlementId paid = sent_again(tx, id))
-    return Refusal{Errc::illegal_transition, input::subject,
-                   say_merchant("lost_order_is_booked", paid.text()), say_try("compare_again")};
   constexpr const char* booked = R"(
       select from breaks b, reconciled_accounts r, lateral (
         select journal_id, at from manual_lines where account_id = b.account_id and amount = b.posting
@@ -98,41 +69,36 @@ std::optional<Refusal> read_booked_by_hand(pqxx::transaction_base& tx, BreakId i
         select coalesce(arrival, t.id), ended_at from own_transfers t join settlement_transactions s using (id) where to_account = b.account_id and s.amount = b.posting
         union all
         select t.id, finalized_at from own_transfers t join settlement_transactions s using (id) where from_account = b.account_id and s.amount = -b.posting) own
-      where b.id = $1 and b.item ~ '^(line|entry)' and r.account_id = b.account_id and own.at > b.opened_at - interval '1 minute'
+      where b.id = $1 and b.item_kind in ('line', 'entry') and r.account_id = b.account_id and own.at > b.opened_at - interval '1 minute'
         and (entry_of(b.account_id, own.journal_id, own.at) > r.last_version or not exists (
-          select from reconciliation_open_items where account_id = b.account_id and is_line = starts_with(b.item, 'line') and id = substring(b.item from ' (\d+)')::bigint)))";
-  if (tx.exec_params(booked, to_string(id.uuid)).empty()) return std::nullopt;
-  return Refusal{Errc::illegal_transition, input::subject, say_books("booked_by_hand_since"),
-                 say_try("compare_again")};
+          select from reconciliation_open_items where account_id = b.account_id and is_line = (b.item_kind = 'line') and id = b.item_id)))";
+  BreakEvidence evidence{.sent_again = sent_again(tx, id),
+                         .was_booked_by_hand = !tx.exec_params(booked, to_string(id.uuid)).empty()};
+  for (const auto& row : tx.exec_params(query, to_string(ours.uuid), to_string(id.uuid))) {
+    evidence.own_upload = {uuid_in(row["own_file"])};
+    evidence.later_upload = {uuid_in(row["later_file"])};
+    evidence.suggestion = row["suggestion"].as<std::int64_t>(0);
+    evidence.was_deposited = row["funded"].as<bool>();
+  }
+  return evidence;
 }
 
-std::optional<Refusal> read_undone_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
+CreditEvidence read_credit_evidence(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
   constexpr const char* opposite = R"(
       select o.id from breaks b join breaks o on o.account_id = b.account_id and o.posting = -b.posting and o.settlement_id is null
       where b.id = $1 and (o.state = 'open' or o.closed_by <> 'settled') and not exists (  -- unless this owner has borne it
-          select from journal_entries j where caller = 'settled' and idem_key in (o.item || ' of ' || type_id('brk', o.id), 'owner of ' || type_id('brk', o.id))
+          select from journal_entries j where for_break = o.id and booked_as in ('break', 'owner')
                                           and entry_of($2, j.id, j.at) is not null) and (exists (
           select from bank_statement_lines own, bank_statement_lines its
-          where own.id = substring(b.item from '^line (\d+)')::bigint and its.id = substring(o.item from '^line (\d+)')::bigint
+          where b.item_kind = 'line' and own.id = b.item_id and o.item_kind = 'line' and its.id = o.item_id
             and b.state <> 'open' and its.id > own.id and (its.reversal and (o.state = 'open' or o.in_suspense <> 0) or its.end_to_end_id = nullif(own.end_to_end_id, '')))
         or exists (
           select from ledger_entries e join journal_entries booked on booked.id = e.journal_id
-          join journal_entries given on given.caller = 'settled' and given.idem_key = 'owner of ' || split_part(booked.idem_key, ' of ', 2)
-          where e.account_id = o.account_id and e.version = substring(o.item from '^entry (\d+)')::bigint and given.account_id = $2)))";
-  for (const auto& row : tx.exec_params(opposite, to_string(id.uuid), to_string(owner.uuid)))
-    return Refusal{Errc::illegal_transition, input::book_to,
-                   say_books("credit_is_undone", BreakId{uuid_in(row[0])}.text()),
-                   say_books("book_both_to_cost")};
-  return std::nullopt;
-}
-
-std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId id, AccountId owner) {
-  if (awaits_a_balance(tx, id))
-    return Refusal{Errc::illegal_transition, "/book_to", say_reconciliation("credit_has_no_balance"),
-                   say_reconciliation("await_the_statement")};
+          join journal_entries given on given.booked_as = 'owner' and given.for_break = booked.for_break and booked.for_settlement is null
+          where e.account_id = o.account_id and o.item_kind = 'entry' and e.version = o.item_id and given.account_id = $2)))";
   const auto query = fmt::format(R"(
       with b as (select breaks.*, f.id as file, f.imported_at from breaks
-                 join bank_statement_lines l on l.id = substring(item from '^line (\d+)')::bigint
+                 join bank_statement_lines l on item_kind = 'line' and l.id = item_id
                  join bank_statements s on s.id = l.statement_id join bank_statements_raw f on f.id = s.file_id where breaks.id = $1),
       unowned as (
         select * from (select distinct on (o.item) o.*, o.state = 'open' or o.in_suspense <> 0 as is_held, {} = 'nothing' as is_ignored
@@ -159,12 +125,11 @@ std::optional<Refusal> read_doubled_credit(pqxx::transaction_base& tx, BreakId i
         and exists (select from bank_statements where account_id = b.account_id and file_id <> b.file and stage <> 'apart')
       order by gap.posting limit 1)",
                                  booked_to("o"));
-  const auto found = tx.exec_params(query, to_string(id.uuid), to_string(owner.uuid));
-  if (found.empty()) return std::nullopt;
-  const BreakId gap{uuid_in(found[0][0])};
-  return Refusal{Errc::illegal_transition, "/book_to",
-                 say_reconciliation("credit_may_count_twice", gap.text()),
-                 say_reconciliation("explain_the_gap")};
+  const auto first_break = [&](const std::string& select) {
+    const auto rows = tx.exec_params(select, to_string(id.uuid), to_string(owner.uuid));
+    return BreakId{rows.empty() ? Uuid{} : uuid_in(rows[0][0])};
+  };
+  return {first_break(opposite), awaits_a_balance(tx, id), first_break(query)};
 }
 
 }  // namespace settled

@@ -51,11 +51,12 @@ void describe_items(StatementWork& work, const HandMatch& items, std::vector<Tex
 }
 
 void describe_break(StatementWork& work, BreakId id, std::vector<Text>& out) {
-  for (const auto& row : work.run("select account_id, item, settlement_id, detail from breaks where id = $1",
-                                  to_string(id.uuid))) {
+  for (const auto& row :
+       work.run("select account_id, item_kind, settlement_id, detail, item_id from breaks where id = $1",
+                to_string(id.uuid))) {
     out.push_back(say_approval("break_says", row[3].c_str()));
     HandMatch own{.account = {uuid_in(row[0])}};
-    if (const auto item = ItemName::from(row[1].c_str())) {
+    if (const auto item = item_in(row)) {
       if (item->of == ItemName::Of::line) own.lines = {item->id};
       if (item->of == ItemName::Of::entry) own.entries = {item->id};
       describe_items(work, own, out);
@@ -100,11 +101,11 @@ void warn_of_undone_funding(StatementWork& work, const Record& closing, std::vec
       with near as (
         select a.id as account, j.amount, j.currency, coalesce(j.value_date, j.at::date) as day, j.id, abs(j.amount + b.posting) as distance,
                (select bool_or(own.end_to_end_id = its.end_to_end_id and own.end_to_end_id <> '') from bank_statement_lines own, bank_statement_lines its
-                where own.id = substring(b.item from '^line (\d+)')::bigint
-                  and its.id = substring(j.idem_key from '^line (\d{1,18})')::bigint) is true as has_its_reference
+                where b.item_kind = 'line' and own.id = b.item_id
+                  and j.for_item_kind = 'line' and its.id = j.for_item_id) is true as has_its_reference
         from breaks b
         join journal_entries j on j.id > first_id_at(b.opened_at - interval '31 days') and j.currency = b.currency
-                              and (j.kind = 'funding' or j.idem_key like 'owner of %') and abs(j.amount + b.posting) <= j.amount / 10
+                              and (j.kind = 'funding' or j.booked_as = 'owner') and abs(j.amount + b.posting) <= j.amount / 10
         join accounts a on a.id = j.account_id and a.kind in ('wallet','vostro')
         where b.id = $1 and b.posting < 0 and b.settlement_id is null)
       select account, amount, currency, day, count(*) over () from near where $2 not in (select type_id('acc', account) from near)

@@ -11,7 +11,7 @@ select id, kind, state, subject_kind as subject, settlement_id as settlement,
        nullif(line.description, '') as bank_text, nullif(line.counterparty_name, '') as counterparty
 from breaks b
 left join (select id as line_id, description, counterparty_name from bank_statement_lines) line
-       on line_id = case when item like 'line %' then split_part(item, ' ', 2)::bigint end
+       on item_kind = 'line' and line_id = item_id
 left join lateral (select e.payload::json as said from events e
                    where e.subject = b.subject_id and e.kind = 'break.noted'
                      and e.payload::json ->> 'break' = type_id('brk', b.id)

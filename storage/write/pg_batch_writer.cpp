@@ -249,6 +249,20 @@ void insert_fundings(PgStatements& sending, const LedgerBatch& batch) {
   rows.amount_and_currency();
   rows.time("at", &FundingRow::at);
   rows.text("reference", &FundingRow::reference);
+  rows.text("booked_as", [](const FundingRow& f) { return f.booked_for.as; });
+  rows.text("for_item_kind",
+            [](const FundingRow& f) { return f.booked_for.item ? f.booked_for.item->kind() : ""; });
+  const auto nullable = [&](const char* name, Of type, auto write) {
+    PgArray& values = rows.column(name, type);
+    for (const FundingRow& f : batch.fundings) write(values, f.booked_for);
+  };
+  nullable("for_item_id", Of::int8, [](PgArray& values, const BookedFor& one) {
+    one.item ? values.int8(one.item->id) : values.null();
+  });
+  nullable("for_break", Of::uuid,
+           [](PgArray& values, const BookedFor& one) { values.uuid_or_null(one.of_break.uuid); });
+  nullable("for_settlement", Of::uuid,
+           [](PgArray& values, const BookedFor& one) { values.uuid_or_null(one.payment.uuid); });
   PgArray& days = rows.column("value_date", Of::date);
   for (const FundingRow& f : batch.fundings) {
     const auto day = date_from(f.value_date);

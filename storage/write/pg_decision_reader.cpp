@@ -2,6 +2,7 @@
 
 #include "domain/rules/funding.hpp"
 #include "domain/rules/rule_records.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "domain/written/written_amount.hpp"
 #include "ledger/state/breaks.hpp"
 #include "storage/books/pg_netting_runs.hpp"
@@ -13,6 +14,7 @@
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_flows.hpp"
 #include "storage/rows/pg_incidents.hpp"
+#include "storage/statements/pg_items.hpp"
 #include "storage/write/pg_decision_writer.hpp"
 
 #include <algorithm>
@@ -43,6 +45,7 @@ OperatorAction action_from(const pqxx::row& row) {
   std::copy_n(digest.begin(), std::min(digest.size(), a.digest.size()), a.digest.begin());
   a.requested_by = row[8].c_str();
   a.requested_at = row[9].as<std::int64_t>();
+  a.covers = stored_reasons(row[11].c_str());
   return a;
 }
 
@@ -50,8 +53,8 @@ OperatorAction action_from(const pqxx::row& row) {
 
 namespace {
 constexpr const char* select_breaks =
-    "select id, kind, subject_kind, subject_id, bank, reference, account_id, item, posting, book_to, "
-    "settlement_id, currency, in_suspense from breaks ";
+    "select id, kind, subject_kind, subject_id, bank, reference, account_id, item_kind, posting, book_to, "
+    "settlement_id, currency, in_suspense, item_id from breaks ";
 
 OpenBreak break_from(const pqxx::row& row) {
   const auto currency = currency_from(row[11].c_str());
@@ -63,7 +66,7 @@ OpenBreak break_from(const pqxx::row& row) {
            .reference = row[5].c_str(),
            .amount = {0, currency ? *currency : Currency{}},
            .difference = {.account = {uuid_in(row[6])},
-                          .item = row[7].c_str(),
+                          .item = item_in(row),
                           .posting = row[8].as<std::int64_t>(),
                           .book_to = {uuid_in(row[9])},
                           .payment = {uuid_in(row[10])}}}};
@@ -140,31 +143,28 @@ std::vector<UnnamedCredit> read_unnamed_credits(pqxx::transaction_base& tx, cons
   // A rule has funded the payer, or people have closed a break: to the payer, or to suspense and perhaps on.
   constexpr const char* credits = R"(
     select * from (
-      select substring(j.idem_key from '^line [0-9]+'), j.amount, j.id as journal, null::uuid
+      select 'line ' || j.for_item_id, j.amount, j.id as journal, null::uuid
       from journal_entries j
-      where j.id > $1 and j.caller = 'settled' and j.idem_key like 'line %' and j.kind = 'funding' and j.account_id = $2
+      where j.id > $1 and j.for_item_kind = 'line' and j.kind = 'funding' and j.account_id = $2
         and (select b.account_id from bank_statement_lines l join bank_statements b on b.id = l.statement_id
-             where l.id = split_part(j.idem_key, ' ', 2)::bigint and l.minor is not null) = $3
+             where l.id = j.for_item_id and l.minor is not null) = $3
     union all
       select b.item, b.posting, coalesce(given.id, booked.id), case when given.id is null then b.id end
       from breaks b
-      left join journal_entries booked on booked.caller = 'settled' and booked.idem_key = b.item || ' of ' || type_id('brk', b.id)
-      left join journal_entries given
-        on given.caller = 'settled' and given.idem_key = 'owner of ' || type_id('brk', b.id) and given.account_id = $2
-      where b.account_id = $3 and b.closed_at >= time_of_id($1) and b.settlement_id is null and b.item like 'line %' and b.posting > 0
+      left join journal_entries booked on booked.for_break = b.id and booked.booked_as = 'break'
+      left join journal_entries given on given.for_break = b.id and given.booked_as = 'owner' and given.account_id = $2
+      where b.account_id = $3 and b.closed_at >= time_of_id($1) and b.settlement_id is null and b.item_kind = 'line' and b.posting > 0
         and (b.in_suspense <> 0 or given.id is not null)
     union all
       select b.item, b.posting, j.id, null
-      from breaks b join journal_entries j
-        on j.caller = 'settled' and j.idem_key = b.item || ' of ' || type_id('brk', b.id) and j.kind = 'adjustment'
+      from breaks b join journal_entries j on j.for_break = b.id and j.booked_as = 'break' and j.kind = 'adjustment'
       where b.account_id = $3 and b.closed_at >= time_of_id($1) and b.settlement_id is null and b.kind = 'returned' and b.posting > 0
         and exists (select from records where kind = 'break_closing' and name = type_id('brk', b.id) and state = 'in_force'
                       and value::json ->> 'book_to' = type_id('acc', $2))
     union all
       -- It names the payment, on another account than the payment's.
       select b.item, b.posting, j.id, null
-      from breaks b join journal_entries j on j.caller = 'settled' and j.account_id = $2
-        and j.idem_key in (b.item || ' of ' || type_id('brk', b.id), 'owner of ' || type_id('brk', b.id))
+      from breaks b join journal_entries j on j.for_break = b.id and j.booked_as in ('break', 'owner') and j.account_id = $2
       where b.settlement_id = $1 and b.kind = 'unknown_to_us' and b.posting > 0 and b.account_id <> $3) credit
     where not exists (select from payment_facts where journal_id = credit.journal offset 0))";
   std::vector<UnnamedCredit> found;
@@ -180,7 +180,7 @@ std::optional<SuspenseItem> read_suspense_item(pqxx::transaction_base& tx, Break
   if (rows.empty()) return std::nullopt;
   constexpr const char* credits = R"(
       select coalesce(sum(back.posting), 0) from breaks join breaks back using (settlement_id)
-      where breaks.id = $1 and back.posting > 0 and back.item like 'line %' and (back.state = 'open' or back.closed_by <> 'settled'))";
+      where breaks.id = $1 and back.posting > 0 and back.item_kind = 'line' and (back.state = 'open' or back.closed_by <> 'settled'))";
   return SuspenseItem{break_from(rows[0]), rows[0]["in_suspense"].as<std::int64_t>(),
                       tx.exec_params1(credits, to_string(closed.uuid))[0].as<std::int64_t>()};
 }
@@ -255,7 +255,7 @@ std::vector<NettedBefore> read_netted(pqxx::transaction_base& tx,
 void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
   for (const auto& row : tx.exec(R"(
          select id, kind, settlement_id, verdict, reason, bank_reference, shown, digest, requested_by,
-                (extract(epoch from requested_at) * 1000000)::bigint, settlements
+                (extract(epoch from requested_at) * 1000000)::bigint, settlements, covers
          from operator_actions where state = 'pending')"))
     snapshot.pending_actions.push_back(action_from(row));
   for (const auto& row : tx.exec(std::string(select_breaks) + "where state = 'open'"))
@@ -269,17 +269,17 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
            "select id from netting_runs where state <> 'ended' and progress::json ->> 'fates' like '%r%'"))
     snapshot.netting_runs.push_back(read_netting_run(tx, {uuid_in(row[0])}, "").value());
   for (const auto& row : tx.exec(R"(
-         select s.id, a.shown
+         select s.id, a.covers
          from settlement_transactions s join operator_actions a on a.settlement_id = s.id
          where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved'
            and s.status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
          union
-         select s.id, a.shown
+         select s.id, a.covers
          from operator_actions a join settlement_transactions named on named.id = a.settlement_id
          join settlement_transactions s on s.payout = named.payout and s.parent is not distinct from named.parent
          where a.kind = 'decide' and a.verdict = 'release' and a.state = 'approved'
            and s.status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING'))"))
-    snapshot.released.emplace_back(SettlementId{uuid_in(row[0])}, row[1].c_str());
+    snapshot.approved.emplace_back(SettlementId{uuid_in(row[0])}, stored_reasons(row[1].c_str()));
   for (const auto& row : tx.exec("select client, purpose, day, total, currency from daily_sums"))
     snapshot.daily_sums.push_back({row[0].c_str(),
                                    row[1].c_str(),

@@ -1,6 +1,7 @@
 #include "storage/write/pg_decision_writer.hpp"
 
 #include "domain/rules/rule_records.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "ledger/state/event_chain.hpp"
 #include "storage/books/pg_merchants.hpp"
 #include "storage/books/pg_netting_runs.hpp"
@@ -20,13 +21,13 @@ pqxx::binarystring bytes(const Digest& digest) { return {digest.data(), digest.s
 void insert_action(pqxx::transaction_base& tx, const OperatorAction& a) {
   tx.exec_params(
       "insert into operator_actions(id, kind, state, settlement_id, verdict, reason, bank_reference, shown, "
-      "digest, requested_by, requested_at, settlements, approved_by, approved_at) "
+      "digest, requested_by, requested_at, settlements, approved_by, approved_at, covers) "
       "values ($1, $2, $12, $3, $4, $5, $6, $7, $8, $9, " +
-          time_param(10) + ", $11, $13, case when $14::bigint <> 0 then " + time_param(14) + " end)",
+          time_param(10) + ", $11, $13, case when $14::bigint <> 0 then " + time_param(14) + " end, $15)",
       to_string(a.id.uuid), std::string(to_string(a.kind)),
       a.settlement ? std::optional(to_string(a.settlement.uuid)) : std::nullopt, a.verdict, a.reason,
       a.bank_reference, a.shown, bytes(a.digest), a.requested_by, a.requested_at, ids_text(a.settlements),
-      std::string(to_string(a.state)), a.approved_by, a.approved_at);
+      std::string(to_string(a.state)), a.approved_by, a.approved_at, stored_form_of(a.covers));
 }
 
 void end_action(pqxx::transaction_base& tx, const OperatorAction& a) {
@@ -58,15 +59,18 @@ void insert_compensation(pqxx::transaction_base& tx, const CompensationRow& c) {
 void write_break(pqxx::transaction_base& tx, const OpenBreakRow& b) {
   const BreakSubject& about = b.subject;
   const auto& proposed = about.difference;
+  const auto& item = proposed.item;
   tx.exec_params(
       "insert into breaks(id, kind, subject_kind, subject_id, reference, connector, bank, currency, amount, "
-      "detail, state, opened_at, settlement_id, account_id, item, posting, book_to, booking) "
+      "detail, state, opened_at, settlement_id, account_id, item, posting, book_to, booking, item_kind, "
+      "item_id) "
       "values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, 'open', " +
-          time_param(11) + ", $12, $13, $14, $15, $16, $17)",
+          time_param(11) + ", $12, $13, $14, $15, $16, $17, $18, $19)",
       to_string(b.id.uuid), b.kind, std::string(to_string(about.kind)), to_string(about.id), about.reference,
       about.connector, about.bank, std::string(about.amount.currency.code()), about.amount.minor, b.detail,
-      b.at, or_null(about.settlement().uuid), or_null(proposed.account.uuid), proposed.item, proposed.posting,
-      or_null(proposed.book_to.uuid), proposed.booking);
+      b.at, or_null(about.settlement().uuid), or_null(proposed.account.uuid), item ? item->text() : "",
+      proposed.posting, or_null(proposed.book_to.uuid), proposed.booking,
+      std::string(item ? item->kind() : ""), item ? std::optional(item->id) : std::nullopt);
 }
 void write_break(pqxx::transaction_base& tx, const ClosedBreakRow& b) {
   const auto closed = tx.exec_params(

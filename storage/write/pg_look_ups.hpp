@@ -42,20 +42,12 @@ class PgLookUps : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_unnamed_credits(tx, s); });
   }
 
-  std::optional<Refusal> doubled_credit(BreakId id, AccountId owner) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_doubled_credit(tx, id, owner); });
+  BreakEvidence evidence_of_break(AccountId ours, BreakId id) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_break_evidence(tx, ours, id); });
   }
 
-  std::optional<Refusal> undecided_about(AccountId ours, BreakId id) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_undecided(tx, ours, id); });
-  }
-
-  std::optional<Refusal> booked_by_hand(BreakId id) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_booked_by_hand(tx, id); });
-  }
-
-  std::optional<Refusal> undone_credit(BreakId id, AccountId owner) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_undone_credit(tx, id, owner); });
+  CreditEvidence evidence_of_credit(BreakId id, AccountId owner) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_credit_evidence(tx, id, owner); });
   }
 
   bool returned_since_comparison(AccountId ours, std::int64_t amount) override {

@@ -44,7 +44,7 @@ std::string recent_payments_query(pqxx::transaction_base& tx) {
              case when strpos(s.metadata, '"device"') > 0 then s.metadata else '' end,
              greatest(s.amount, s.payout_amount), s.currency,
              s.own_account, coalesce(own.msisdn, 0), coalesce(s.payout, s.id), s.owner, s.status, s.locked_at, s.payee_party, s.payer_party,
-             case when s.status = 'VALIDATING' then s.phrase else '' end, s.parent, s.tried
+             s.parent, s.tried
       from settlement_transactions s left join accounts own on own.id = s.own_account
       where {} and (s.parent is null or s.payout is not null and (s.tried = '' or s.locked_at > s.created_at))
         and s.opened_as <> 'FAILED' and {}
@@ -82,10 +82,8 @@ RiskPayment risk_payment_from(std::span<const PgText> row) {
                .status = status_from(text(13)).value(),
                .created_at = micros_from(text(0)),
                .locked_at = row[14] ? micros_from(text(14)) : 0};
-  s.phrase = text(17);
-  s.order.parent = {uuid_from(text(18)).value_or(Uuid{})};
-  s.order.tried = text(19);
-  if (s.status == Status::VALIDATING) s.waiting = Waiting::compliance;
+  s.order.parent = {uuid_from(text(17)).value_or(Uuid{})};
+  s.order.tried = text(18);
   return as_counted(risk_payment(s.order, s.created_at, phone(10)), s);
 }
 

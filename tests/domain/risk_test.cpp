@@ -1,6 +1,8 @@
 // What each kind of rule against fraud says of a payment.
 #include "domain/rules/risk.hpp"
 
+#include "domain/settlements/reasons.hpp"
+
 #include <boost/test/unit_test.hpp>
 
 namespace settled {
@@ -126,11 +128,11 @@ BOOST_AUTO_TEST_CASE(people_read_the_value_and_the_threshold_in_their_language) 
   const auto verdict = assess(
       {.payment = {.at = noon, .payer = ama, .payee = kwame, .amount = {100'00, ghs}}, .before = before},
       rules);
-  BOOST_TEST(why(verdict).in(Lang::en) ==
+  BOOST_TEST(sentence_of(reasons_of(verdict, 0)).in(Lang::en) ==
              "1 050.00 GHS to this payee within 2 h, and at most 1 000.00 GHS is allowed (rule r: because); "
              "+233*****4567 is on the list (rule r: because)");
   BOOST_TEST(
-      why(verdict).in(Lang::fr) ==
+      sentence_of(reasons_of(verdict, 0)).in(Lang::fr) ==
       "1 050.00 GHS à ce bénéficiaire en 2 h, et 1 000.00 GHS au plus est permis (règle r : because) ; "
       "+233*****4567 est sur la liste (règle r : because)");
   BOOST_TEST(
@@ -138,7 +140,7 @@ BOOST_AUTO_TEST_CASE(people_read_the_value_and_the_threshold_in_their_language) 
       R"({"action":"hold","rules":[{"rule":"r","version":3,"check":"total","by":"payee","window_s":7200,)"
       R"("value":"1050.00","threshold":"1000.00","currency":"GHS"},)"
       R"({"rule":"r","version":3,"check":"number","value":"+233*****4567"}]})");
-  BOOST_TEST(decide_within(verdict) == 600'000'000);
+  BOOST_TEST(reasons_of(verdict, 0).at(0).review_until == 600'000'000);
 }
 
 BOOST_AUTO_TEST_CASE(each_mistake_in_a_rule_is_named) {

@@ -1,5 +1,6 @@
 #include "domain/rules/rules.hpp"
 
+#include "domain/settlements/reasons.hpp"
 #include "runtime/time_zone.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -11,6 +12,10 @@ using namespace settled;
 BOOST_AUTO_TEST_SUITE(rules_test)
 
 namespace {
+Waiting waiting_of(const Admission& admission) {
+  return admission.reasons.empty() ? Waiting::no : row_of(admission.reasons.front().reason.kind).waiting;
+}
+
 std::optional<std::chrono::seconds> system_zones(std::string_view zone, std::int64_t at) {
   static TimeZones zones;
   return zones.offset(zone, at);
@@ -47,18 +52,18 @@ BOOST_AUTO_TEST_CASE(an_order_without_a_date_goes_into_a_window_that_is_open_wha
   open("Pacific/Honolulu", 8, 20);
   const auto evening = judge(21, 5, 0);  // 19:00 on the 20th there
   BOOST_TEST(evening.refusal.detail.empty());
-  BOOST_CHECK(evening.waiting == Waiting::no);
+  BOOST_CHECK(waiting_of(evening) == Waiting::no);
   BOOST_TEST(evening.value_date == "2026-11-20");
   BOOST_TEST(evening.settlement_date == "2026-11-20");
   order.settlement_date = "2026-11-21";
-  BOOST_CHECK(judge(21, 5, 0).waiting == Waiting::window);
+  BOOST_CHECK(waiting_of(judge(21, 5, 0)) == Waiting::window);
 }
 
 BOOST_AUTO_TEST_CASE(an_order_without_a_date_is_never_past) {
   open("Europe/Paris", 8, 20);
   const auto night = judge(20, 23, 30);  // half past midnight on the 21st there
   BOOST_TEST(night.refusal.detail.empty());
-  BOOST_CHECK(night.waiting == Waiting::window);
+  BOOST_CHECK(waiting_of(night) == Waiting::window);
   BOOST_TEST(night.settlement_date == "2026-11-21");
   BOOST_TEST(night.value_date == "2026-11-21");
   order.settlement_date = "2026-11-20";
@@ -68,7 +73,7 @@ BOOST_AUTO_TEST_CASE(an_order_without_a_date_is_never_past) {
 BOOST_AUTO_TEST_CASE(after_midnight_a_session_of_the_day_before_takes_an_order_without_a_date) {
   open("UTC", 20, 26);
   const auto late = judge(21, 1, 0);
-  BOOST_CHECK(late.waiting == Waiting::no);
+  BOOST_CHECK(waiting_of(late) == Waiting::no);
   BOOST_TEST(late.value_date == "2026-11-20");
   BOOST_TEST(late.settlement_date == "2026-11-20");
 }
@@ -92,7 +97,7 @@ BOOST_AUTO_TEST_CASE(what_the_windows_say_is_forgotten_when_the_rules_change) {
   using namespace std::chrono;
   const auto noon = microseconds((sys_days{2026y / November / 20} + 12h).time_since_epoch()).count();
   Judge kept;
-  const auto waits = [&] { return kept(order, rules, policy, noon, system_zones).waiting; };
+  const auto waits = [&] { return waiting_of(kept(order, rules, policy, noon, system_zones)); };
   open("UTC", 8, 16);
   BOOST_CHECK(waits() == Waiting::no);
   open("UTC", 14, 16);

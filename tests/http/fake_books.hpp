@@ -2,6 +2,7 @@
 // the front asks, and how it presents the answers.
 #pragma once
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "messages/actors.hpp"
 #include "messages/reader.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -106,6 +107,7 @@ struct FakeBooks {
     if (in.order.outside_window == Otherwise::queue) {
       view.status = view.opened_as = Status::PENDING;
       view.waiting = Waiting::window;
+      view.reasons = {{ReasonKind::window_closed, "LOCAL_ACH"}};
       view.waiting_detail = "STAR-UEMOA has closed for today";
       view.release_at = view.next_cut_off = now + 1'000'000;
       view.value_date = "2026-11-23";

@@ -1,5 +1,6 @@
 #include "api/access/viewer.hpp"
 
+#include "domain/settlements/reasons.hpp"
 #include "tests/values.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -59,6 +60,23 @@ BOOST_AUTO_TEST_CASE(only_the_payers_bank_with_the_scope_is_offered_to_cancel) {
   BOOST_TEST(actions_of(in_state(Status::PENDING), {}, bank) == "cancel");
   bank.scopes = {};
   BOOST_TEST(actions_of(in_state(Status::PENDING), {}, bank) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_participant_does_not_read_why_our_bank_has_let_its_payment_expire) {
+  Settlement s = in_state(Status::ROLLED_BACK);
+  s.failure_code = "expired";
+  s.failure_detail = "sftp.bank.example refuses our key";
+  BOOST_TEST(for_partner(s, Lang::en).failure_detail.find("sftp") == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_participant_reads_a_reason_and_its_sentence_only_as_far_as_its_row_allows) {
+  for (const ReasonRow& row : reason_rows) {
+    Settlement s = in_state(Status::PENDING);
+    set_reasons(s, {found_reason(row.kind, "a subject", verbatim("a sentence"))});
+    const Settlement seen = for_partner(s, Lang::en);
+    BOOST_TEST(seen.reasons.empty() == (row.shown != ReasonRow::all), row.name);
+    BOOST_TEST(seen.waiting_detail.empty() == (row.shown == ReasonRow::hidden), row.name);
+  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -22,6 +22,10 @@ test_an_approval_covers_what_was_shown_and_a_merchant_has_its_own_second_person(
   cases approvals
 }
 
+test_an_order_names_its_true_reasons_and_no_sentence_decides() {
+  cases reasons
+}
+
 test_a_netting_pays_nothing_twice_and_keeps_to_the_daily_sum() {
   cases nettings
 }

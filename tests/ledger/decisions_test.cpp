@@ -1,4 +1,5 @@
 // What people decide, and what the books refuse them.
+#include "tests/admissions.hpp"
 #include "tests/storage/house_impl.hpp"
 
 #include <fmt/format.h>
@@ -117,7 +118,7 @@ BOOST_AUTO_TEST_CASE(what_a_bank_keeps_in_process_is_a_break_after_its_limit_and
 BOOST_AUTO_TEST_CASE(an_order_that_changes_twice_in_one_batch_is_written_once) {
   const auto waiting = [&](const std::string& key, Waiting why) {
     OpenSettlements request{.caller = "test", .items = {item_of({key, a, "DAKRSNDA", 10})}};
-    request.items[0].admission = {.waiting = why, .waiting_detail = verbatim("not yet")};
+    request.items[0].admission = {.reasons = tests::reasons_for(why, "not yet")};
     return ask<Submissions>(request).results.at(0).settlement;
   };
   // Two people release it, and it is its turn.

@@ -13,7 +13,7 @@ BOOST_AUTO_TEST_SUITE(group_commit_test)
 namespace {
 using Numbers = std::vector<std::int64_t>;
 
-class Database final : public LedgerStore {
+class Database final : public BatchStore {
  public:
   std::int64_t refuses = 0;  // this batch
 
@@ -32,6 +32,7 @@ class Database final : public LedgerStore {
     return committed_;
   }
 
+  bool lane_ready(int) override { return true; }
   void write_ahead(const LedgerBatch& batch) override {
     const std::lock_guard lock(mutex_);
     ahead_ = batch.number;
@@ -43,27 +44,6 @@ class Database final : public LedgerStore {
     const std::lock_guard lock(mutex_);
     committed_.push_back(batch.number);
   }
-
-  LedgerSnapshot take_over() override { return {}; }
-  std::vector<KnownSettlement> find_keys(const std::string&, std::span<const std::string_view>) override {
-    return {};
-  }
-  std::vector<KnownPayment> find_payments(std::span<const ObligationKey>) override { return {}; }
-  std::vector<KnownPayment> find_equal(std::span<const NewOrder> orders) override {
-    return std::vector<KnownPayment>(orders.size());
-  }
-  std::optional<SettlementPtr> paid_since(const Settlement&, const PartyId&) override { return {}; }
-  std::vector<SettlementPtr> tries_of(SettlementId) override { return {}; }
-  std::optional<KnownFunding> find_funding(const std::string&, const std::string&) override { return {}; }
-  std::optional<KnownFunding> find_funding(AccountId, const std::string&) override { return {}; }
-  std::optional<KnownNetting> find_netting(const std::string&, const std::string&) override { return {}; }
-  std::vector<NettedBefore> find_netted(const std::vector<Obligation>&) override { return {}; }
-  bool may_have_nettings() const override { return false; }
-  std::vector<SettlementPtr> find_transfers(std::span<const std::string_view>) override { return {}; }
-  PaymentHistory history_of(SettlementId) override { return {}; }
-  bool break_was_told(const std::string&, SettlementId, const std::string&) override { return false; }
-  std::optional<SettlementPtr> find(SettlementId) override { return {}; }
-  bool end_with(std::int64_t) override { return true; }
 
  private:
   std::atomic<bool> held_ = false;

@@ -96,7 +96,7 @@ BOOST_AUTO_TEST_CASE(an_order_of_a_bank_that_is_suspended_waits_on_until_the_ban
 }
 
 BOOST_AUTO_TEST_CASE(what_two_people_release_meets_closed_accounts_and_suspended_banks_as_well) {
-  const Admission held{.waiting = Waiting::compliance, .waiting_detail = verbatim("held")};
+  const Admission held{.reasons = tests::reasons_for(Waiting::compliance, "held")};
   const auto house = account(AccountKind::vostro, payee, 0);
   const auto closed = open("a", 100, held, true);
   close(house);
@@ -143,7 +143,7 @@ BOOST_AUTO_TEST_CASE(in_quarantine_an_order_that_is_short_of_funds_waits_and_doe
 }
 
 BOOST_AUTO_TEST_CASE(in_quarantine_two_people_release_but_do_not_reject) {
-  const Admission held{.waiting = Waiting::compliance, .waiting_detail = verbatim("held")};
+  const Admission held{.reasons = tests::reasons_for(Waiting::compliance, "held")};
   const auto no = open("no", 100, held), yes = open("yes", 100, held);
   quarantine = true;
   BOOST_TEST(to_string(decided(ActionKind::decide, no, "reject").refusal.code) == "illegal_transition");

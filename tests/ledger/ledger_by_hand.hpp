@@ -1,6 +1,7 @@
 // A ledger in memory that is led by hand: each decision is committed to books with the database's rules.
 #pragma once
 #include "ledger/ledger_book.hpp"
+#include "tests/admissions.hpp"
 #include "tests/ledger/blocking.hpp"
 #include "tests/ledger/memory_ledger_store.hpp"
 #include "tests/values.hpp"
@@ -62,7 +63,7 @@ struct LedgerByHand {
   }
   /// An order that waits for a window which is open by now.
   SettlementPtr waiting(const std::string& key, std::int64_t minor, bool on_us = false) {
-    return open(key, minor, {.waiting = Waiting::window, .waiting_detail = verbatim("opens soon")}, on_us);
+    return open(key, minor, {.reasons = reasons_for(Waiting::window, "opens soon")}, on_us);
   }
   /// ok: it was taken, and waits.
   Errc wait_for(const std::string& client) {
@@ -70,7 +71,7 @@ struct LedgerByHand {
     item.order.order = {
         .obligation_id = "o", .payer = {.bank = payer}, .payee = {.bank = payee}, .amount = {1, xof}};
     item.order.idempotency_key = to_string(id());
-    item.admission = {.waiting = Waiting::window, .waiting_detail = verbatim("opens soon")};
+    item.admission = {.reasons = reasons_for(Waiting::window, "opens soon")};
     const auto answer = book.orders.open(client, item, batch);
     commit();
     return answer.refusal.code;

@@ -3,6 +3,8 @@
 #include "domain/bank.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "security/digest.hpp"
+#include "text/encoding/hex.hpp"
 
 #include <algorithm>
 #include <set>
@@ -389,12 +391,13 @@ class MemoryLedgerStore final : public LedgerStore {
     for (const auto& [id, action] : books_.actions)
       if (action.kind == ActionKind::decide && action.verdict == "release" &&
           action.state == ActionState::approved)
-        snapshot.released.emplace_back(action.settlement, action.shown);
+        snapshot.approved.emplace_back(action.settlement, action.covers);
     for (const auto& [id, one] : books_.breaks)
       if (one.open) snapshot.open_breaks.push_back({id, one.row.kind, one.row.subject});
     for (const auto& [id, beneficiary] : books_.refused_slices)
       snapshot.refused_slices.emplace_back(beneficiary, id);
     snapshot.in_transit = books_.in_transit();
+    snapshot.after_restore = books_.statements.after_restore;
     for (const auto& [key, sum] : books_.daily_sums) snapshot.daily_sums.push_back(sum);
     for (const auto& [id, one] : books_.turnovers) snapshot.accounts.set_turnover(id, one);
     for (const auto& [id, one] : books_.customers) snapshot.customers.push_back(one);
@@ -544,6 +547,112 @@ class MemoryLedgerStore final : public LedgerStore {
     return found;
   }
 
+  std::vector<Try> tries_over_legs(const Settlement& s) override {
+    const bool is_leg = s.order.flow == Flow::bank_payout;
+    std::vector<Try> tries;
+    if (s.order.allow_repeat || (!is_leg && s.order.flow != Flow::between_banks)) return tries;
+    settings_.on_read();
+    for (const auto& [id, row] : books_.settlements) {
+      Settlement one = row.settlement;
+      const Flow flow = one.order.flow;
+      const bool is_order =
+          flow == Flow::between_banks || (flow == Flow::bank_collection && !final_status(one.status));
+      if (obligation_of(one.order) != obligation_of(s.order) || one.order.allow_repeat ||
+          !(flow == Flow::bank_payout || (is_leg && is_order)))
+        continue;
+      for (const auto& [account_id, account] : books_.accounts)
+        if (flow == Flow::bank_payout && account.kind == AccountKind::vostro &&
+            one_bank(account.bank, s.order.payer.bank) && account.currency == one.order.amount.currency)
+          one.debit_account = account_id;
+      tries.push_back({std::move(one), {.facts = books_.history_of(id).facts}});
+    }
+    return tries;
+  }
+
+  bool is_open_run(JournalId id) override {
+    settings_.on_read();
+    const auto at = books_.netting_runs.find(id);
+    return at != books_.netting_runs.end() && to_string(at->second.state()) != "ended";
+  }
+
+  bool returned_since_comparison(AccountId ours, std::int64_t amount) override {
+    settings_.on_read();
+    const auto compared = books_.statements.compared_until.find(ours);
+    if (compared == books_.statements.compared_until.end()) return false;
+    return std::ranges::any_of(books_.entries, [&](const auto& one) {
+      const EntryRow& entry = one.second;
+      return entry.account == ours && entry.amount == amount && entry.version > compared->second &&
+             std::ranges::any_of(books_.fundings, [&](const auto& journal) {
+               return journal.second.journal.uuid == entry.journal && journal.second.kind == "return";
+             });
+    });
+  }
+
+  std::int64_t suspense_rest(Currency currency) override {
+    settings_.on_read();
+    std::int64_t rest = 0;
+    for (const auto& [id, account] : books_.accounts)
+      if (account.kind == AccountKind::suspense && account.currency == currency) rest += account.balance;
+    for (const auto& [id, one] : books_.breaks)
+      if (const Money& amount = one.row.subject.amount; amount.currency == currency)
+        rest -= one.open && one.row.kind == "not_credited" ? amount.minor : one.in_suspense;
+    return rest;
+  }
+
+  SettlementId payment_like(AccountId payer, std::int64_t amount) override {
+    settings_.on_read();
+    for (const auto& [id, row] : books_.settlements)
+      if (const Settlement& s = row.settlement;
+          s.debit_account == payer &&
+          (amount == s.order.amount.minor || amount == s.fee || amount == s.order.amount.minor + s.fee ||
+           amount == s.order.payout.amount))
+        return id;
+    return {};
+  }
+
+  TreasuryFacts treasury_facts(const SettlementOrder& transfer, const Records&, Micros) override {
+    TreasuryFacts known{.proved = books_.statements.proved};
+    for (const auto& [id, one] : books_.own_transfers)
+      if (one.settlement->order.amount.currency == transfer.amount.currency)
+        known.transfers.push_back(own_transfers(id).at(0));
+    for (const auto& [id, one] : books_.breaks)
+      if (const auto& line = one.row.subject.difference;
+          one.row.kind == "unknown_to_us" &&
+          (line.account == transfer.payer.account || line.account == transfer.payee.account))
+        known.strays.push_back(
+            {id, line.account, line.posting, one.row.subject.reference, one.row.at, !one.open});
+    return known;
+  }
+
+  std::string figures_until(Date last) override {
+    settings_.on_read();
+    std::string figures;
+    for (const auto& [key, entry] : books_.entries)
+      if (utc_day_of(entry.at) <= last)
+        figures += entry.account.text() + ' ' + std::to_string(entry.amount) + '\n';
+    return hex_of(sha256(figures));
+  }
+
+  std::vector<UnnamedCredit> unnamed_credits(const Settlement& s) override {
+    return statements().unnamed_credits[s.id];
+  }
+  BreakEvidence evidence_of_break(AccountId, BreakId id) override { return statements().of_breaks[id]; }
+  CreditEvidence evidence_of_credit(BreakId id, AccountId) override { return statements().of_credits[id]; }
+  std::vector<std::string> references_of_break(BreakId id) override { return statements().references[id]; }
+  std::vector<FalseArrival> false_arrivals() override { return statements().false_arrivals; }
+  bool lacks_its_line(EntryId id) override { return statements().entries_without_line.contains(id); }
+  LostItems lost_items() override { return statements().lost_items; }
+  void bring_up_to_date(AfterRestore& known) override {
+    auto used_up = std::move(known.used_up);  // the ledger keeps these itself
+    known = statements().after_restore;
+    known.used_up.merge(used_up);
+  }
+
+  // Memory has no archive, and writes a batch only when it commits.
+  bool is_archived(SettlementId) override { return false; }
+  bool lane_ready(int) override { return true; }
+  void write_ahead(const LedgerBatch&) override {}
+
   bool may_have_nettings() const override { return !books_.netted_obligations.empty(); }
 
   bool break_was_told(const std::string& kind, SettlementId settlement, const std::string& detail) override {
@@ -609,6 +718,11 @@ class MemoryLedgerStore final : public LedgerStore {
   }
 
  private:
+  MemoryBooks::Statements& statements() {
+    settings_.on_read();
+    return books_.statements;
+  }
+
   /// One that pays comes first, then the later one.
   void prefer(KnownPayment& found, const SettlementPtr& later) const {
     if (const bool pays = books_.pays(later->id); pays || !found.pays) found = {later, pays};

@@ -91,6 +91,21 @@ struct MemoryBooks {
   std::map<CustomerId, Customer> customers;
   std::map<std::string, std::string> list_contents;
 
+  /// What PostgreSQL would read from statements and reconciliations. The test or the simulation plays the
+  /// reconciler, and writes it.
+  struct Statements {
+    std::map<AccountId, std::int64_t> compared_until;  // the version of the account's last compared entry
+    std::map<BreakId, BreakEvidence> of_breaks;
+    std::map<BreakId, CreditEvidence> of_credits;
+    std::map<BreakId, std::vector<std::string>> references;
+    std::map<SettlementId, std::vector<UnnamedCredit>> unnamed_credits;
+    std::set<EntryId> entries_without_line;
+    std::vector<FalseArrival> false_arrivals;
+    std::optional<Cover> proved;
+    AfterRestore after_restore;
+    LostItems lost_items;
+  } statements;
+
  private:
   void check_accounts(const LedgerBatch& batch) const;
   void check_settlements(const LedgerBatch& batch) const;

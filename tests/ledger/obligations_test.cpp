@@ -157,7 +157,8 @@ BOOST_AUTO_TEST_CASE(a_late_second_leg_is_not_charged_as_far_as_a_line_has_retur
   BOOST_TEST(to_string(ask<ActionAnswered>(closing).refusal.code) == "ok");
   pqxx::nontransaction(*db).exec0(R"(
       insert into breaks select credit.* from breaks b, jsonb_populate_record(b, jsonb_build_object(
-        'id', gen_random_uuid(), 'kind', 'unknown_to_us', 'item', 'line 1', 'posting', 60, 'in_suspense', 0)) credit)");
+        'id', gen_random_uuid(), 'kind', 'unknown_to_us', 'item', 'line 1', 'item_kind', 'line', 'item_id', 1,
+        'posting', 60, 'in_suspense', 0)) credit)");
   closing.book_to = vostro.id.text();
   closing.caller = Caller::a_person("ada");
   BOOST_TEST(to_string(ask<ActionAnswered>(closing).refusal.code) == "ok");

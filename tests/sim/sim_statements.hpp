@@ -12,17 +12,21 @@ class SimStatements {
   SimStatements(VirtualActors& world, SimProcess& process, std::shared_ptr<MemoryBooks> books);
 
   bool all_funded() const { return fundings() >= credits_.size(); }
-  /// Empty: each credit has funded once.
+  /// Empty: each credit has funded once, and the stray one was not booked against its evidence.
   std::string wrong_at_the_end() const;
 
  private:
   void compare();
+  /// People try to give a credit that names nobody to the vostro, whatever the statements say about it.
+  void book_stray_credit();
   std::size_t fundings() const;
 
   VirtualActors& world_;
   SimProcess& process_;
   const std::shared_ptr<MemoryBooks> books_;
-  AccountId nostro_;
+  AccountId nostro_, vostro_;
+  BreakId stray_;
+  bool must_not_be_booked_ = false;
   std::vector<IncomingMoney> credits_;
 };
 

@@ -106,9 +106,8 @@ BOOST_AUTO_TEST_CASE(each_filter_finds_its_settlement) {
   BOOST_TEST(obligations({.status = {}, .finalized = created}) == (Names{"OB-596", "OB-595"}),
              boost::test_tools::per_element());
   BOOST_TEST(obligations({.status = {}, .bank = "NOBKCIAB"}).empty());
-  run("update settlement_transactions set idem_key = 'retry-set_1' where idem_key = 'm50'");
-  run("insert into settlement_keys select id, idem_key, caller from settlement_transactions where idem_key = "
-      "'retry-set_1'");
+  run(R"(update settlement_transactions s set idem_key = 'retry-' || type_id('set', unpaid.id), first_try = unpaid.id
+         from settlement_transactions unpaid where s.idem_key = 'm50' and unpaid.idem_key = 'm9')");
   BOOST_TEST(obligations({.status = {}, .is_retry = true}) == Names{"OB-50"},
              boost::test_tools::per_element());
   BOOST_TEST(obligations({.status = {}, .still_owed = true, .is_retry = true}).empty());

@@ -1,6 +1,7 @@
 // A ledger writer over PostgreSQL, with banks whose orders wait, are netted, and are decided by people.
 #pragma once
 #include "storage/check/verify.hpp"
+#include "tests/admissions.hpp"
 #include "tests/storage/writer_impl.hpp"
 #include "tests/values.hpp"
 
@@ -35,8 +36,7 @@ inline OpenSettlements::Item item_of(const Wait& w) {
                               .method = w.method},
                     .trace_id = {}},
           .connector = "bank",
-          .admission = {.waiting = w.why,
-                        .waiting_detail = verbatim("opens tomorrow"),
+          .admission = {.reasons = tests::reasons_for(w.why, "opens tomorrow"),
                         .release_at = now() + 3'600'000'000,
                         .value_date = w.value_date,
                         .queue_if_short = true}};

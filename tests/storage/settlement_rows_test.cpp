@@ -1,4 +1,5 @@
 // What a batch writes of its settlements is what is read again, whichever values its rows have in common.
+#include "domain/settlements/reasons.hpp"
 #include "ledger/state/event_chain.hpp"
 #include "storage/pg/pg_batch_statements.hpp"
 #include "storage/pg/pg_copy.hpp"
@@ -83,6 +84,9 @@ const std::vector<Change> changes{
     [](Settlement& s, Draw& d) { s.opened_as = d.one_of(Status::ROLLED_BACK); },
     [](Settlement& s, Draw& d) { s.opened_note = d.text(); },
     [](Settlement& s, Draw& d) { s.waiting = d.one_of(Waiting::bank); },
+    [](Settlement& s, Draw& d) {
+      s.reasons = {{ReasonKind::account_frozen, d.text()}};
+    },
     [](Settlement& s, Draw& d) { s.waiting_detail = d.text(); },
     [](Settlement& s, Draw& d) { s.phrase = d.text(); },
     [](Settlement& s, Draw& d) { s.queue_if_short = d.no(); },

@@ -33,6 +33,8 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
 
     // Why it waits for two people.
     {"after_recall", "it repeats {id}, which was recalled", "il reprend {id}, qui a été rappelé"},
+    {"after_rejection", "it repeats {id}, which was rejected in review",
+     "il reprend {id}, rejeté après examen"},
     {"replay_after_compliance", "it repeats {id}, which was refused for compliance",
      "il reprend {id}, refusé pour des raisons de conformité"},
     {"replay_of_accepted", "it repeats {id}, which its bank has accepted and never refused",

@@ -591,6 +591,7 @@ export const all = {
   failure_expired: ["the bank did not answer in time", "banque sans réponse à temps"],
   failure_resolved_not_executed: ["two people: not paid", "deux personnes : non payé"],
   failure_blocked_party: ["blocked party", "partie bloquée"],
+  failure_rejected_in_review: ["rejected in review", "rejeté après examen"],
   failure_cancelled: ["cancelled", "annulé"],
   failure_account_closed: ["account closed", "compte fermé"],
   failure_operator_funds: ["not enough of our money at the operator", "nos fonds chez l'opérateur ne suffisent pas"],

@@ -79,6 +79,7 @@ void state_rows(Shape out, const PaymentView& payment, Lang lang) {
       "in_doubt", std::any_of(payment.legs.begin(), payment.legs.end(), in_doubt),
       {"An operator has given no verdict: it may have paid. We keep asking; do not send a new payment."});
   out.text_or_null("waiting", waits_for(last, lang), {"What it waits for."});
+  reasons_row(out, "waiting_reasons", last);
   payment_failure_rows(out, payment, lang);
 }
 
@@ -89,6 +90,7 @@ void state_rows(Shape out, std::string_view state, const Settlement& leg, Lang l
       "in_doubt", in_doubt(leg),
       {"An operator has given no verdict: it may have paid. We keep asking; do not send a new payment."});
   out.text_or_null("waiting", waits_for(leg, lang), {"What it waits for."});
+  reasons_row(out, "waiting_reasons", leg);
   failure_row(out, true, leg, lang);
 }
 

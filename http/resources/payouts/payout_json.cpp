@@ -104,6 +104,7 @@ void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
                    {.says = "Why it is not sent any more.",
                     .one_of = "superfluous|restored|compliance|recalled|dismissed"});
   out.text_or_null("waiting", to_string(s.waiting), {.one_of = "window|liquidity|compliance|bank"});
+  reasons_row(out, "waiting_reasons", s);
   out.text_or_null("detail", slice_detail(s, viewer.lang), {"Why it waits, has failed or has come back."});
   out.text_or_null("failure_code", s.failure_code);
   const bool was_refused =

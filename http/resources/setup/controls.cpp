@@ -1,11 +1,11 @@
 // The level of controls: what is open below the highest one, and what that one stops.
 #include "domain/access/identity.hpp"
+#include "domain/access/strict_controls.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "http/call.hpp"
 #include "http/front/gate.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
-#include "text/catalogue/levels.hpp"
 
 namespace settled {
 namespace {
@@ -47,10 +47,10 @@ class ControlsReview {
       name_keys();
       name_identities();
       if (gate_.controls < 2) name_secrets();
-      if (!keys.has_two_people(records_, {true, gate_.of_keys.in_production}, now_))
+      if (!keys.has_two_people(records_, {true, in_production()}, now_))
         findings_.push_back({"people", "", say_level("too_few_people")});
     }
-    if (gate_.of_keys.in_production)
+    if (in_production())
       for (const GroupSum& sum : play_money.rows) {
         const std::string currency(sum.currency.code());
         findings_.push_back(
@@ -60,25 +60,12 @@ class ControlsReview {
   }
 
  private:
+  bool in_production() const { return gate_.environment == "production"; }
+
   void name_holes() {
-    const std::initializer_list<std::pair<const char*, Text>> holes{
-        {"keys", say_level("hole_keys")},
-        {"wallets", say_level("hole_wallets")},
-        {"matches", say_level("hole_matches")},
-        {"suspense", say_level("hole_suspense")},
-        {"beneficiary", say_level("hole_beneficiary")},
-        {"equal_payout", say_level("hole_equal_payout")},
-        {"sdk", say_level("hole_sdk")},
-        {"refunds", say_level("hole_refunds")},
-        {"waiting_orders", say_level("hole_waiting_orders")},
-        {"restore", say_level("hole_restore")},
-        {"treasury", say_level("hole_treasury")},
-        {"test_keys", say_level("hole_test_keys")},
-        {"sign_in", say_level("hole_sign_in")},
-        {"secrets", say_level("hole_secrets")},
-        {"seals", say_level("hole_seals")}};
-    for (const auto& [name, hole] : holes)
-      findings_.push_back({"hole", name, say_level("open_at_level_1", hole)});
+    for (const StrictControl& control : strict_controls)
+      findings_.push_back(
+          {"hole", std::string(control.name), say_level("open_at_level_1", Text(*control.gap.phrase, {}))});
     findings_.push_back({"key", "configured", say_level("stops_configured")});
   }
 
@@ -90,7 +77,7 @@ class ControlsReview {
   void name_keys() {
     for (const AccessKey& key : access_keys(records_)) {
       if (key.proposed || key.has_ended(now_)) continue;
-      const auto fault = fault_of(key, records_, gate_.of_keys.in_production);
+      const auto fault = fault_of(key, records_, in_production());
       if (fault == KeyFault::test)
         findings_.push_back({"key", key.id, say_level("stops_test_key", key.id, key.client)});
       if (fault == KeyFault::of_one_person && !only_reads(key.client))

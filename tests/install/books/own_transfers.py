@@ -1,5 +1,7 @@
 """Transfers between the house's own accounts."""
+import os
 import unittest
+from pathlib import Path
 
 from books import BooksCase, new_reference
 from house import DAILY_SUM, IBAN, eventually
@@ -50,6 +52,12 @@ class OwnTransfers(BooksCase):
         self.assertEqual((self.state(transfer), self.balances()), ("awaits_approval", (100_000, 0)))
         self.assertEqual(self.order(self.source, self.target, DAILY_SUM - 1)["state"], "in_transit")
         self.assertEqual(self.order(self.source, self.target, 2)["state"], "awaits_approval")
+
+    def test_its_requester_does_not_sign_for_a_match_with_a_sanctions_list(self):
+        self.awa.ctl("compliance", "load", "own", str(Path(os.environ["SETTLED_SOURCE"], "examples/sanctions.csv")))
+        transfer = self.order(self.source, self.target, 5, purpose="for Uthman Exemplaire").ok()
+        (review,) = (one for one in self.house.held() if one["settlement"] == transfer["id"])
+        self.assertEqual((review["reasons"][0]["kind"], review["action"]), ("sanctions_match", None))
 
     def test_the_same_transfer_twice_and_a_second_refill_are_refused(self):
         first = self.move(self.source, self.target, 5_000, type="refill")
