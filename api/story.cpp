@@ -97,6 +97,7 @@ std::vector<EventView> as_story(const std::vector<EventView>& events, const View
   std::map<std::string, JsonValue> orders;  // by settlement
   std::vector<EventView> story;
   for (const EventView& event : events) {
+    if (!viewer.of_the_house() && is_private(event)) continue;
     JsonValue& order = orders[event.subject];
     if (!order.member("currency")) order = Narrator::payload_of(event);
     EventView& seen = story.emplace_back(viewer.of_the_house() ? event : for_partner(event));

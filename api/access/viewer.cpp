@@ -30,7 +30,11 @@ bool has_private_sentence(const Reasons& reasons) {
                              [](const Reason& one) { return row_of(one.kind).shown == ReasonRow::hidden; });
 }
 
+/// During a private review, the other reasons are left out too, because they are not what holds the order up.
 Reasons without_private(Reasons reasons) {
+  if (std::ranges::any_of(
+          reasons, [](const Reason& one) { return row_of(one.kind).ended_by == ReasonRow::approvers; }))
+    return {};
   std::erase_if(reasons, [](const Reason& one) { return row_of(one.kind).shown != ReasonRow::all; });
   return reasons;
 }

@@ -48,6 +48,8 @@ void only_own(const Viewer& viewer, ReadTimeline& question);
 /// Without the words of the house.
 Settlement for_partner(Settlement settlement, Lang lang);
 EventView for_partner(EventView event);
+/// Returns true if no participant may see this event. It would tell a fraud rule from a sanctions match.
+inline bool is_private(const EventView& event) { return event.kind == "settlement.assessed"; }
 /// As the viewer may read it.
 SettlementPtr as_seen(const Viewer& viewer, const SettlementPtr& settlement);
 PaymentView as_seen(const Viewer& viewer, PaymentView payment);

@@ -137,7 +137,8 @@ void EventFeed::page_failed(std::uint64_t id) {
 bool EventFeed::tell(Reader& reader, const Frame& frame) {
   // A stream that cannot be written to is closed; its client comes again with its own cursor.
   if (failpoint_fails("before_publish")) return false;
-  const bool wanted = is_of_kind(frame.event.kind, reader.kind);
+  const bool wanted =
+      is_of_kind(frame.event.kind, reader.kind) && (reader.parties.empty() || !is_private(frame.event));
   const bool own = reader.parties.empty() ||
                    std::any_of(reader.parties.begin(), reader.parties.end(), [&](const std::string& party) {
                      return frame.event.banks.find(' ' + party + ' ') != std::string::npos;

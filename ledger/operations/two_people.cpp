@@ -319,8 +319,10 @@ SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s
     core_.event(batch, a.approved_at, "settlement.waiting", s->id.uuid, waiting_payload(released));
   } else {
     released.status = *next(s->status, Event::postpone);
-    set_reasons(released, {found_reason(ReasonKind::next_turn, "",
-                                        say_order("released_by", a.requested_by, a.approved_by, a.reason))});
+    FoundReasons reasons{found_reason(ReasonKind::next_turn, "",
+                                      say_order("released_by", a.requested_by, a.approved_by, a.reason))};
+    if (s->release_at > a.approved_at) reasons.insert(reasons.begin(), closed_window(s->order, {}));
+    set_reasons(released, reasons);
     core_.event(
         batch, a.approved_at, event_kind(released.status), s->id.uuid,
         JsonObject{}.text("status", to_string(released.status)).raw("steps", R"(["PENDING"])").done());

@@ -23,7 +23,11 @@ test_an_approval_covers_what_was_shown_and_a_merchant_has_its_own_second_person(
 }
 
 test_an_order_names_its_true_reasons_and_no_sentence_decides() {
-  cases reasons
+  cases reasons Reasons
+}
+
+test_an_order_waits_for_a_recovery_under_that_name() {
+  cases reasons DuringRecovery
 }
 
 test_a_netting_pays_nothing_twice_and_keeps_to_the_daily_sum() {

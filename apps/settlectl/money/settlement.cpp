@@ -31,8 +31,13 @@ void print_settlement_head(const json& s) {
     std::printf("%s: %s\n", text(s["failure"], "code").c_str(), text(s["failure"], "detail").c_str());
   if (s.contains("waiting") && s["waiting"].is_object()) {
     const auto& waiting = s["waiting"];
-    const auto what = text(waiting, "for"), detail = text(waiting, "detail"),
-               until = moment(waiting, "release_at");
+    auto what = text(waiting, "for");
+    // The group `window` also has freezes, suspensions and the recovery, which shall not pass for a window.
+    const json reasons = waiting.value("reasons", json::array());
+    const bool is_no_window =
+        what == "window" && !reasons.empty() && text(reasons[0], "kind") != "window_closed";
+    if (is_no_window) what = text(reasons[0], "kind");
+    const auto detail = text(waiting, "detail"), until = is_no_window ? "" : moment(waiting, "release_at");
     print(until.empty() ? say_ctl("ctl_waits_for", what, detail)
                         : say_ctl("ctl_waits_until", what, detail, until));
   }

@@ -39,11 +39,10 @@ class Reasons(ReasonsCase):
         shop = self.house.merchant("twice", 900)
         order = {"account": shop.wallet["id"], "amount": "300", "currency": "XOF", "reference": "INVOICE-7",
                  "beneficiary": {"name": "Aissatou Ndiaye", "iban": IBAN, "bank": "DAKRSNDA"}}
-        self.awa.post("connectors/files/hold", reason="maintenance").ok()
         first = shop.post("payouts", **order).ok()
-        self.sign(self.awa.post(f"settlements/{self.part_of(first)['id']}/recall", code="DUPL", reason="twice").ok())
-        self.awa.post("connectors/files/release", reason="done").ok()
-        eventually(lambda: self.part_of(first)["outcome"] != "pending")
+        eventually(lambda: self.part_of(first)["outcome"] == "succeeded")
+        self.sign(self.awa.post(f"settlements/{self.part_of(first)['id']}/recall", verdict="DUPL", reason="twice").ok())
+        eventually(lambda: self.house.balance(shop.wallet) == 900)
         copy = shop.post("payouts", **order).ok()
         self.assertEqual(self.part_of(copy)["waiting_reasons"], [{"kind": "possible_duplicate", "subject": self.part_of(first)["id"]}])
         self.sign(self.ask(copy, "reject"))
@@ -53,11 +52,11 @@ class Reasons(ReasonsCase):
     def test_an_order_of_a_frozen_bank_names_the_freeze_and_that_bank_does_not_read_it(self):
         vostro = self.house.account(0, kind="vostro", bank="ABIDCIAB")
         self.house.account(0, kind="vostro", bank="BAMAMLBA")
-        self.house.account(1_000, kind="nostro", bank="BAMAMLBA", external_id="N-1")
+        self.house.connect("inside", "on_us", {"banks": ["BAMAMLBA"]})
         self.house.agree("participant/abid", kind="bank", name="Abid", bic="ABIDCIAB")
         bank = self.house.enrol("abid-core", participant="abid")
         order = bank.post("settlements", obligation_id="o-1", from_bank="ABIDCIAB", to_bank="BAMAMLBA", amount="500", currency="XOF",
-                          insufficient_funds="queue", metadata={"creditor_account": IBAN, "creditor_name": "Awa Diop"}).ok()
+                          insufficient_funds="queue").ok()
         self.assertEqual(kinds(self.awa.get("settlements/" + order["id"])["waiting"]["reasons"]), ["awaits_funds"])
         self.awa.post("freezes", account=vostro["id"], reason="order 16").ok(201)
         eventually(lambda: self.awa.get("settlements/" + order["id"])["waiting"]["reasons"] == [{"kind": "account_frozen", "subject": vostro["id"]}])
@@ -72,6 +71,9 @@ class Reasons(ReasonsCase):
         admin.put("second_person/sentences", daily_max={"XOF": "1000"}).ok(200)
         above_limit, both = shop.payout(shop.wallet, 1_600).ok(), shop.payout(shop.wallet, 3_200, name=LISTED).ok()
         self.sign(self.ask(approved, "release"))
+        self.assertEqual(kinds(self.part_of(approved)["waiting_reasons"]), ["window_closed", "next_turn"])
+        self.assertEqual(kinds(self.part_of(approved, shop)["waiting_reasons"]), ["window_closed"])
+        self.assertEqual(self.part_of(both, shop)["waiting_reasons"], [])
         request = self.ask(requested, "release")
 
         self.house.in_books("""update settlement_transactions set waiting_detail = 'overwritten', phrase = '' where waiting <> '';
@@ -92,6 +94,19 @@ class Reasons(ReasonsCase):
         self.house.open_on(range(1, 8))
         eventually(lambda: self.house.balance(shop.wallet) == 10_000 - 100 - 200 - 1_600 - 3_200)
         self.assertEqual(self.part_of(rejected)["failure_code"], "risk_refused")
+
+    def test_a_merchant_cannot_tell_a_fraud_rule_from_a_sanctions_match_by_the_timeline(self):
+        shop = self.house.merchant("curious", 100_000)
+        self.house.agree("risk_rule/large", check="amount", above="50000", currency="XOF", action="hold", text="large")
+        listed, large = shop.transfer(shop.wallet, self.house.wallet(name=LISTED), 100).ok(), shop.transfer(shop.wallet, self.house.wallet(), 60_000).ok()
+
+        def story(client, transfer):
+            return [one["kind"] for one in client.get(f"transfers/{transfer['id']}/timeline")["data"]]
+
+        self.assertIn("settlement.assessed", story(self.awa, large))
+        self.assertEqual(story(shop, large), story(shop, listed))
+        for transfer in (listed, large):
+            self.awa.post(f"settlements/{transfer['id']}/cancel", reason="done").ok()
 
 
 class DuringRecovery(Case):
