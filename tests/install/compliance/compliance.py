@@ -181,5 +181,14 @@ class Compliance(Case):
         said = self.officer.ctl("screen", "names.txt", "--list", "list.csv", "--json")
         self.assertEqual([one["held"] for one in json.loads("[" + said.replace("} {", "},{") + "]")], [True, False, False])
 
+    def test_screen_says_when_a_match_counts_only_under_strict_controls(self):
+        Path("list.csv").write_text("name\nUthman Talmoudi\n")
+        Path("names.txt").write_text("Ousmane Talmoudi\nUthman Talmoudi\n")
+        said = self.officer.ctl("screen", "names.txt", "--list", "list.csv", "--json")
+        lines = json.loads("[" + said.replace("} {", "},{") + "]")
+        self.assertEqual([(one["held"], one["needs_strict_controls"]) for one in lines], [(True, True), (True, False)])
+        said = self.officer.ctl("screen", "names.txt", "--list", "list.csv")
+        self.assertEqual(said.count("only under strict controls"), 1, said)
+
 
 unittest.main()
