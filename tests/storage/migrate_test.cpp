@@ -33,9 +33,9 @@ struct Older : DatabaseFixture {
 };
 
 /// What pg_dump writes, without its own key of each run.
-std::vector<std::string> schema_of(const std::string& url) {
+std::vector<std::string> schema_of(const std::string& url, const std::string& options = "") {
   const auto command = (find_postgres({}, std::nullopt) / "pg_dump").string() +
-                       " --schema-only --no-owner --dbname='" + url + "'";
+                       " --schema-only --no-owner --dbname='" + url + "' " + options;
   std::vector<std::string> lines;
   std::FILE* const out = ::popen(command.c_str(), "r");
   BOOST_REQUIRE(out);
@@ -60,6 +60,33 @@ BOOST_FIXTURE_TEST_CASE(a_database_of_the_first_release_gets_the_schema_of_an_em
   const auto older = schema_of(url), empty = schema_of(Cluster::instance().make_database());
   BOOST_TEST(older.size() > 500U);
   BOOST_TEST(older == empty, boost::test_tools::per_element());
+}
+
+// After a new migration, run this test with SETTLED_WRITE_SCHEMA=1. PostgreSQL's versions print views
+// differently.
+BOOST_FIXTURE_TEST_CASE(the_schema_in_the_tree_is_that_of_the_migrations_and_describes_each_table,
+                        DatabaseFixture) {
+  BOOST_TEST(query("select count(*) from pg_class where relkind in ('r', 'p') and not relispartition and "
+                   "relnamespace = 'public'::regnamespace and obj_description(oid, 'pg_class') is null") ==
+             0);
+  if (query("select current_setting('server_version_num')::int / 10000") != 15) return;
+
+  std::string schema =
+      "-- The schema that all migrations produce on PostgreSQL 15, without partitions and without the views "
+      "of\n"
+      "-- storage/views. Do not edit it: tests/storage/migrate_test.cpp says how it is generated.\n";
+  for (const auto& line :
+       schema_of(url, "--no-privileges -N lists -T '*_first' -T '*_rest' -T '*_2[0-9][0-9][0-9]_*'"))
+    if (!line.starts_with("--") && !line.starts_with("SET ") && !line.starts_with("SELECT pg_catalog") &&
+        !(line == "\n" && schema.ends_with("\n\n")))
+      schema += line;
+  schema.pop_back();
+  const auto path = std::string(std::getenv("SETTLED_SOURCE")) + "/storage/schema.sql";
+  if (std::getenv("SETTLED_WRITE_SCHEMA")) std::ofstream(path) << schema;
+  std::ostringstream kept;
+  kept << std::ifstream(path).rdbuf();
+  BOOST_TEST((kept.str() == schema),
+             "storage/schema.sql is out of date. Run this test with SETTLED_WRITE_SCHEMA=1.");
 }
 
 BOOST_FIXTURE_TEST_CASE(the_views_and_rights_of_the_house_see_all_partitions_and_no_event_is_written_again,
