@@ -69,6 +69,7 @@ settled_library(rpc LINK settled_api settled_port)
 target_link_libraries(settled_rpc PRIVATE settled_proto)
 settled_library(cluster LINK settled_port settled_messages settled_security settled_telemetry CAF::io)
 settled_library(runtime LINK settled_cluster settled_actors settled_storage settled_http settled_rpc settled_config)
+target_link_libraries(settled_runtime PRIVATE ${ZLIB_LIBRARIES})
 settled_library(sandbox DIR tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl fmt::fmt
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 

@@ -28,7 +28,9 @@ void write_field(std::string& out, const Uuid& id) { out += id ? base32(id) : ""
 void write_field(std::string& out, std::int64_t number) { out += std::to_string(number); }
 void write_field(std::string& out, Currency currency) { out += currency.code(); }
 void write_field(std::string& out, const std::string& text) {
-  for (const char c : text) out += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+  const auto begin = out.insert(out.end(), text.begin(), text.end());
+  std::replace_if(
+      begin, out.end(), [](unsigned char c) { return c < ' '; }, ' ');
 }
 
 template <class Value, class Found>

@@ -95,6 +95,7 @@ SeenPayment as_seen(SeenAs kind, const Settlement& s, std::string key) {
 
 std::vector<SeenPayment> payments_to_keep(const LedgerBatch& batch) {
   std::vector<SeenPayment> all;
+  all.reserve(batch.opened.size() + batch.changed.size());
   for (const OpenedRow& row : batch.opened) {
     const Settlement& s = row.settlement;
     if (const auto kind = seen_as(s, Status::PENDING); kind && kind != SeenAs::unsent)

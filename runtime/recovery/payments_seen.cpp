@@ -3,14 +3,13 @@
 #include "runtime/process/data_folder.hpp"
 #include "telemetry/log.hpp"
 
-#include <boost/crc.hpp>
-
 #include <algorithm>
 #include <atomic>
 #include <condition_variable>
 #include <fcntl.h>
 #include <fstream>
 #include <unistd.h>
+#include <zlib.h>
 
 namespace settled {
 namespace fs = std::filesystem;
@@ -18,9 +17,7 @@ namespace {
 constexpr int files_of_payments = 32;
 
 std::string checksum_of(std::string_view fields) {
-  boost::crc_32_type sum;
-  sum.process_bytes(fields.data(), fields.size());
-  return std::to_string(sum.checksum());
+  return std::to_string(::crc32_z(0, reinterpret_cast<const Bytef*>(fields.data()), fields.size()));
 }
 
 void write_line(std::string& out, const SeenPayment& payment) {
@@ -75,7 +72,9 @@ PaymentsSeen::PaymentsSeen(const fs::path& data_dir, std::string books, Payments
 
 void PaymentsSeen::saw(std::vector<SeenPayment> payments, std::int64_t era, Micros lost_after) {
   if (payments.empty()) return;
+  constexpr std::size_t usual_line_bytes = 300;
   std::string lines;
+  lines.reserve(payments.size() * usual_line_bytes);
   for (SeenPayment& payment : payments) {
     payment.era = era;
     payment.era_after = lost_after;
