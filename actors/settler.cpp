@@ -16,46 +16,49 @@ Caller standing_order() {
   return caller;
 }
 
+/// A freeze is meant to hold a merchant back.
+bool is_a_fault(const Refusal& why) { return why.code != Errc::account_unavailable; }
+
+Refusal new_account_waits(const MerchantPlan& plan) {
+  return {Errc::account_unavailable, "", say_merchant("new_account_waits", rfc3339(plan.pays_from))};
+}
+
 class MerchantRound : BlockingAsker {
  public:
   MerchantRound(caf::actor_system& system, const SettlerSettings& settings)
       : BlockingAsker(system), settings_(settings) {}
 
-  /// Without a name: all whose time has come.
+  /// Without a name, it settles all whose time has come.
   MerchantsSettled settle(const std::string& name) {
     constexpr std::size_t portion = 200;
-    const Micros now = settings_.clock();
     const auto records = settings_.records();
-    DraftSettlements due{{}, name.empty()};
+    if (!name.empty() && !records->in_force(participant_type.name, name, now_))
+      return {.payouts = {}, .refusals = {}, .merchant_is_unknown = true};
+    const DraftSettlements none{.plans = {}, .by_a_person = !name.empty()};
+    DraftSettlements some = none;
     bool has_plan = false;
     for (const auto wallet : records->names(merchant_plan_type.name)) {
-      const auto plan = merchant_plan(*records, AccountId::from(wallet).value(), now);
-      if (!plan || (name.empty() ? !plan->is_due(now) : plan->merchant != name) ||
-          !records->in_force(participant_type.name, plan->merchant, now))
+      const auto plan = merchant_plan(*records, AccountId::from(wallet).value(), now_);
+      if (!plan || (!name.empty() && plan->merchant != name) ||
+          !records->in_force(participant_type.name, plan->merchant, now_))
         continue;
       has_plan = true;
-      if (now < plan->pays_from)
-        hold_back(*plan, {Errc::account_unavailable, "",
-                          say_merchant("new_account_waits", rfc3339(plan->pays_from))});
-      else
-        due.plans.push_back(*plan);
-      if (due.plans.size() == portion) pay(std::exchange(due, {{}, name.empty()}));
+      if (some.by_a_person && now_ < plan->pays_from) hold_back(*plan, new_account_waits(*plan));
+      some.plans.push_back(*plan);
+      if (some.plans.size() == portion) pay(std::exchange(some, none));
     }
-    if (!due.plans.empty()) pay(due);
+    if (!some.plans.empty()) pay(some);
     if (!has_plan && !name.empty())
-      done_.refusals.push_back({Errc::not_found, "",
-                                records->in_force(participant_type.name, name, now)
-                                    ? say_merchant("merchant_has_no_plan")
-                                    : say_merchant("no_such_merchant")});
+      done_.refusals.push_back({Errc::not_found, "", say_merchant("merchant_has_no_plan")});
+    // A person sees the refusals at once, and the list keeps the causes that the job has found.
+    if (name.empty() || (has_plan && dues_.empty()))
+      ask<Count>(settings_.reader, KeepMerchantDues{name, std::move(dues_)});
     return done_;
   }
 
-  /// A freeze and a new bank account are meant to hold a merchant back. All else fails the job, which is a
-  /// concern.
   HistoryDone run() {
-    const auto [payouts, refusals] = settle("");
-    const auto fault = std::ranges::find_if(
-        refusals, [](const Refusal& one) { return one.code != Errc::account_unavailable; });
+    const auto [payouts, refusals, is_unknown] = settle("");
+    const auto fault = std::ranges::find_if(refusals, is_a_fault);
     const Text counts = say_merchant("job_merchants", payouts.size(), refusals.size());
     return {fault == refusals.end(), fault == refusals.end() ? counts : and_also(fault->detail, counts)};
   }
@@ -68,36 +71,72 @@ class MerchantRound : BlockingAsker {
            (settings_.restored_at == 0 ? "" : " after " + std::to_string(settings_.restored_at));
   }
 
-  void hold_back(const MerchantPlan& plan, Refusal why) {
-    done_.refusals.push_back(
-        {why.code, "",
-         say_merchant("not_settled_because", plan.merchant, plan.wallet.text(), std::move(why.detail))});
+  static Text not_settled(const MerchantPlan& plan, Text why) {
+    return say_merchant("not_settled_because", plan.merchant, plan.wallet.text(), std::move(why));
   }
 
-  void pay(const DraftSettlements& due) {
-    const auto drafts = ask<SettlementDrafts>(settings_.reader, due, 2 * draft_time_max).all;
-    const auto plan_of = [&](const MerchantSettlement& one) {
-      return *std::ranges::find(due.plans, one.wallet, &MerchantPlan::wallet);
+  void hold_back(const MerchantPlan& plan, const Refusal& why) {
+    done_.refusals.push_back({why.code, "", not_settled(plan, why.detail)});
+  }
+
+  /// Notes a settlement that is not sent now. With a cause, it is overdue.
+  void note_due(const MerchantPlan& plan, const NextSettlement& next, const Text& cause = {},
+                bool needs_a_person = false) {
+    MerchantDue& due =
+        dues_.emplace_back(MerchantDue{plan.wallet, plan.merchant, next.draft.amount, next.pays_at});
+    if (next.turn.due_at <= now_ || !cause.empty()) due.due_since = std::min(next.turn.due_at, now_);
+    if (!cause.empty()) due.cause = not_settled(plan, cause);
+    due.needs_a_person = needs_a_person;
+  }
+
+  void put_off(const MerchantPlan& plan, const NextSettlement& next, bool by_a_person) {
+    const bool awaits_new_account = next.turn.due_at <= now_ && now_ < plan.pays_from;
+    if (by_a_person && now_ >= plan.pays_from)
+      hold_back(plan, {Errc::window_closed, "", say_merchant("window_opens_at", rfc3339(next.pays_at))});
+    if (!next.turn.waits_for.empty())
+      note_due(plan, next, next.turn.waits_for, true);
+    else
+      note_due(plan, next, awaits_new_account ? new_account_waits(plan).detail : next.turn.repeats);
+  }
+
+  void pay(const DraftSettlements& some) {
+    const auto plan_of = [&](const NextSettlement& next) -> const MerchantPlan& {
+      return *std::ranges::find(some.plans, next.draft.wallet, &MerchantPlan::wallet);
     };
+    std::vector<NextSettlement> sent;
     SubmitSettlements request{standing_order(), {}};
-    for (const MerchantSettlement& one : drafts)
-      request.orders.push_back({.idempotency_key = key_of(one),
-                                .order = payout_for(one, plan_of(one)),
+    for (auto drafts = ask<SettlementDrafts>(settings_.reader, some, 2 * draft_time_max);
+         NextSettlement & next : drafts.all) {
+      if (!next.goes_now) {
+        put_off(plan_of(next), next, some.by_a_person);
+        continue;
+      }
+      request.orders.push_back({.idempotency_key = key_of(next.draft),
+                                .order = payout_for(next.draft, plan_of(next)),
                                 .trace_id = {},
-                                .covers = std::make_shared<const MerchantSettlement>(one)});
+                                .covers = std::make_shared<const MerchantSettlement>(next.draft)});
+      sent.push_back(std::move(next));
+    }
+    if (sent.empty()) return;
     const auto results = ask<Submissions>(settings_.intake, std::move(request)).results;
-    for (std::size_t i = 0; i < drafts.size(); ++i) {
-      if (results.at(i).kind == Submission::Kind::refused) hold_back(plan_of(drafts[i]), results[i].refusal);
-      if (results[i].kind != Submission::Kind::accepted) continue;
-      const PayoutId payout = done_.payouts.emplace_back(results[i].settlement->order.payout.id);
-      for (const SettlementId dead : drafts[i].carries)
+    for (std::size_t i = 0; i < sent.size(); ++i) {
+      const Submission& result = results.at(i);
+      if (result.kind == Submission::Kind::refused) {
+        hold_back(plan_of(sent[i]), result.refusal);
+        note_due(plan_of(sent[i]), sent[i], result.refusal.detail, is_a_fault(result.refusal));
+      }
+      if (result.kind != Submission::Kind::accepted) continue;
+      const PayoutId payout = done_.payouts.emplace_back(result.settlement->order.payout.id);
+      for (const SettlementId dead : sent[i].draft.carries)
         ask<ActionAnswered>(settings_.intake, CancelSettlement{standing_order(), dead,
                                                                "its money is in " + payout.text(), true});
     }
   }
 
   const SettlerSettings& settings_;
+  const Micros now_ = settings_.clock();
   MerchantsSettled done_;
+  std::vector<MerchantDue> dues_;
 };
 
 class NettingRound : BlockingAsker {

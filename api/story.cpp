@@ -75,6 +75,7 @@ class Narrator {
     if (name == "executing" && whole_.member("incoming")) return "incoming";
     if (name == "executing" && seen_.member("amount")) return collects ? "collecting" : "reserved";
     if (name == "returned" && text_of(whole_, "code") == advanced_by_house) return "advanced";
+    if (name == "returned" && text_of(whole_, "code") == reversed_by_operator) return "sale_reversed";
     if (name == "break_closed" && seen({"by"}) == runtime_client) return "break_ended";
     if (name == "completed" && whole_.member("late")) return "paid_late";
     if (name == "completed" && whole_.member("booked_by")) return "decided_paid";

@@ -7,9 +7,9 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 13> kinds{"nostro",   "vostro",   "wallet",  "treasury",    "fee",
-                                                 "suspense", "clearing", "transit", "own_transit", "cost",
-                                                 "income",   "tax",      "equity"};
+constexpr std::array<std::string_view, 14> kinds{"nostro",   "vostro",   "wallet",  "treasury", "fee",
+                                                 "suspense", "clearing", "transit", "debt",     "own_transit",
+                                                 "cost",     "income",   "tax",     "equity"};
 }
 
 std::string_view to_string(AccountKind kind) { return kinds.at(static_cast<std::size_t>(kind)); }

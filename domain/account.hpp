@@ -21,6 +21,7 @@ enum class AccountKind : std::uint8_t {
   suspense,
   clearing,
   transit,      // money that has come in and is on its way on; only the ledger opens and uses it
+  debt,         // what one wallet owes for reversed sales; only the ledger opens it
   own_transit,  // the house's money between two of its accounts at banks
   cost,
   income,
@@ -28,8 +29,8 @@ enum class AccountKind : std::uint8_t {
   equity,
 };
 inline constexpr const char* all_account_kinds =
-    "nostro, vostro, wallet, treasury, fee, suspense, clearing, transit, own_transit, cost, income, tax, "
-    "equity";
+    "nostro, vostro, wallet, treasury, fee, suspense, clearing, transit, debt, own_transit, cost, income, "
+    "tax, equity";
 std::string_view to_string(AccountKind kind);
 std::optional<AccountKind> account_kind_from(std::string_view text);
 
@@ -37,7 +38,8 @@ std::optional<AccountKind> account_kind_from(std::string_view text);
 /// other account: what we owe or own. `balance` counts in that direction.
 constexpr bool debit_normal(AccountKind kind) {
   using enum AccountKind;
-  return kind == nostro || kind == treasury || kind == clearing || kind == own_transit || kind == cost;
+  return kind == nostro || kind == treasury || kind == clearing || kind == debt || kind == own_transit ||
+         kind == cost;
 }
 constexpr bool of_a_customer(AccountKind kind) {
   return kind == AccountKind::vostro || kind == AccountKind::wallet;
@@ -78,7 +80,7 @@ struct Account {
   std::int64_t low_threshold = no_threshold, high_threshold = no_threshold;
   std::int64_t version = 0;      // number of entries; the next entry has version + 1
   std::string owner = {};        // of a wallet: the participant whose clients use it; empty: the house
-  std::string external_id = {};  // of an account of ours at a bank: its number there
+  std::string external_id = {};  // our number at the account's bank; of a debt: the id of its wallet
 };
 /// An account of ours at a bank or a wallet operator, which sends statements of it.
 constexpr bool has_statements(AccountKind kind) {
@@ -86,7 +88,8 @@ constexpr bool has_statements(AccountKind kind) {
 }
 /// The kinds of which the house has an own account in each currency, which people may name by its kind.
 constexpr bool names_house_account(AccountKind kind) {
-  return !of_a_customer(kind) && !has_statements(kind) && kind != AccountKind::transit;
+  return !of_a_customer(kind) && !has_statements(kind) && kind != AccountKind::transit &&
+         kind != AccountKind::debt;
 }
 inline constexpr std::size_t external_id_max = 64;
 

@@ -2,6 +2,7 @@
 
 #include "text/catalogue/concerns.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/house/recovery.hpp"
 
@@ -56,6 +57,8 @@ std::span<const ConcernRow> concern_rows() {
        say_recovery("remedy_lost_transfers")},
       {K::netting, "netting", attention, "netting", say_netting("concern_netting"),
        say_netting("remedy_netting")},
+      {K::merchant_overdue, "merchant_overdue", attention, "merchants",
+       say_merchant("concern_merchant_overdue"), say_merchant("remedy_merchant_overdue")},
       {K::hub, "hub", attention, "upkeep", say_concern("concern_hub"), say_concern("remedy_hub")},
       {K::clock, "clock", attention, "upkeep", say_concern("concern_clock"), say_concern("remedy_clock")},
       {K::job, "job", attention, "history", say_concern("concern_job"), say_concern("remedy_job")},
@@ -63,6 +66,8 @@ std::span<const ConcernRow> concern_rows() {
        say_concern("remedy_unread")},
       {K::dead_letters, "dead_letters", notice, "payouts", say_concern("concern_dead_letters"),
        say_concern("remedy_dead_letters")},
+      {K::merchant_waits, "merchant_waits", notice, "merchants", say_merchant("concern_merchant_waits"),
+       say_merchant("remedy_merchant_waits")},
       {K::suspense, "suspense", notice, "breaks", say_concern("concern_suspense"),
        say_concern("remedy_suspense")},
       {K::funded_by_hand, "funded_by_hand", notice, "breaks", say_concern("concern_funded_by_hand"),

@@ -163,15 +163,22 @@ void plan_refill(LiquidityOutlook& outlook, std::span<const double> usual,
 
 LiquidityOutlook foresee(const LiquidityFacts& facts, std::span<const WindowAnswer> sessions, Micros now) {
   UsualCourse usual(facts, now);
+  // The usual course has the usual settlements of merchants. So only what they are owed beyond that is added.
+  const LiquidityFacts merchants{facts.account, facts.hours_of_merchants, facts.known_from, facts.known_until,
+                                 facts.due_to_merchants};
+  UsualCourse usual_settlements(merchants, now);
+  const auto all_due_until = [&](Micros at) {
+    return due_until(facts, at) + std::max(0.0, due_until(merchants, at) + usual_settlements.change());
+  };
   LiquidityOutlook outlook{.account = facts.account,
-                           .queued = as_amount(due_until(facts, now)),
+                           .queued = as_amount(all_due_until(now)),
                            .weeks = usual.weeks(),
                            .next_cut_off = sessions.empty() ? 0 : cut_off_of(sessions.front())};
   std::vector<LiquidityOutlook::Point> with_luck;
   std::vector<double> usual_changes;
   const auto expect = [&](Micros at) {
     const auto left =
-        as_amount(static_cast<double>(available(facts.account)) + usual.change() - due_until(facts, at));
+        as_amount(static_cast<double>(available(facts.account)) + usual.change() - all_due_until(at));
     outlook.expected.push_back({at, left});
     usual_changes.push_back(usual.change());
     with_luck.push_back({at, left + as_amount(std::abs(usual.change()) * usual_error)});
@@ -180,10 +187,12 @@ LiquidityOutlook foresee(const LiquidityFacts& facts, std::span<const WindowAnsw
   expect(now);
   for (Micros at = now, end = end_of_outlook(sessions, now); at < end; at = outlook.expected.back().at) {
     const Micros next = (at / one_hour + 1) * one_hour;
-    if (!facts.follows_windows || opens_on_day_of(sessions, at)) usual.pass(at, next);
+    if (!facts.follows_windows || opens_on_day_of(sessions, at))
+      for (UsualCourse* course : {&usual, &usual_settlements}) course->pass(at, next);
     expect(next);
   }
-  outlook.scheduled = as_amount(due_until(facts, outlook.expected.back().at)) - outlook.queued;
+  outlook.scheduled =
+      std::max<std::int64_t>(0, as_amount(all_due_until(outlook.expected.back().at)) - outlook.queued);
   outlook.runs_dry_at = first_moment_below_zero(outlook.expected);
   plan_refill(outlook, usual_changes, sessions, now);
   if (outlook.runs_dry_at == 0) return outlook;

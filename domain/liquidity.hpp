@@ -29,6 +29,9 @@ struct LiquidityFacts {
   Micros known_from = 0, known_until = 0;  // in this time, a missing hour has moved nothing
   std::vector<Due> due = {};               // it is ordered, and holds no money yet
   bool follows_windows = false;            // a bank pays nothing on a closed day; an operator does
+  // The same for merchants' settlements, which are a part of `hours` but not of `due`.
+  std::map<Micros, Hour> hours_of_merchants = {};
+  std::vector<Due> due_to_merchants = {};
 };
 
 struct LiquidityOutlook {

@@ -56,22 +56,23 @@ class LedgerBook {
   RouteChooser ways{settings_, core_, records_, rules_};
   const Slicer slicer{settings_, core_, records_, rules_, funds_};
   const PlanFacts facts{settings_, core_, records_, open_, funds_, ways, slicer};
-  const CheckFacts checks{settings_, core_,     open_, screener_, slicer,
-                          recovery,  on_behalf, own,   funds_,    risk_check};
+  const CheckFacts checks{settings_, core_,     open_, breaks_, screener_, slicer,
+                          recovery,  on_behalf, own,   funds_,  risk_check};
 
   SettlementSteps steps{settings_, core_,      records_, open_, actions_, breaks_,
                         transit_,  incidents_, risk_,    facts, checks};
   FactBook fact_book{settings_, core_, breaks_, steps};
+  SaleReversals reversals{settings_, core_, open_, funds_, steps, fact_book};
   OwnTransfers own{settings_, core_, records_, open_, breaks_, sums_, steps, fact_book};
   OrderOpener orders{core_, open_, risk_, on_behalf, facts, checks, steps, own};
   OrderQueue queue{core_, records_, open_, checks, steps};
 
-  BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,  transit_,
-                                   incidents_, screener_, funds_,   steps, fact_book};
+  BreakOperations break_operations{settings_,  core_,     records_, open_, breaks_,   transit_,
+                                   incidents_, screener_, funds_,   steps, fact_book, reversals};
   FactOperations fact_operations{settings_, core_, breaks_, steps, fact_book, break_operations};
   TwoPeople people{settings_, core_, open_, actions_, breaks_, funds_, steps, fact_book, fact_operations};
-  StatementOperations statements{settings_, core_, records_,  breaks_,
-                                 funds_,    steps, fact_book, break_operations};
+  StatementOperations statements{settings_, core_,     records_,         breaks_,  funds_,
+                                 steps,     fact_book, break_operations, reversals};
   JournalOperations journal{settings_, core_, records_, open_, funds_, fact_book, break_operations};
   NettingOperations netting{core_, rules_, open_, reopened_, checks, on_behalf, steps};
   CustomerOperations customers{settings_, core_, records_, customer_book_, screener_, funds_};

@@ -26,6 +26,11 @@ struct FundByStatement {
 };
 
 /// Answered with Count: how many were booked.
+struct ReverseSales {
+  std::vector<ReversedSale> reversals;  // each sale once
+};
+
+/// Answered with Count: how many were booked.
 struct BookArrivals {
   std::vector<OwnArrival> arrivals;
 };

@@ -34,6 +34,7 @@ struct Overview {
   };
   struct OfCurrency {
     Sums day;
+    std::string money_in, money_out;  // of a participant's wallets
     std::map<Micros, Sums> hours;
     std::map<Micros, std::string>
         balances;  // of the house's accounts at banks and operators, or of a participant's own

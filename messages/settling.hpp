@@ -98,6 +98,8 @@ struct TryOrders {
   std::vector<SettlementOrder> orders;
   std::shared_ptr<RiskBook> tried = {};
   bool of_order_file = false;  // as in NewSettlement
+  /// The participant that reads the verdicts; empty: the house. The wallets of others are then not checked.
+  std::string shown_to = {};
 };
 struct OrdersTried {
   struct Verdict {

@@ -625,7 +625,7 @@ CREATE VIEW chk.balance AS
             accounts.balance,
             accounts.held,
             accounts.floor,
-            (accounts.kind = ANY (ARRAY['nostro'::text, 'treasury'::text, 'clearing'::text, 'own_transit'::text, 'cost'::text])) AS debit
+            (accounts.kind = ANY (ARRAY['nostro'::text, 'treasury'::text, 'clearing'::text, 'own_transit'::text, 'cost'::text, 'debt'::text])) AS debit
            FROM public.accounts) a;
 
 CREATE TABLE public.breaks (
@@ -1412,7 +1412,7 @@ CREATE TABLE public.bulk_jobs (
     name_checks text DEFAULT ''::text NOT NULL,
     uploaded_for text DEFAULT ''::text NOT NULL,
     CONSTRAINT bulk_jobs_policy_check CHECK ((policy = ANY (ARRAY['continue'::text, 'stop_on_error'::text, 'all_or_nothing'::text]))),
-    CONSTRAINT bulk_jobs_state_check CHECK ((state = ANY (ARRAY['CHECKING'::text, 'CHECKED'::text, 'REFUSED'::text, 'APPROVED'::text, 'RUNNING'::text, 'PAUSED'::text, 'STOPPED'::text, 'DONE'::text]))),
+    CONSTRAINT bulk_jobs_state_check CHECK ((state = ANY (ARRAY['CHECKING'::text, 'DRAFT'::text, 'CHECKED'::text, 'REFUSED'::text, 'APPROVED'::text, 'RUNNING'::text, 'PAUSED'::text, 'STOPPED'::text, 'DONE'::text]))),
     CONSTRAINT paid_only_if_approved CHECK (((state <> ALL (ARRAY['APPROVED'::text, 'RUNNING'::text, 'PAUSED'::text, 'DONE'::text])) OR (approved_by <> ''::text)))
 );
 
@@ -1757,6 +1757,19 @@ CREATE TABLE public.lost_payments (
 
 COMMENT ON TABLE public.lost_payments IS 'A payment that a restore has lost, as a node''s data folder remembers it.';
 
+CREATE TABLE public.merchant_dues (
+    account uuid NOT NULL,
+    merchant text NOT NULL,
+    currency text NOT NULL,
+    amount bigint NOT NULL,
+    pays_at timestamp with time zone NOT NULL,
+    due_since timestamp with time zone,
+    cause text NOT NULL,
+    needs_a_person boolean NOT NULL
+);
+
+COMMENT ON TABLE public.merchant_dues IS 'The next settlement of a wallet as the job merchants has last seen it, for the forecast and the alerts.';
+
 CREATE TABLE public.merchant_settlements (
     payout uuid NOT NULL,
     account uuid NOT NULL,
@@ -1775,6 +1788,8 @@ CREATE TABLE public.merchant_settlements (
     amount bigint NOT NULL,
     carries uuid[] NOT NULL,
     at timestamp with time zone NOT NULL,
+    reserve bigint DEFAULT 0 NOT NULL,
+    payout_fee bigint DEFAULT 0 NOT NULL,
     CONSTRAINT merchant_settlements_check CHECK ((last_version >= after_version))
 );
 
@@ -2689,6 +2704,9 @@ ALTER TABLE ONLY public.manual_lines
 ALTER TABLE ONLY public.manual_lines
     ADD CONSTRAINT manual_lines_pkey PRIMARY KEY (journal_id, account_id);
 
+ALTER TABLE ONLY public.merchant_dues
+    ADD CONSTRAINT merchant_dues_pkey PRIMARY KEY (account);
+
 ALTER TABLE ONLY public.merchant_settlements
     ADD CONSTRAINT merchant_settlements_account_number_key UNIQUE (account, number);
 
@@ -2915,6 +2933,8 @@ CREATE INDEX notices_of_settlement ON public.hub_notices USING btree (settlement
 
 CREATE UNIQUE INDEX one_clearing_per_currency ON public.accounts USING btree (currency) WHERE ((kind = 'clearing'::text) AND (bank = ''::text));
 
+CREATE UNIQUE INDEX one_debt_per_wallet ON public.accounts USING btree (external_id) WHERE (kind = 'debt'::text);
+
 CREATE UNIQUE INDEX one_default_nostro ON public.accounts USING btree (currency) WHERE ((kind = 'nostro'::text) AND is_default);
 
 CREATE UNIQUE INDEX one_file_per_content ON public.bank_files USING btree (connector, sha256) WHERE incoming;
@@ -3025,7 +3045,7 @@ CREATE INDEX webhooks_of_participant ON public.webhooks USING btree (participant
 
 CREATE INDEX wrong_bulk_rows ON public.bulk_rows USING btree (job, n) WHERE (errors <> ''::text);
 
-CREATE TRIGGER account_is_valid AFTER INSERT OR UPDATE OF kind, status, bank, floor, low_threshold, high_threshold ON public.accounts FOR EACH ROW WHEN (((new.kind <> ALL (ARRAY['nostro'::text, 'vostro'::text, 'wallet'::text, 'treasury'::text, 'fee'::text, 'suspense'::text, 'clearing'::text, 'transit'::text, 'own_transit'::text, 'cost'::text, 'income'::text, 'tax'::text, 'equity'::text])) OR (new.status <> ALL (ARRAY['open'::text, 'closed'::text])) OR ((new.kind = ANY (ARRAY['nostro'::text, 'vostro'::text])) AND (new.bank = ''::text)) OR ((new.floor <> '-9223372036854775808'::bigint) AND ((new.floor < '-4000000000000000000'::bigint) OR (new.floor > '4000000000000000000'::bigint))) OR (new.low_threshold > new.high_threshold))) EXECUTE FUNCTION public.refuse_row();
+CREATE TRIGGER account_is_valid AFTER INSERT OR UPDATE OF kind, status, bank, floor, low_threshold, high_threshold ON public.accounts FOR EACH ROW WHEN (((new.kind <> ALL (ARRAY['nostro'::text, 'vostro'::text, 'wallet'::text, 'treasury'::text, 'fee'::text, 'suspense'::text, 'clearing'::text, 'transit'::text, 'debt'::text, 'own_transit'::text, 'cost'::text, 'income'::text, 'tax'::text, 'equity'::text])) OR (new.status <> ALL (ARRAY['open'::text, 'closed'::text])) OR ((new.kind = ANY (ARRAY['nostro'::text, 'vostro'::text])) AND (new.bank = ''::text)) OR ((new.floor <> '-9223372036854775808'::bigint) AND ((new.floor < '-4000000000000000000'::bigint) OR (new.floor > '4000000000000000000'::bigint))) OR (new.low_threshold > new.high_threshold))) EXECUTE FUNCTION public.refuse_row();
 
 CREATE TRIGGER append_only BEFORE DELETE OR UPDATE ON public.archived_obligations FOR EACH ROW EXECUTE FUNCTION public.refuse_change();
 

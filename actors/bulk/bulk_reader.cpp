@@ -39,7 +39,7 @@ void finish(ReaderSelf self) {
                                    : Refusal{Errc::already_resolved, "path:id",
                                              say_bulk("bulk_nothing_failed", job.rerun_of.text()),
                                              say_bulk("bulk_rerun_when")});
-  job.state = BulkState::CHECKED;
+  job.state = job.choices.as_draft ? BulkState::DRAFT : BulkState::CHECKED;
   if (job.wrong == job.rows)
     job.note = say_bulk("bulk_all_wrong");
   else if (job.wrong > 0 && job.policy == BulkPolicy::all_or_nothing)
@@ -62,7 +62,10 @@ void keep_rows(ReaderSelf self, std::vector<BulkRow> rows) {
 
 void ask_the_rules(ReaderSelf self, std::vector<BulkRow> rows) {
   auto& state = self->state;
-  TryOrders question{.orders = {}, .tried = state.tried, .of_order_file = is_order_file(state.job)};
+  TryOrders question{.orders = {},
+                     .tried = state.tried,
+                     .of_order_file = is_order_file(state.job),
+                     .shown_to = state.job.uploaded_for};
   question.orders.reserve(rows.size());
   for (const BulkRow& row : rows)
     if (row.errors.empty()) question.orders.push_back(order_of(state.job, row));
@@ -167,6 +170,8 @@ void check_rows(ReaderSelf self, const BulkFound& begun) {
   facts.country = state.job.choices.country;
   facts.pay_to = state.job.choices.pay_to;
   facts.payer_tier = begun.found->payer_tier;
+  facts.payer_owner = begun.found->payer_owner;
+  facts.is_shown_to_owner = !state.job.uploaded_for.empty();
   state.check.emplace(std::move(facts));
   // Unless the job is announced, a request waits for the end of the check.
   state.holders.emplace(state.settings.holders, std::chrono::seconds(state.job.announced ? 300 : 10));
@@ -237,6 +242,8 @@ void correct(ReaderSelf self, const UploadBulk& q) {
   const auto with_draft = [=](BulkFound& found) {
     if (!found.found) return end_with(self, std::move(found));
     const BulkJob& draft = found.found->job;
+    // The front answers a stranger as if there were no such file.
+    if (!draft.is_seen_by(q.caller.participant)) return end_with(self, std::move(found));
     const auto choices = corrected_choices(draft, q);
     if (!choices) return end_with(self, {.found = {}, .refusals = {choices.refusal()}});
     upload(self, {.caller = q.caller,
@@ -304,6 +311,7 @@ caf::result<BulkFound> rerun(ReaderSelf self, const RerunBulk& q) {
             job.rerun_of = before.id;
             job.choices = before.choices;
             job.choices.edits.clear();
+            job.choices.as_draft = false;
             job.layout.titles = before.layout.titles;
             begin(self, {});
           },

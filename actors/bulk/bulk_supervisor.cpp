@@ -165,11 +165,12 @@ void store_change(BulkSupervisorSelf self, const Promise& promise, const ChangeB
 /// With another policy, a row that the rules refuse since the check fails by itself.
 void approve_if_whole(BulkSupervisorSelf self, Promise promise, const ChangeBulk& request,
                       const BulkJob& job) {
-  if (job.state != BulkState::CHECKED || job.policy != BulkPolicy::all_or_nothing)
+  if (job.state != BulkState::CHECKED || job.policy != BulkPolicy::all_or_nothing ||
+      !job.is_seen_by(request.caller.participant))
     return store_change(self, promise, request);
   const auto& settings = self->state.settings;
   self->request(self->spawn(bulk_trial, BulkTrialSettings{settings.answers, settings.reader.ledger}),
-                caf::infinite, TryBulk{job})
+                caf::infinite, TryBulk{job, request.caller.participant})
       .then(
           [=](const BulkTried& tried) mutable {
             if (!tried.refusal) return store_change(self, promise, request);

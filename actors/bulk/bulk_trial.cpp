@@ -18,8 +18,10 @@ auto trial_failed(TrialSelf self) {
 void try_rows_after(TrialSelf self, std::int64_t after);
 
 void try_rows(TrialSelf self, const std::vector<BulkRow>& rows) {
-  TryOrders question{
-      .orders = {}, .tried = self->state.tried, .of_order_file = is_order_file(self->state.job)};
+  TryOrders question{.orders = {},
+                     .tried = self->state.tried,
+                     .of_order_file = is_order_file(self->state.job),
+                     .shown_to = self->state.shown_to};
   for (const BulkRow& row : rows) question.orders.push_back(order_of(self->state.job, row));
   self->request(self->state.settings.ledger, caf::infinite, std::move(question))
       .then(
@@ -53,6 +55,7 @@ BulkTrialActor::behavior_type bulk_trial(TrialSelf self, BulkTrialSettings setti
   self->state.settings = std::move(settings);
   return {[=](const TryBulk& q) {
     self->state.job = q.job;
+    self->state.shown_to = q.shown_to;
     self->state.asked = self->make_response_promise<BulkTried>();
     try_rows_after(self, 0);
     return self->state.asked;

@@ -17,6 +17,7 @@ namespace settled {
 /// Supervisor to trial. Answered with BulkTried.
 struct TryBulk {
   BulkJob job;
+  std::string shown_to = {};  // as in TryOrders
 };
 struct BulkTried {
   std::optional<Refusal> refusal;  // about the first row that would be refused
@@ -31,6 +32,7 @@ struct BulkTrialSettings {
 struct BulkTrialState {
   BulkTrialSettings settings;
   BulkJob job;
+  std::string shown_to;
   std::shared_ptr<RiskBook> tried;
   caf::typed_response_promise<BulkTried> asked;
   static inline const char* name = "bulk_trial";

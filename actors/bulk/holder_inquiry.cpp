@@ -46,7 +46,10 @@ void HolderInquiry::check(std::span<const BulkRow> rows, NameChecks& checks) {
     for (std::size_t first = 0; first < places.size(); first += at_once)
       ask(code, std::span(places).subspan(first, std::min(at_once, places.size() - first)), rows, holders);
   for (std::size_t i = 0; i < rows.size(); ++i)
-    if (rows[i].errors.empty()) checks.count(rows[i].number, rows[i].name, rows[i].operator_code, holders[i]);
+    if (rows[i].errors.empty() && !rows[i].other_owner.empty())
+      checks.count_of_participant(rows[i].number, rows[i].other_owner);
+    else if (rows[i].errors.empty())
+      checks.count(rows[i].number, rows[i].name, rows[i].operator_code, holders[i]);
 }
 
 }  // namespace settled

@@ -244,13 +244,16 @@ class Reconciliation {
       for (const SettlementId id : some) nothing_new.payments.push_back({id});
       ask<ActionAnswered>(settings_.intake, std::move(nothing_new));
     });
-    std::int64_t funded =
+    std::int64_t booked =
         next.arrivals.empty() ? 0 : ask<Count>(settings_.ledger, BookArrivals{next.arrivals}).value;
     if (!rule.fund_max.empty())
       in_portions(next.incoming, [&](std::vector<IncomingMoney> some) {
-        funded += ask<Count>(settings_.ledger, FundByStatement{account, std::move(some)}).value;
+        booked += ask<Count>(settings_.ledger, FundByStatement{account, std::move(some)}).value;
       });
-    return funded > 0 || !next.paid.empty() || !next.to_settle.empty();
+    in_portions(next.reversals, [&](std::vector<ReversedSale> some) {
+      booked += ask<Count>(settings_.ledger, ReverseSales{std::move(some)}).value;
+    });
+    return booked > 0 || !next.paid.empty() || !next.to_settle.empty();
   }
 
   using Differences = std::map<std::tuple<ItemName, std::string_view, SettlementId>, const StatementBreak*>;

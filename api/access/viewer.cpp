@@ -2,6 +2,7 @@
 
 #include "api/refusal_table.hpp"
 #include "domain/bank.hpp"
+#include "domain/compliance/compliance_records.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/reasons.hpp"
@@ -96,6 +97,19 @@ EventView for_partner(EventView event) {
     for (const JsonValue& member : payload->below)
       if (std::ranges::count(open, member.name) > 0 && member.kind != JsonKind::object)
         out.raw(member.name, json_text(member));
+  event.payload = out.done();
+  return event;
+}
+
+EventView without_freeze(EventView event) {
+  if (!event.kind.starts_with("record.")) return event;
+  const auto payload = json_value_from(event.payload).value_or(JsonValue{});
+  if (text_of(payload, "kind") != freeze_type.name) return event;
+  JsonObject out;
+  for (const JsonValue& member : payload.below)
+    out.raw(member.name, member.name == "reason"                             ? R"("")"
+                         : member.name == "before" || member.name == "value" ? "null"
+                                                                             : json_text(member));
   event.payload = out.done();
   return event;
 }

@@ -23,6 +23,7 @@ struct Viewer {
   Lang lang = Lang::en;
 
   bool of_the_house() const { return bank.empty() && owner.empty(); }
+  bool sees_freezes() const { return of_the_house() && scopes.has(Scope::operations_read); }
   /// What we have said to banks.
   bool sees_exchanges() const { return of_the_house() && scopes.has(Scope::operations_read); }
 };
@@ -48,6 +49,8 @@ void only_own(const Viewer& viewer, ReadTimeline& question);
 /// Without the words of the house.
 Settlement for_partner(Settlement settlement, Lang lang);
 EventView for_partner(EventView event);
+/// Returns the event of a freeze without its reason and its subject, and any other event as it is.
+EventView without_freeze(EventView event);
 /// Returns true if no participant may see this event. It would tell a fraud rule from a sanctions match.
 inline bool is_private(const EventView& event) { return event.kind == "settlement.assessed"; }
 /// As the viewer may read it.

@@ -44,14 +44,14 @@ EventFeed::Frame EventFeed::frame_of(const EventView& event, bool with_banks) {
 
 void EventFeed::open(std::uint64_t id, std::shared_ptr<EventSink> writer, std::int64_t after,
                      std::int64_t newest, std::string kind, std::vector<std::string> parties,
-                     std::function<bool()> may_read) {
+                     std::function<bool()> may_read, bool sees_freezes) {
   if (tail_end_ < 0) tail_end_ = known_end_ = newest;
   known_end_ = std::max(known_end_, newest);
   others_end_ = std::max(others_end_, newest);
   auto& reader = readers_[id];
   const bool settlements = wants_settlements(kind);
   reader = {std::move(writer),   after, std::move(kind), std::move(parties),
-            std::move(may_read), false, settlements};
+            std::move(may_read), false, settlements,     sees_freezes};
   if (!pump(id, reader)) close(id);
   if (known_end_ > tail_end_) read_tail();
 }
@@ -143,8 +143,10 @@ bool EventFeed::tell(Reader& reader, const Frame& frame) {
                    std::any_of(reader.parties.begin(), reader.parties.end(), [&](const std::string& party) {
                      return frame.event.banks.find(' ' + party + ' ') != std::string::npos;
                    });
+  const EventView& event = reader.parties.empty() ? frame.event : frame.for_partners;
   const bool open =
-      !wanted || !own || reader.writer->send(reader.parties.empty() ? frame.event : frame.for_partners);
+      !wanted || !own ||
+      (reader.sees_freezes ? reader.writer->send(event) : reader.writer->send(without_freeze(event)));
   if (failpoint_fails("after_publish_before_cursor")) return false;
   reader.after = frame.event.seq;
   return open;

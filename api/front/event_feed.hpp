@@ -52,7 +52,8 @@ class EventFeed {
   /// `parties`, only events that one of them may see (EventView::banks). The stream is closed within a second
   /// after `may_read` has become false.
   void open(std::uint64_t reader, std::shared_ptr<EventSink> writer, std::int64_t after, std::int64_t newest,
-            std::string kind, std::vector<std::string> parties, std::function<bool()> may_read);
+            std::string kind, std::vector<std::string> parties, std::function<bool()> may_read,
+            bool sees_freezes = false);
   void close(std::uint64_t reader);
   /// The reader's client has taken all there was.
   void drained(std::uint64_t reader);
@@ -92,6 +93,7 @@ class EventFeed {
     std::function<bool()> may_read;
     bool reading = false;
     bool wants_settlements = true;
+    bool sees_freezes = false;
   };
   static Frame frame_of(const EventView& event, bool with_banks);
   void read_tail();

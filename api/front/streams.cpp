@@ -57,9 +57,10 @@ void follow_events(const FrontContext& context, const RequesterPtr& requester, c
                                 say_account("event_to_come", event_id(0, *wanted.after), event_id(0, last)),
                                 say_account("events_up_to", event_id(0, last))});
         const auto signals = keep_stream_place(context, place);
-        context.self->state.feed->open(
-            signals.reader, open(signals), wanted.after.value_or(last), last, wanted.kind,
-            parties_of(asker.viewer), while_allowed(context, wanted.shown, Scope::events_read, asker.viewer));
+        context.self->state.feed->open(signals.reader, open(signals), wanted.after.value_or(last), last,
+                                       wanted.kind, parties_of(asker.viewer),
+                                       while_allowed(context, wanted.shown, Scope::events_read, asker.viewer),
+                                       asker.viewer.sees_freezes());
       });
 }
 

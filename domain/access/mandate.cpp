@@ -63,6 +63,12 @@ bool lifts_a_limit(const Record& change, const Records& records) {
       [&](const auto& sum) { return !after.contains(sum.first) || after.at(sum.first) > sum.second; });
 }
 
+/// A currency that the rule does not list has the limit 0, or under legacy controls none.
+bool loosens_rule(const Record& change, const Records& records) {
+  return lifts_a_limit(change, records) || (records.in_force(change.kind, change.name, change.at) &&
+                                            (change.removed() || raises_a_sum(change, records)));
+}
+
 /// Without a sum of its own the client has that of the configuration, which may be higher.
 bool lifts_own_limit(const Record& change, const Records& records) {
   return change.name == change.changed_by && lifts_a_limit(change, records);
@@ -94,7 +100,7 @@ const RecordType second_person_type{
     .purpose = "what a participant's clients may pay in a day without its own second person",
     .check = check_second_person,
     .changed_with = Scope::clients_write,
-    .widens = lifts_a_limit,
+    .widens = loosens_rule,
     .is_a_limit = true,
     .at_once = true};
 

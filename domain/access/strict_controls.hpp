@@ -29,6 +29,7 @@ inline constexpr auto strict_controls = std::to_array<StrictControl>({
     {"tipping_off", "hole_tipping_off", true},
     {"refunds", "hole_refunds", true},
     {"waiting_orders", "hole_waiting_orders", true},
+    {"all_currencies", "hole_all_currencies", true},
     {"restore", "hole_restore"},
     {"treasury", "hole_treasury", true},
     {"test_keys", "hole_test_keys"},

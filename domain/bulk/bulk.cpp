@@ -10,8 +10,8 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 8> bulk_states{"CHECKING", "CHECKED", "REFUSED", "APPROVED",
-                                                      "RUNNING",  "PAUSED",  "STOPPED", "DONE"};
+constexpr std::array<std::string_view, 9> bulk_states{"CHECKING", "DRAFT",  "CHECKED", "REFUSED", "APPROVED",
+                                                      "RUNNING",  "PAUSED", "STOPPED", "DONE"};
 static_assert(bulk_states.size() == static_cast<std::size_t>(BulkState::DONE) + 1);
 constexpr std::array<std::string_view, 3> policies{"continue", "stop_on_error", "all_or_nothing"};
 constexpr std::array<std::string_view, 6> item_states{"REJECTED", "VALIDATED", "SUBMITTED",
@@ -47,6 +47,7 @@ PaymentOutcome outcome_of(const BulkJob& job, const BulkCounts& counts) {
 std::string_view public_status(BulkState state) {
   switch (state) {
     case BulkState::CHECKING:
+    case BulkState::DRAFT:
     case BulkState::CHECKED:
       return "PENDING";
     case BulkState::APPROVED:
@@ -63,9 +64,9 @@ std::string_view public_status(BulkState state) {
 }
 
 std::string_view event_kind(BulkStep step) {
-  constexpr std::array<std::string_view, 6> kinds{
-      "bulk.approved", "", "bulk.paused", "bulk.resumed", "bulk.stopped", "bulk.finished"};
-  static_assert(kinds.size() == static_cast<std::size_t>(BulkStep::finish) + 1);
+  constexpr std::array<std::string_view, 7> kinds{
+      "bulk.approved", "", "bulk.paused", "bulk.resumed", "bulk.stopped", "bulk.finished", "bulk.submitted"};
+  static_assert(kinds.size() == static_cast<std::size_t>(BulkStep::submit) + 1);
   return kinds.at(static_cast<std::size_t>(step));
 }
 

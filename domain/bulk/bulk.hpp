@@ -23,6 +23,7 @@ namespace settled {
 enum class BulkState : std::uint8_t {
   CHECKING,  // the file is stored, and is being read. If the process ends meanwhile, the next one reads it
              // again
+  DRAFT,     // it is checked, and its uploader has not submitted it yet
   CHECKED,   // a person can approve it
   REFUSED,   // nothing of it will be paid
   APPROVED,
@@ -36,7 +37,7 @@ std::optional<BulkState> bulk_state_from(std::string_view text);
 /// PENDING, PROCESSING, COMPLETED or FAILED.
 std::string_view public_status(BulkState state);
 
-enum class BulkStep : std::uint8_t { approve, begin, pause, resume, stop, finish };
+enum class BulkStep : std::uint8_t { approve, begin, pause, resume, stop, finish, submit };
 /// "bulk.approved". Empty for `begin`, which only follows the approval.
 std::string_view event_kind(BulkStep step);
 
@@ -46,7 +47,9 @@ struct BulkTransition {
   BulkState to;
 };
 // A pair that is not listed is refused.
-inline constexpr std::array<BulkTransition, 10> bulk_transitions{{
+inline constexpr std::array<BulkTransition, 12> bulk_transitions{{
+    {BulkState::DRAFT, BulkStep::submit, BulkState::CHECKED},
+    {BulkState::DRAFT, BulkStep::stop, BulkState::STOPPED},
     {BulkState::CHECKED, BulkStep::approve, BulkState::APPROVED},
     {BulkState::CHECKED, BulkStep::stop, BulkState::STOPPED},
     {BulkState::APPROVED, BulkStep::begin, BulkState::RUNNING},
@@ -105,6 +108,8 @@ struct BulkRow {
   /// In a re-run: the settlement that this row had last, in an earlier job. It is not stored with the row.
   SettlementId earlier_try = {};
   std::string holder_here = {};  // during the check: BulkPayee::name
+  std::string other_owner =
+      {};  // during the check: its wallet is of this participant, and not of the payer's
 
   /// Tells payees apart; 0: the payee could not be read.
   std::uint64_t payee_number() const { return party ? party.number() : payee.digits(); }
@@ -123,6 +128,7 @@ struct BulkPayee {
   std::int16_t tier = 0;
   std::int64_t balance = 0;
   std::string name = {};  // its customer's, or else its own
+  std::string owner = {};
 };
 
 /// What the good rows of one operator add up to, in minor units.
@@ -178,6 +184,7 @@ struct BulkJob {
   bool announced = false;
   std::string uploaded_for = {};  // the participant of the client that has uploaded it; empty: the house
 
+  bool awaits_people() const { return state == BulkState::DRAFT || state == BulkState::CHECKED; }
   bool shown() const { return state != BulkState::CHECKING || announced; }
   /// Empty: the house.
   bool is_seen_by(const std::string& participant) const {

@@ -248,7 +248,9 @@ void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
   } else if (row.payee && payee.wallet == PayeeWallet::here) {
     row.operator_code = in_house;
     row.holder_here = payee.name;
-    check_payee_tier(row, payee);
+    const bool is_own = payee.owner == facts_.payer_owner;
+    if (!is_own) row.other_owner = payee.owner;
+    if (is_own || !facts_.is_shown_to_owner) check_payee_tier(row, payee);
   } else if (row.payee_number() != 0 && row.operator_code != at_a_bank) {
     const Operator* chosen = row.party ? scheme_of_party(row) : operator_of_number(row);
     if (chosen) row.operator_code = chosen->code;

@@ -49,6 +49,8 @@ struct BulkFacts {
   std::optional<std::int16_t> payer_tier;  // nothing: the account that pays is no wallet
   NumberPlans plans = known_number_plans();
   std::string pay_to = {};  // as in FileChoices
+  std::string payer_owner = {};
+  bool is_shown_to_owner = false;  // Then the check must tell nothing about the wallets of others.
 };
 
 class BulkCheck {

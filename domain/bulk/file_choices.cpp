@@ -32,6 +32,7 @@ std::string json_of(const FileChoices& choices) {
   if (!choices.edits.empty()) json.raw("edits", edits.done());
   if (choices.pay_at != 0) json.text("pay_at", rfc3339(choices.pay_at));
   if (!choices.pay_to.empty()) json.text("pay_to", choices.pay_to);
+  if (choices.as_draft) json.flag("draft", true);
   return json.text("sheet", choices.sheet)
       .raw("columns", json_of_names(choices.columns))
       .text("decimal", to_string(choices.decimal))
@@ -52,7 +53,8 @@ FileChoices file_choices_from(std::string_view json) {
           .country = text_of(value, "country"),
           .edits = std::move(edits),
           .pay_at = time_from(text_of(value, "pay_at")).value_or(0),
-          .pay_to = text_of(value, "pay_to")};
+          .pay_to = text_of(value, "pay_to"),
+          .as_draft = value.member("draft") != nullptr};
 }
 
 std::string json_of(const FileLayout& layout) {

@@ -26,6 +26,7 @@ struct FileChoices {
   std::map<std::int64_t, RowEdit> edits = {};  // by the number of the row
   Micros pay_at = 0;                           // no row is sent before it
   std::string pay_to = {};                     // "msisdn" or "bank_account", for a row that has both
+  bool as_draft = false;  // Nobody can approve the file before its uploader has submitted it.
 };
 
 struct FileLayout {

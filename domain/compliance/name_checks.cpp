@@ -49,6 +49,12 @@ void NameChecks::count(std::int64_t row, const std::string& name, const std::str
   }
 }
 
+void NameChecks::count_of_participant(std::int64_t row, const std::string& owner) {
+  ++other;
+  ++of_participants[owner];
+  if (other_rows.size() < other_rows_max) other_rows.push_back(row);
+}
+
 std::int64_t NameChecks::unchecked() const {
   auto all = unnamed;
   for (const auto& [name, gaps] : check_gaps)
@@ -65,6 +71,8 @@ std::vector<Text> NameChecks::in_words() const {
   if (other > 0)
     all.push_back(other == 1 ? say_compliance("names_one_other", rows)
                              : say_compliance("names_other", other, rows));
+  for (const auto& [owner, count] : of_participants)
+    all.push_back(say_compliance("names_of_participant", owner, count));
   if (same > 0) all.push_back(say_compliance("names_same", same));
   for (const auto& [code, count] : cannot_tell)
     all.push_back(code == at_a_bank ? say_compliance("names_at_banks", count)
@@ -84,6 +92,9 @@ std::string json_of(const NameChecks& checks) {
     for (const auto& [code, rows] : checks.*gaps) json.number(code, rows);
     json.close('}');
   }
+  json.open("of_participants", '{');
+  for (const auto& [owner, rows] : checks.of_participants) json.number(owner, rows);
+  json.close('}');
   return json
       .raw("other_rows", json_array(checks.other_rows, [](std::int64_t row) { return std::to_string(row); }))
       .done();
@@ -96,6 +107,8 @@ NameChecks name_checks_from(std::string_view json) {
   for (const auto& [name, count] : check_counts) checks.*count = std::stoll(text_of(*stored, name));
   for (const auto& [name, gaps] : check_gaps)
     for (const JsonValue& one : stored->member(name)->below) (checks.*gaps)[one.name] = std::stoll(one.text);
+  if (const JsonValue* owners = stored->member("of_participants"))
+    for (const JsonValue& one : owners->below) checks.of_participants[one.name] = std::stoll(one.text);
   for (const JsonValue& row : stored->member("other_rows")->below)
     checks.other_rows.push_back(std::stoll(row.text));
   return checks;

@@ -24,9 +24,12 @@ struct NameChecks {
   std::vector<std::int64_t> other_rows = {};                            // the first ones
   std::int64_t unnamed = 0;                                             // rows
   std::map<std::string, std::int64_t> cannot_tell = {}, not_told = {};  // rows, by operator
+  std::map<std::string, std::int64_t> of_participants = {};  // Of `other`, by the owner of the wallet.
 
   void count(std::int64_t row, const std::string& name, const std::string& operator_code,
              const Holder& holder);
+  /// A participant can spend what is in its wallet, whatever name and number its opener has typed.
+  void count_of_participant(std::int64_t row, const std::string& owner);
   std::int64_t unchecked() const;
   /// For the people who approve the file. None if it names nobody.
   std::vector<Text> in_words() const;

@@ -51,6 +51,18 @@ MerchantPlan read_merchant_plan(const JsonValue& value, std::vector<Refusal>& pr
   return plan;
 }
 
+/// A payout abroad needs the beneficiary's town and country, and no bank takes a town without its country.
+void check_merchant_plan(const RecordCheck& check) {
+  const auto before = check.problems.size();
+  const MerchantPlan plan = read_merchant_plan(check.value, check.problems);
+  const PostalAddress& address = plan.address;
+  if (check.problems.size() == before && (payout_to(plan).method == Method::SWIFT || !address.town.empty()) &&
+      (address.town.empty() || address.country.empty()))
+    check.problems.push_back({Errc::missing_field,
+                              address.town.empty() ? "/bank_account/town" : "/bank_account/country",
+                              say_merchant("plan_needs_address")});
+}
+
 MerchantPlan merchant_plan_in(const Record& record) {
   std::vector<Refusal> none;
   return read_merchant_plan(json_value_from(record.value).value(), none);
@@ -63,10 +75,12 @@ MerchantPlan dated_plan(const Record& newest, const Records& records) {
   plan.account_since = newest.at;
   const Record* first = &newest;
   const auto versions = records.history(newest.kind, newest.name);
+  plan.exists_since = newest.at;
+  for (const Record& one : versions)
+    if (one.state == RecordState::in_force) plan.exists_since = std::min(plan.exists_since, one.at);
   for (auto earlier = versions.rend() - (newest.version - 1); earlier != versions.rend(); ++earlier) {
     if (earlier->state != RecordState::in_force || earlier->removed()) continue;
-    if (const Party before = merchant_plan_in(*earlier).payee;
-        before.id != plan.payee.id || !one_bank(before.bank, plan.payee.bank)) {
+    if (!plan.pays_to(merchant_plan_in(*earlier).payee)) {
       plan.pays_from = plan.account_since + new_account_wait;
       break;
     }
@@ -89,7 +103,7 @@ MerchantPlan removed_plan(const Record& removal, const Records& before) {
 const RecordType merchant_plan_type{
     .name = "merchant_plan",
     .purpose = "when and to which bank account a merchant's wallet is paid out",
-    .check = [](const RecordCheck& check) { read_merchant_plan(check.value, check.problems); },
+    .check = check_merchant_plan,
     .widens =
         [](const Record& change, const Records& before) {
           return !change.removed() || removed_plan(change, before).reserve > 0;
@@ -97,14 +111,22 @@ const RecordType merchant_plan_type{
     .is_a_limit = true,
     .at_once = true};
 
-bool MerchantPlan::is_due(Micros now) const {
-  const auto weekday = static_cast<int>(std::chrono::weekday(utc_day_of(now)).iso_encoding());
-  return (weekdays.empty() || weekdays.contains(weekday)) &&
-         now % one_day >= micros(std::chrono::minutes(minute));
+bool MerchantPlan::pays_to(const Party& account) const {
+  return account.id == payee.id && one_bank(account.bank, payee.bank);
 }
 
-Micros MerchantPlan::cut_off(Micros now) const {
-  return delay_days == 0 ? now : (now / one_day - delay_days + 1) * one_day;
+SettlementOrder payout_to(const MerchantPlan& plan) {
+  SettlementOrder order;
+  order.flow = Flow::payout_slice;
+  order.payer.account = plan.wallet;
+  order.payee = plan.payee;
+  order.amount.currency = plan.currency;
+  order.owner = plan.merchant;
+  order.payout = {.address = plan.address.stored(), .has_usual_method = true};
+  order.method = usual_method(order);
+  // Its amount and its bank account would be out of date when the window opens.
+  order.outside_window = Otherwise::refuse;
+  return order;
 }
 
 std::optional<MerchantPlan> merchant_plan(const Records& records, AccountId wallet, Micros now) {

@@ -21,17 +21,19 @@ struct MerchantPlan {
   int delay_days = 1, minute = 0;  // of the day, in UTC
   std::set<int> weekdays = {};     // empty: all
   std::int64_t minimum = 0, reserve = 0;
-  Micros account_since = 0, pays_from = 0;
+  Micros exists_since = 0, account_since = 0, pays_from = 0;
 
-  /// Its time of today has come.
-  bool is_due(Micros now) const;
-  /// Earlier entries can be settled.
-  Micros cut_off(Micros now) const;
+  /// Returns the time before which entries belong to a settlement that is due at this time.
+  Micros cut_off(Micros due_at) const { return (due_at / one_day - delay_days + 1) * one_day; }
+  /// Returns true if this is the plan's bank account.
+  bool pays_to(const Party& account) const;
 };
 
 /// The record has the name of its wallet. A removal needs one person, unless it frees a reserve.
 extern const RecordType merchant_plan_type;
 std::optional<MerchantPlan> merchant_plan(const Records& records, AccountId wallet, Micros now);
+/// Returns a payout to the plan's bank account, without its amount and its reference.
+SettlementOrder payout_to(const MerchantPlan& plan);
 InWords merchant_plan_in_words(const Record& proposal, const Records& records);
 
 }  // namespace settled

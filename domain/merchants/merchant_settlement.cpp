@@ -22,15 +22,9 @@ std::int64_t payout_within(std::int64_t funds, const std::optional<FeeSchedule>&
 }
 
 SettlementOrder payout_for(const MerchantSettlement& settlement, const MerchantPlan& plan) {
-  SettlementOrder order;
-  order.flow = Flow::payout_slice;
+  SettlementOrder order = payout_to(plan);
   order.obligation_id = order.purpose = merchant_reference + std::to_string(settlement.number);
-  order.payer.account = plan.wallet;
-  order.payee = plan.payee;
   order.amount = settlement.amount;
-  order.owner = plan.merchant;
-  order.payout = {.address = plan.address.stored(), .has_usual_method = true};
-  order.method = usual_method(order);
   return order;
 }
 

@@ -10,10 +10,10 @@ namespace settled {
 
 /// Of some entries of a wallet, in minor units.
 struct Takings {
-  std::int64_t collections = 0;  // their number
-  std::int64_t gross = 0, refunds = 0;
-  std::int64_t fee = 0, tax = 0;  // the fee is without its tax
-  std::int64_t other = 0;         // payouts, returns, fundings: what they have added
+  std::int64_t collections = 0;         // their number
+  std::int64_t gross = 0, refunds = 0;  // Reversed sales are among the refunds.
+  std::int64_t fee = 0, tax = 0;        // the fee is without its tax
+  std::int64_t other = 0;               // payouts, returns, deposits, debts: what they have added
 
   std::int64_t net() const { return gross - refunds - fee - tax; }
 };
@@ -27,11 +27,14 @@ struct MerchantSettlement {
   Takings takings = {};
   std::int64_t closing = 0;  // the balance after its last entry
   Money amount = {};
+  std::int64_t reserve = 0, payout_fee = 0;
   std::vector<SettlementId> carries = {};  // slices of earlier payouts whose money has come back since
   Micros at = 0;
   std::int64_t plan_version = 0;  // only of a new one
 
   std::int64_t opening() const { return closing - takings.net() - takings.other; }
+  /// Returns what later debits, payments under way and open breaks keep of the closing balance.
+  std::int64_t kept_otherwise() const { return closing - reserve - payout_fee - amount.minor; }
 };
 
 /// The largest payout that these funds can pay together with its fee.

@@ -51,6 +51,8 @@ class Explainer {
         explain_amount(item, item.amount);
       else if (item.standing == ItemStanding::parted)
         add(difference::unknown_to_us, item, booking(item) + "A person has undone its match.");
+      else if (reverses_sale(item))
+        explain_reversal(item);
       else if (is_charge(item))
         explain_charge(item);
       else if (item.own_transfer)
@@ -85,6 +87,43 @@ class Explainer {
   static bool is_charge(const LeftItem& line) {
     if (!line.charge || line.amount == line.payment.posting) return false;
     return line.payment.id ? line.amount + line.charges != line.payment.posting : !line.ours;
+  }
+
+  /// Fees and our own refunds may have the sale's reference too. So the operator must mark the line as a
+  /// reversal, or it must debit the whole sale.
+  static bool reverses_sale(const LeftItem& line) {
+    const PaymentOfLine& sale = line.payment;
+    return sale.seller && sale.posting > 0 && line.amount < 0 && !line.is_like_our_refund &&
+           (sale.status == Status::COMPLETED || !final_status(sale.status)) &&
+           (line.reversal || line.amount == -sale.posting);
+  }
+
+  /// Its break keeps refunds and settlements from paying the sale out until the reversal is booked.
+  void explain_reversal(const LeftItem& line) {
+    const PaymentOfLine& sale = line.payment;
+    StatementBreak& found =
+        add(difference::returned, line, booking(line) + "It reverses the sale " + sale.id.text() + '.');
+    if (sale.refundable <= 0) {
+      found.detail += " All of that was refunded or reversed before, so the customer may have it twice.";
+      return;
+    }
+    found.book_to = sale.seller;
+    // Matching would not join a line that reads like a charge with the booking of a part of it.
+    const bool fits = !line.charge || -line.amount <= sale.refundable;
+    if (line.evidence && !line.disputed && fits && reversed_sales_.insert(sale.id).second)
+      out_.reversals.push_back({sale.id, line.name.id, -line.amount});
+  }
+
+  /// People decide about any other debit with the reference of a sale.
+  static void propose_as_reversal(StatementBreak& found, const LeftItem& line) {
+    const PaymentOfLine& sale = line.payment;
+    if (line.is_like_our_refund) {
+      found.detail += " If it is our own refund, match it with that entry. If it is a reversal, book it to " +
+                      sale.seller.text() + '.';
+    } else if (sale.refundable > 0) {
+      found.book_to = sale.seller;
+      found.detail += " If it is a fee and not a reversal, book it to cost.";
+    }
   }
 
   static bool goes_with_payment(const LeftItem& line) {
@@ -372,6 +411,9 @@ class Explainer {
                 (more < 0 ? " less" : " more") + " at the bank than in our books." +
                 (charged ? " The bank states this as its charges." : ""));
     found.posting = more;
+    if (line.payment.seller && line.line_amount < 0 && more < 0)
+      found.detail += " The operator has taken back more than was left of the sale " +
+                      line.payment.id.text() + ", so the customer may have this sum twice.";
     const bool kept_on_the_way =
         line.own_transfer && more < 0 && is_all_but_charges(line.line_amount, line.line_amount - more);
     if (kept_on_the_way) {
@@ -434,6 +476,7 @@ class Explainer {
       back.compensates = line.amount > 0 && line.amount == -payment.posting && payment.payer &&
                          !left_.payments.contains(payment.id);
       if (back.compensates) back.book_to = payment.payer;
+      if (payment.seller && line.amount < 0) propose_as_reversal(back, line);
     } else if (payment.ended < left_.first_day)
       add(difference::unknown_to_us, line,
           booking(line) + name + " has this reference, and was paid before the first statement.");
@@ -530,7 +573,7 @@ class Explainer {
   };
   std::map<AccountId, Credits> credits_of_;  // that are left over
   std::int64_t lost_ = 0, reversed_ = 0;     // by unknown debits, and by the reversals among them
-  std::set<SettlementId> taken_back_, proved_;
+  std::set<SettlementId> taken_back_, proved_, reversed_sales_;
   std::set<AccountId> funded_in_doubt_;
   std::int64_t opening_ = 0;             // what its first statement opens with less than our books
   std::int64_t gap_ = 0;                 // what the bank has more than its lines explain

@@ -34,6 +34,8 @@ struct PaymentOfLine {
   AccountId payer = {};  // gets the money if it is compensated; none: it cannot be compensated
   /// A break has said before that the bank paid it after its end here.
   enum class LateBreak : std::uint8_t { never, open, closed } late_break = LateBreak::never;
+  AccountId seller = {};        // of a sale: the wallet that it credits
+  std::int64_t refundable = 0;  // what refunds and reversals have left of it
 };
 
 /// The participant's account that a credit names.
@@ -79,6 +81,7 @@ struct LeftItem {
   bool beside_balance = false;        // in a statement whose balance would show a copy
   AccountId undoes_funding_of = {};   // of a debit, at level 2
   bool is_like_a_credit = false;      // of a charge, at level 2: a customer has lately paid in about so much
+  bool is_like_our_refund = false;    // a refund of its sale has this amount, and no line yet
   SettlementId own_transfer = {};     // to this account, whose reference it has
 
   bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
@@ -142,6 +145,12 @@ struct IncomingMoney {
   DayNumber day = 0;
 };
 
+/// A line shows that the operator has given a sale back to its customer.
+struct ReversedSale {
+  SettlementId sale;
+  std::int64_t line = 0, amount = 0;
+};
+
 /// A line shows that an own transfer has reached its account.
 struct OwnArrival {
   SettlementId transfer;
@@ -169,7 +178,8 @@ struct Consequences {
   std::vector<PaidAtBank> paid;
   /// Each is among the breaks as well, in case no rule lets it be funded.
   std::vector<IncomingMoney> incoming;
-  std::vector<OwnArrival> arrivals;  // the same
+  std::vector<OwnArrival> arrivals;     // the same
+  std::vector<ReversedSale> reversals;  // the same, with one for each sale
   std::vector<StatementBreak> breaks;
   std::vector<SettlementId> to_settle;  // the ledger books what follows from their facts
 };

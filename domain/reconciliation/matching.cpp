@@ -159,6 +159,10 @@ bool Matcher::has_other_owner(std::uint32_t line, std::uint32_t entry) const {
 
 bool Matcher::allowed(Places of_lines, Places of_entries) const {
   if (awaits_evidence(of_lines, of_entries) || rests_on_upload(of_lines, of_entries)) return false;
+  // A sale and its reversal do not cancel one another while the sale may still be booked.
+  if (of_entries.empty() &&
+      std::ranges::any_of(of_lines, [this](auto line) { return lines[line].of_open_sale; }))
+    return false;
   for (const std::uint32_t entry : of_entries)
     if (entries[entry].taken_back &&
         std::ranges::any_of(of_lines, [&](auto line) { return has_other_owner(line, entry); }))

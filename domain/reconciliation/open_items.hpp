@@ -36,6 +36,7 @@ struct OpenItem {
   bool ours = false;       // it has a reference of our form, so no other payment can be meant
   bool described = false;  // it has another's reference, or names a party or an account
   bool reversal = false, charge = false, evidence = false;
+  bool of_open_sale = false;  // It has the reference of a collection that has no entry yet.
   // Of an entry.
   bool funding = false;
   /// Its line counts no more, as one of an advice that the final statement lacks. Only evidence can match it.

@@ -13,8 +13,10 @@
 #include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/wallets/fees.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/house/recovery.hpp"
 
@@ -155,6 +157,8 @@ Text account_in_words(AccountId id, const AccountOf& account_of) {
       return say_approval("account_clearing", holder);
     case AccountKind::transit:
       return say_approval("account_transit");
+    case AccountKind::debt:
+      return say_merchant("account_debt", holder);
     case AccountKind::own_transit:
       return say_books("account_own_transit");
     case AccountKind::cost:
@@ -247,6 +251,9 @@ InWords setting_in_words(const Record& proposal, const Records& records) {
                                   ? verbatim(field.name + ": " + text)
                                   : say_approval("field_too_long", field.name, field.below.size()));
   }
+  if (const JsonValue* bands = kind == fee_schedule_type.name ? value.member("bands") : nullptr)
+    if (const auto last = text_of(bands->below.back(), "up_to"); !last.empty())
+      words.sentences.push_back(say_merchant("larger_amounts_are_free", last));
   if (proposal.valid_from > proposal.at)
     words.sentences.push_back(say_approval("from_day", rfc3339(proposal.valid_from).substr(0, 10)));
   return words;

@@ -62,6 +62,8 @@ inline bool fills_a_float(const SettlementOrder& order) { return collects(order)
 inline bool comes_to_a_wallet(const SettlementOrder& order) {
   return order.flow == Flow::collection || order.flow == Flow::from_another_house;
 }
+/// Returns what refunds and reversals have left of a payment.
+inline std::int64_t refundable(const Settlement& s) { return s.order.amount.minor - s.refunded - s.returned; }
 /// A customer has to approve it at an operator.
 inline bool needs_approval(const SettlementOrder& order) {
   return fills_a_float(order) && !comes_unasked(order);

@@ -23,8 +23,8 @@ constexpr std::array<std::string_view, 9> declines{"",
                                                    "not_approved_in_time",
                                                    "operator_closed",
                                                    "compliance"};
-constexpr std::array<std::string_view, 6> stops{"",           "superfluous", "restored",
-                                                "compliance", "recalled",    "dismissed"};
+constexpr std::array<std::string_view, 7> stops{"",           "replaced", "superfluous", "restored",
+                                                "compliance", "recalled", "dismissed"};
 constexpr std::array<std::string_view, 5> checkpoints{"Validation", "Lock", "Transfer", "Confirm",
                                                       "Finalize"};
 

@@ -207,6 +207,7 @@ std::optional<Decline> decline_from(std::string_view text);
 /// ends as its bank says.
 enum class Stop : std::uint8_t {
   no,
+  replaced,     // it is a merchant's settlement to a bank account that its plan no longer has
   superfluous,  // a bank has taken another try of its obligation
   restored,     // a restored backup may lack a payment of the same money
   compliance,   // a bank has refused a payment to its beneficiary
@@ -264,6 +265,7 @@ struct Settlement {
   /// When its rail first said that it has the payment. From then on "not found" is no proof.
   Micros accepted_at = 0;
   /// What the payer has got back after it was paid, in minor units, and the bank's code for the last reason.
+  /// Of a sale, that is what its operator has reversed.
   std::int64_t returned = 0;
   std::string return_reason = {};
   /// Then it has only its id, and what it was looked up by.

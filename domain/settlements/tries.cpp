@@ -169,6 +169,7 @@ bool is_equal(const NewOrder& fresh, const SettlementOrder& known) {
 
 Refusal refusal_of(Stop why) {
   if (why == Stop::compliance) return {Errc::blocked_party, "", say_try("stopped_for_compliance")};
+  if (why == Stop::replaced) return {Errc::cancelled, "", say_merchant("account_was_replaced")};
   if (why == Stop::restored) return {Errc::cancelled, "", say_try("stopped_by_restore")};
   return {Errc::cancelled, "",
           why == Stop::recalled ? say_try("stopped_by_recall") : say_try("earlier_slice_taken")};

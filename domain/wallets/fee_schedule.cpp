@@ -75,7 +75,7 @@ FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector
 }
 
 /// By Charged.
-constexpr std::array<std::string_view, 4> name_endings{"", "-collect", "-payout", "-transfer"};
+constexpr std::array<std::string_view, 5> name_endings{"", "-collect", "-payout", "-transfer", "-receive"};
 
 void read_fee_tax(const JsonValue& value, FeeSchedule& schedule, std::vector<Refusal>& problems) {
   JsonFields fields(value, "", {"percent", "included"}, problems);
@@ -113,7 +113,8 @@ void check_schedule(const RecordCheck& check) {
                                      say_payment("schedule_names", currency->code())});
   const auto schedule = schedule_from(*currency, check.value, check.problems);
   // The customer approves one amount, and pays exactly that.
-  if ((ending == name_endings[1] || ending == name_endings[3]) && !schedule.payee_pays)
+  if ((ending == name_endings[1] || ending == name_endings[3] || ending == name_endings[4]) &&
+      !schedule.payee_pays)
     check.problems.push_back(
         {Errc::invalid_value, "/paid_by", say_payment("collection_fee_payer"), verbatim("receiver")});
   if (ending == name_endings[2] && schedule.payee_pays)

@@ -29,10 +29,11 @@ struct FeeSchedule {
   bool tax_included = false;  // in the bands; otherwise it comes on top
 };
 
-enum class Charged : std::uint8_t { transfer, collection, payout, between_operators };
+enum class Charged : std::uint8_t { transfer, collection, payout, between_operators, incoming };
 /// The schedules are records (domain/wallets/fee_schedule.cpp). The one for transfers has the name of its
 /// currency, "XOF"; the ones for payments from and to wallets at operators are "XOF-collect", "XOF-payout"
-/// and "XOF-transfer". A merchant's own, such as "XOF-collect@shop", comes before these.
+/// and "XOF-transfer". "XOF-receive" is for what another institution sends. A merchant's own, such as
+/// "XOF-collect@shop", comes before these.
 extern const RecordType fee_schedule_type;
 /// The tax on all fees of a currency, under its name.
 extern const RecordType fee_tax_type;

@@ -86,7 +86,7 @@ std::string client_event_type(const SettlementEnd& end) {
   const bool paid = end.kind == "settlement.completed";
   // No client has asked for it, so only a credit is news.
   if (row_of(end.flow).comes_unasked && end.kind != "settlement.compensated" &&
-      (!paid || end.flow == Flow::not_credited))
+      end.kind != "settlement.returned" && (!paid || end.flow == Flow::not_credited))
     return {};
   if (end.kind == "settlement.return_undone")
     return family + (end.all_back || end.some_back || end.some_unpaid ? ".partial" : ".succeeded");

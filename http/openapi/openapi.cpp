@@ -148,6 +148,9 @@ Json parameters() {
       {"report_date", parameter("path", "date", {{"type", "string"}, {"format", "date"}}, "The day.", true)},
       {"zone", parameter("query", "zone", text,
                          "Where the day begins at 00:00, such as Africa/Accra. Left out: UTC.")},
+      {"fee_month", parameter("query", "month", text, "Such as 2027-01, in UTC. Left out: this month.")},
+      {"payroll_draft", parameter("query", "draft", {{"enum", {"true", "false"}}},
+                                  "True: nobody can approve the file before it is submitted.")},
       {"report_format", parameter("query", "format", {{"enum", {"json", "csv", "html"}}},
                                   "html is a page to print. Left out: json.")},
       {"lang",
@@ -352,6 +355,8 @@ std::vector<std::string> words_of(std::string_view pattern) {
 std::string operation_id(const Route& route) {
   auto id = lower(route.method);
   if (route.pattern == "/") return id + "Start";
+  // The list of one merchant has the plain name.
+  if (route.pattern == "/api/v1/merchant-settlements") id += "All";
   for (const auto& word : words_of(route.pattern)) {
     bool capital = true;
     for (const char c : word) {

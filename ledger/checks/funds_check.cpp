@@ -1,6 +1,6 @@
 #include "ledger/checks/funds_check.hpp"
 
-#include "domain/merchants/merchant_plan.hpp"
+#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
@@ -33,8 +33,10 @@ bool FundsCheck::takes_a_reserve(const Settlement& s) const {
 
 std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& s) const {
   const SettlementOrder& order = s.order;
-  if (account.kind == AccountKind::wallet && (is_spending(order) || gives_back(order)) && !refunds_another(s))
-    return available(account) - reserve_of(account);
+  if (account.kind == AccountKind::wallet) {
+    const bool keeps_reserve = (is_spending(order) || gives_back(order)) && !refunds_another(s);
+    return available(account) - core_.debt_of(account.id) - (keeps_reserve ? reserve_of(account) : 0);
+  }
   // Money that goes back is what the others leave untouched.
   if (account.kind != AccountKind::nostro || turns_round(order)) return available(account);
   const auto free = available(account) - transit_.kept_from(account.id, s.id);
@@ -43,10 +45,12 @@ std::int64_t FundsCheck::spendable(const AccountRow& account, const Settlement& 
                       core_.owned_by_others(order.owner, account.currency), settings_.clock());
 }
 
-std::int64_t FundsCheck::left_for_payout(const AccountRow& treasury, const SettlementOrder& order) const {
+std::int64_t FundsCheck::left_for_payout(const AccountRow& treasury, const Settlement& payout) const {
+  const SettlementOrder& order = payout.order;
   const Micros now = settings_.clock();
   const auto free = available(treasury) - open_.slices().due(treasury.id, now);
-  if (!settings_.is_strict("treasury") || order.owner.empty() || order.job) return free;
+  if (!settings_.is_strict("treasury") || order.owner.empty() || order.job || settles_a_merchant(payout))
+    return free;
   const auto own = open_.slices().due(treasury.id, now, order.owner);
   const auto of_others =
       core_.owned_by_others(order.owner, treasury.currency) + core_.owned_by_customers(treasury.currency);
@@ -56,7 +60,8 @@ std::int64_t FundsCheck::left_for_payout(const AccountRow& treasury, const Settl
 }
 
 void FundsCheck::count_share(const Settlement& s, int sign) {
-  if (s.order.owner.empty() || !(at_operators(s.order) || from_treasury(s.order))) return;
+  if (s.order.owner.empty() || !(at_operators(s.order) || from_treasury(s.order)) || settles_a_merchant(s))
+    return;
   shares_.use(s.order.owner, fills_a_float(s.order) ? s.debit_account : s.credit_account,
               sign * s.order.amount.minor, settings_.clock());
 }
@@ -95,8 +100,10 @@ Refusal FundsCheck::insufficient(const AccountRow& account, const Settlement& s,
   auto refusal = insufficient_funds(core_.accounts().whole(account), asked);
   if (available(account) >= asked) {
     const auto left = format_for_people(std::max<std::int64_t>(0, spendable(account, s)), currency);
+    const auto debt = core_.debt_of(account.id);
     refusal.detail =
-        account.kind == AccountKind::wallet
+        debt > 0 ? say_merchant("wallet_has_debt", format_for_people(debt, currency))
+        : account.kind == AccountKind::wallet
             ? say_merchant("kept_as_reserve", left, format_for_people(asked, currency))
             : say_control("kept_for_others", account.bank(), left, format_for_people(asked, currency));
   }

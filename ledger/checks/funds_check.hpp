@@ -32,7 +32,7 @@ class FundsCheck {
   /// allow that, because a merchant could refund its friends.
   bool takes_a_reserve(const Settlement& s) const;
   /// What a treasury account has for a new payout, after the payouts that wait and are due.
-  std::int64_t left_for_payout(const AccountRow& treasury, const SettlementOrder& order) const;
+  std::int64_t left_for_payout(const AccountRow& treasury, const Settlement& payout) const;
   /// The first account that cannot pay its part of the order; null: all can.
   const AccountRow* short_account(const Settlement& s) const;
   /// Whose funds the order has to wait for; null: none. If the order may wait, it also waits for an account
@@ -51,6 +51,9 @@ class FundsCheck {
 
   // Ceilings, over all wallets of a customer (ledger/compliance/ceilings.cpp).
   CeilingsUsed ceilings_used(const AccountRow& wallet) const;
+  /// Returns the limit for each part of a payout. Only a merchant's settlement is cut to its wallet's
+  /// `transfer_max`; any other payout must fit into that as a whole.
+  std::int64_t largest_part(const Settlement& payout) const;
   /// Is the amount more than the sender's tier may send? `besides` is sent before it.
   std::optional<Refusal> beyond_senders_tier(const Settlement& s, std::int64_t besides = 0) const;
   /// For an order that has waited, while its ceiling may have been lowered.

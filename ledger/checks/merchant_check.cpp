@@ -16,7 +16,10 @@ FoundReasons doubt_about_carried(const Try& carried, const SettlementOrder& next
   if (kept_for_free(carried) > 0 || s.failure_code == to_string(Errc::resolved_not_executed))
     return may_repeat(id, say_merchant("earlier_payout_may_be_paid", id));
   if (s.stopped == Stop::dismissed) return may_repeat(id, say_merchant("earlier_was_dismissed", id));
-  if (s.status == Status::FAILED && s.opened_as == Status::VALIDATING)
+  // Funds and limits are checked at an order's turn, which comes after its release.
+  const bool was_released = s.failure_code == to_string(Errc::insufficient_funds) ||
+                            s.failure_code == to_string(Errc::amount_above_max);
+  if (s.status == Status::FAILED && s.opened_as == Status::VALIDATING && !was_released)
     return may_repeat(id, say_merchant("earlier_not_released", id));
   if (auto doubt = doubt_about(carried); !doubt.empty()) return doubt;
   // The codes AC… are about the account, and a return keeps the fee.

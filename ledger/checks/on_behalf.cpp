@@ -1,6 +1,7 @@
 #include "ledger/checks/on_behalf.hpp"
 
 #include "domain/access/mandate.hpp"
+#include "domain/access/team.hpp"
 #include "domain/bank.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "telemetry/mutant.hpp"
@@ -72,8 +73,11 @@ std::optional<DailySums::Limit> OnBehalf::own_limit(const Caller& caller, const 
   if (caller.participant.empty() || collects(s.order)) return std::nullopt;
   const auto most =
       without_second_person(records_.records(), caller.participant, s.order.amount.currency, s.created_at);
-  if (!most) return std::nullopt;
-  return DailySums::Limit{caller.participant, DailySums::own, *most};
+  // Once there is a rule, a currency that it does not list has the limit 0.
+  if (!most && !(settings_.is_strict("all_currencies") &&
+                 has_second_person(records_.records(), caller.participant, s.created_at)))
+    return std::nullopt;
+  return DailySums::Limit{caller.participant, DailySums::own, most.value_or(0)};
 }
 
 bool OnBehalf::is_beyond(const DailySums::Limit& limit, const Money& amount) const {

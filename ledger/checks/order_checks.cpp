@@ -1,5 +1,6 @@
 #include "ledger/checks/order_checks.hpp"
 
+#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/reasons.hpp"
 #include "ledger/books/own_transfers.hpp"
@@ -92,6 +93,21 @@ FoundReasons sanctions(Facts facts, OrderCheck& check) {
     std::ranges::move(facts.screener.matches(part), std::back_inserter(found));
   }
   return found;
+}
+
+// The customer may have the money already. A merchant's settlement has kept the sums of older breaks back,
+// and the one that replaces it does so for this break too.
+FoundReasons disputed_sale(Facts facts, OrderCheck& check) {
+  const SettlementOrder& order = check.s.order;
+  if (check.moment == turn && settles_a_merchant(check.s))
+    if (const auto sale = facts.breaks.disputed_sale(check.s.debit_account, time_of_id(check.s.id.uuid)))
+      return if_refused(ReasonKind::sale_in_dispute,
+                        Refusal{Errc::insufficient_funds, "", say_merchant("sale_in_dispute", sale.text())});
+  if (order.flow != Flow::repayment || facts.breaks.subjects_with(difference::returned, order.parent).empty())
+    return {};
+  return if_refused(ReasonKind::sale_in_dispute, Refusal{Errc::illegal_transition, input::subject,
+                                                         say_merchant("sale_in_dispute", order.parent.text()),
+                                                         say_merchant("after_its_break")});
 }
 
 FoundReasons treasury_review(Facts facts, OrderCheck& check) {
@@ -230,6 +246,7 @@ constexpr auto check_rows = [] {
       {recovery,                  find::restore,             wait,   wait,   no,     no,     no,     no,     no},
       {no_route,                  find::route,               no,     stop,   no,     no,     stop,   no,     no},
       {account_closed,            find::closed_account,      no,     stop,   no,     no,     stop,   no,     no},
+      {sale_in_dispute,           find::disputed_sale,       refuse, stop,   no,     no,     no,     no,     no},
       {netting_unresolved,        find::open_netting,        refuse, wait,   wait,   refuse, stop,   no,     refuse},
       {account_frozen,            find::barred_party,        refuse, wait,   wait,   refuse, stop,   stop,   refuse},
       {bank_suspended,            find::barred_party,        refuse, wait,   wait,   refuse, stop,   no,     refuse},
@@ -311,7 +328,10 @@ OrdersTried check_payroll(const CheckFacts& facts, const TryOrders& request,
   facts.risk.begin_rows(earlier, std::move(new_pairs));
   answer.verdicts.reserve(request.orders.size());
   for (const SettlementOrder& order : request.orders) {
-    const Settlement s = facts.screener.with_known_accounts(order);
+    Settlement s = facts.screener.with_known_accounts(order);
+    const AccountTable& accounts = facts.core.accounts();
+    if (!request.shown_to.empty() && accounts.owner(accounts.find(s.credit_account)) != request.shown_to)
+      s.credit_account = {};
     auto checked = apply_checks(facts, {.moment = CheckMoment::payroll, .s = s, .earlier_rows = &earlier});
     auto& verdict = answer.verdicts.emplace_back();
     if (checked.effect == CheckEffect::refuse) {

@@ -6,6 +6,7 @@
 #include "ledger/checks/screener.hpp"
 #include "ledger/kinds/kinds.hpp"
 #include "ledger/recovery/recovery.hpp"
+#include "ledger/state/breaks.hpp"
 
 namespace settled {
 
@@ -36,6 +37,7 @@ struct CheckFacts {
   const LedgerBookSettings& settings;
   const LedgerCore& core;
   const OpenOrders& open;
+  const Breaks& breaks;
   const Screener& screener;
   const Slicer& slicer;
   const Recovery& recovery;

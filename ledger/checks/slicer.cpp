@@ -86,7 +86,8 @@ PartyId Slicer::number_of(AccountId treasury) const {
   return {IdType::ACCOUNT_ID, at->second};
 }
 
-Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) const {
+Result<std::vector<PayoutSource>> Slicer::sources_for(const Settlement& payout) const {
+  SettlementOrder order = payout.order;
   const auto all = settings_.rails();
   std::vector<const RailRule*> rails;
   for (const RailRule& rail : *all)
@@ -108,8 +109,9 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) con
   std::optional<Refusal> first_objection;
   for (const RailRule* rail : rails) {
     const PayoutOffer& offer = rail->terms.payouts;
-    const auto limit =
-        offer.slice_max.contains(whole.currency) ? offer.slice_max.at(whole.currency) : largest_balance;
+    const auto limit = std::min(funds_.largest_part(payout), offer.slice_max.contains(whole.currency)
+                                                                 ? offer.slice_max.at(whole.currency)
+                                                                 : largest_balance);
     for (const AccountId id : payers) {
       const AccountRow& account = core_.accounts().at(id);
       if (account.currency != whole.currency || account.status != AccountStatus::open ||
@@ -120,7 +122,7 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) con
       if (!order.payer.id) continue;
       auto objection = objection_of(*rail, order, directory_of(country_of_account(order)));
       if (!objection)
-        sources.push_back({rail->connector, id, funds_.left_for_payout(account, order), limit,
+        sources.push_back({rail->connector, id, funds_.left_for_payout(account, payout), limit,
                            settings_.works(rail->connector)});
       else if (!first_objection)
         first_objection = std::move(objection);
@@ -133,10 +135,10 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(SettlementOrder order) con
                                           say_payout("open_treasury", bank, whole.currency.code())});
 }
 
-Result<std::vector<SliceCut>> Slicer::cut(const SettlementOrder& order, std::size_t most) const {
-  auto sources = sources_for(order);
+Result<std::vector<SliceCut>> Slicer::cut(const Settlement& payout, std::size_t most) const {
+  auto sources = sources_for(payout);
   if (!sources) return std::move(sources.refusal());
-  return cut_into_slices(order.amount, std::move(*sources), most);
+  return cut_into_slices(payout.order.amount, std::move(*sources), most);
 }
 
 void Slicer::apply(const SliceCut& cut, Settlement& slice) const {
@@ -148,7 +150,7 @@ void Slicer::apply(const SliceCut& cut, Settlement& slice) const {
 
 std::optional<Refusal> Slicer::try_row(SettlementOrder& order) const {
   if (auto refusal = find_bank(order)) return refusal;
-  const auto slices = cut(order, 1);
+  const auto slices = cut({.order = order}, 1);
   if (slices || slices.refusal().code == Errc::operator_funds) return std::nullopt;
   return slices.refusal();
 }

@@ -23,7 +23,7 @@ class Slicer {
 
   /// Leaves out the connectors that have tried it. Errors: no_rail, what a connector objects, and those of
   /// cut_into_slices.
-  Result<std::vector<SliceCut>> cut(const SettlementOrder& order, std::size_t most) const;
+  Result<std::vector<SliceCut>> cut(const Settlement& payout, std::size_t most) const;
   void apply(const SliceCut& cut, Settlement& slice) const;
 
   /// Why a row of a file could not be paid, whatever the treasury has. Notes its bank.
@@ -32,7 +32,7 @@ class Slicer {
   PartyId number_of(AccountId treasury) const;
 
  private:
-  Result<std::vector<PayoutSource>> sources_for(SettlementOrder order) const;
+  Result<std::vector<PayoutSource>> sources_for(const Settlement& payout) const;
 
   /// Null: the house has loaded none.
   const BankDirectory* directory_of(const std::string& country) const;

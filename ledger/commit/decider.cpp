@@ -57,6 +57,7 @@ QueuedRequests Decider::decide_all() {
     for (const FundingRow& row : std::span(batch_.rows.fundings).subspan(booked))
       if (row.caller != runtime_client) book_.recovery.use_up(row.reference);
   }
+  book_.reversals.collect_debts(batch_.rows);
   QueuedRequests for_next_batch;
   if (waiting.empty()) return for_next_batch;
   for (auto* request : waiting) for_next_batch.push_back(std::move(*request));
@@ -220,7 +221,7 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
   // A settlement that this batch has opened cannot end in it, too.
   const auto is_leg = [&](const OpenedRow& row) { return row.settlement->id == leg; };
   if (std::any_of(batch_.rows.opened.begin(), batch_.rows.opened.end(), is_leg)) return std::nullopt;
-  if (!may_step(payment) || (leg && !may_step(leg))) return std::nullopt;
+  if (!may_step(payment) || (leg && !may_step(leg)) || repaid_just_now(payment)) return std::nullopt;
   const auto s = recorded(payment);
   if (!s) {  // it is archived, and takes no more facts
     ensure(known.closed.has_value(), "the payment of an open break is not archived");
@@ -283,6 +284,19 @@ std::optional<Count> Decider::fund_by_statement(const FundByStatement& request) 
   return funded;
 }
 
+std::optional<Count> Decider::reverse_sales(const ReverseSales& request) {
+  std::vector<SettlementId> ids(request.reversals.size());
+  std::ranges::transform(request.reversals, ids.begin(), &ReversedSale::sale);
+  const auto sales = recorded(ids);
+  if (!sales || std::ranges::any_of(ids, [this](SettlementId id) { return repaid_just_now(id); }))
+    return std::nullopt;
+  Count booked;
+  for (std::size_t i = 0; i < ids.size(); ++i)
+    if (book_.statements.reverse(request.reversals[i], past_of((*sales)[i], false), batch_.rows))
+      ++booked.value;
+  return booked;
+}
+
 std::optional<Count> Decider::escalate_unknowns(const EscalateUnknowns& asked) {
   // An answer may have come since the list was read.
   auto request = asked;
@@ -323,6 +337,10 @@ std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) 
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
   ensure(!open || !is_decided_by_recovery(request.kind), "a recovery is approved by DecideRecovery");
+  // A new plan may end settlements, and one that this batch has opened or moved cannot end in it too.
+  if (open && request.kind == merchant_plan_type.name &&
+      (!batch_.rows.opened.empty() || !batch_.rows.changed.empty()))
+    return std::nullopt;
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request))
     if (auto refusal = funded_before(funding->account, funding->reference))

@@ -41,6 +41,7 @@ class Decider : BatchView {
   std::optional<ActionAnswered> prove(const ProveByStatement& request);
   std::optional<ActionAnswered> tell_facts(const TellFacts& request);
   std::optional<Count> fund_by_statement(const FundByStatement& request);
+  std::optional<Count> reverse_sales(const ReverseSales& request);
   std::optional<AccountChanged> open_account(const OpenAccount& request);
   std::optional<AccountChanged> fund(const FundAccount& request);
   std::optional<RecordsFound> decide_record(const DecideRecord& request);

@@ -389,6 +389,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::prove),
       operation(self, &Decider::tell_facts),
       operation(self, &Decider::fund_by_statement),
+      operation(self, &Decider::reverse_sales),
       operation(self, &LedgerBook::statements, &StatementOperations::report),
       operation(self, &Decider::book_netting),
       operation(self, &Decider::open_run),

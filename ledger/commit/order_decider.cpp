@@ -106,7 +106,9 @@ void OrderDecider::find_known_keys(const std::vector<const OpenSettlements*>& re
       if (const auto fresh = new_order(order, item.order.of_order_file);
           may_have_equal(fresh) && !order.parent)
         comparable.push_back(fresh);
-      if (const auto pair = book_.risk_check.perhaps_new_pair(order)) pairs.push_back(*pair);
+      // Two people have approved the bank account of a merchant's settlement, so it is no new payee.
+      if (const auto pair = item.order.covers ? std::nullopt : book_.risk_check.perhaps_new_pair(order))
+        pairs.push_back(*pair);
     }
   }
   for (const auto& [client, of_client] : keys)

@@ -1,6 +1,7 @@
 // Ceilings. A payment counts from its order on, and then on the day on which it is made. So the payments that
 // are made on one day never pass the ceiling of a day, however long each has waited.
 #include "domain/input.hpp"
+#include "domain/merchants/merchant_settlement.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/funds_check.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -59,10 +60,16 @@ std::optional<Refusal> FundsCheck::beyond_day_or_month(const Settlement& s, std:
                  say_account("smaller_amount_or_tier")};
 }
 
+std::int64_t FundsCheck::largest_part(const Settlement& payout) const {
+  return settles_a_merchant(payout) ? limits_of(core_.accounts().at(payout.debit_account)).transfer_max
+                                    : largest_balance;
+}
+
 std::optional<Refusal> FundsCheck::beyond_senders_tier(const Settlement& s, std::int64_t besides) const {
   const AccountRow& sender = core_.accounts().at(s.debit_account);
   if (sender.kind != AccountKind::wallet) return std::nullopt;
-  if (auto refusal = sends_too_much(limits_of(sender), sender.tier(), s.order.amount)) return refusal;
+  if (!settles_a_merchant(s))
+    if (auto refusal = sends_too_much(limits_of(sender), sender.tier(), s.order.amount)) return refusal;
   return beyond_day_or_month(s, must_add(s.order.amount.minor, besides));
 }
 

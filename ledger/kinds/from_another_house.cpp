@@ -1,4 +1,4 @@
-// Debits our position at the scheme, and credits the named wallet, without a fee. If there is no such wallet,
+// Debits our position at the scheme, and credits the named wallet and the fee. If there is no such wallet,
 // the credit account stays empty.
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/kinds/plan_steps.hpp"
@@ -21,6 +21,8 @@ Objection plan_from_another_house(const PlanFacts& facts, Draft& draft) {
   if (payee && of_a_customer(payee->kind) && payee->currency == currency) {
     s.credit_account = order.payee.account = payee->id;
     order.owner = accounts.owner(payee);
+    // The money comes in any case. So a payment that is too small for its fee is free.
+    static_cast<void>(charge(facts, s, Charged::incoming));
   }
   return too_much_for(accounts.at(s.debit_account), order.amount);
 }

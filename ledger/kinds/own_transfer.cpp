@@ -59,7 +59,7 @@ Objection plan_own_transfer(const PlanFacts& facts, Draft& draft) {
 
   if (auto refusal = address_to_bank(facts, order)) return refusal;
   order.payer.name = facts.core.accounts().whole(from).name;
-  const auto way = facts.slicer.cut(order, 1);
+  const auto way = facts.slicer.cut({.order = order}, 1);
   if (!way && way.refusal().code == Errc::no_rail)
     return Refusal{Errc::no_rail, input::from,
                    say_books("own_no_connector", from.id.text(), order.payee.bank, to_string(order.method)),

@@ -47,7 +47,7 @@ Objection plan_payout_slice(const PlanFacts& facts, Draft& draft) {
   order.payer.name = facts.core.accounts().whole(facts.core.accounts().at(s.debit_account)).name;
   if (const Customer* customer = facts.funds.customers().of_wallet(s.debit_account))
     order.payer.name = customer->name;
-  auto slices = facts.slicer.cut(order, order.job ? 1 : slices_max);
+  auto slices = facts.slicer.cut(s, order.job ? 1 : slices_max);
   if (!slices) {
     // A file pauses for both kinds of shortage.
     if (order.job && slices.refusal().code == Errc::operator_funds)

@@ -6,6 +6,7 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/payments.hpp"
 
 namespace settled {
@@ -84,10 +85,12 @@ Objection charge(const PlanFacts& facts, Settlement& s, Charged what) {
 }
 
 Objection take_refund_amount(SettlementOrder& order, const Settlement& paid) {
-  const auto left = paid.order.amount.minor - paid.refunded;
+  const auto left = refundable(paid);
   const Currency currency = paid.order.amount.currency;
-  if (left == 0)
-    return Refusal{Errc::already_resolved, input::subject, say_account("refunded_in_full", paid.id.text())};
+  if (left <= 0)
+    return Refusal{Errc::already_resolved, input::subject,
+                   paid.returned == 0 ? say_account("refunded_in_full", paid.id.text())
+                                      : say_merchant("sale_was_reversed", paid.id.text())};
   Money& amount = order.amount;
   if (amount.minor == 0) amount = {left, currency};
   if (amount.currency != currency)
@@ -111,7 +114,7 @@ Objection take_next_refund(const PlanFacts& facts, SettlementOrder& order, const
 
 Objection leaves_too_little(const PlanFacts& facts, const SettlementOrder& order, const Settlement& paid) {
   const Currency currency = order.amount.currency;
-  const auto left = paid.order.amount.minor - paid.refunded, rest = left - order.amount.minor;
+  const auto left = refundable(paid), rest = left - order.amount.minor;
   for (const Operator& one : facts.routes.operators_now())
     if ((one.code == paid.order.payer.bank || one.code == paid.order.payee.bank) && rest != 0 &&
         rest < one.min)

@@ -49,7 +49,8 @@ Objection plan_repayment(const PlanFacts& facts, Draft& draft) {
                    say_decision("leave_it_out")};
   }
   if (auto refusal = take(s.debit_account, usable_named_account(facts, s.order))) return refusal;
-  take_part_of_fee(s, paid, paid.refunded + s.order.amount.minor, paid.refunded);
+  const auto given_back = paid.refunded + paid.returned;
+  take_part_of_fee(s, paid, given_back + s.order.amount.minor, given_back);
   return std::nullopt;
 }
 

@@ -8,6 +8,7 @@
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/json/json_text.hpp"
 
@@ -42,6 +43,9 @@ AccountChanged AccountOperations::open_account(AccountId id, const OpenAccount& 
   if (a.kind == AccountKind::transit || a.kind == AccountKind::own_transit)
     return {.account = {},
             .refusal = {Errc::invalid_value, input::kind, say_order("transit_by_ledger"),
+                        say_order("another_kind")}};
+  if (a.kind == AccountKind::debt)
+    return {.refusal = {Errc::invalid_value, input::kind, say_merchant("debt_by_ledger"),
                         say_order("another_kind")}};
   if (a.kind == AccountKind::wallet)
     if (const auto* own = core_.accounts().wallet(a.phone, a.currency))
@@ -89,7 +93,7 @@ std::optional<Refusal> AccountOperations::cannot_fund(const FundAccount& request
   if (target->kind == AccountKind::transit)
     return refuse(Errc::invalid_value, input::subject, say_order("funding_of_transit"),
                   say_account("another_account"));
-  if (is_nominal(target->kind))
+  if (is_nominal(target->kind) || target->kind == AccountKind::debt)
     return refuse(Errc::invalid_value, input::subject,
                   say_books("funding_of_nominal", to_string(target->kind)),
                   verbatim("POST /api/v1/journal-entries"));

@@ -51,6 +51,8 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
   };
   if (!row)
     return refuse(Errc::unknown_account, input::subject, say_account("no_account", request.id.text()));
+  if (row->kind == AccountKind::debt)
+    return refuse(Errc::invalid_value, input::subject, say_merchant("debt_by_ledger"));
   const Customer* customer = funds_.customers().of_wallet(row->id);
   if (customer && customer->is_anonymous())
     return refuse(Errc::account_closed, input::subject, say_account("this_account_closed", row->id.text()));
@@ -69,6 +71,8 @@ Result<Account> AccountOperations::changed(const ChangeAccount& request) const {
       return refuse(Errc::invalid_value, input::status,
                     say_account("account_in_use", show(a.balance), show(a.held)),
                     say_account("empty_account"));
+    if (const auto debt = core_.debt_of(a.id); debt > 0)
+      return refuse(Errc::invalid_value, input::status, say_merchant("wallet_has_debt", show(debt)));
     if (has_statements(a.kind) && settings_.has_recovery_hold())
       return refuse(Errc::invalid_value, input::status, say_merchant("hold_keeps_account"));
     // Money that comes in holds nothing before it is there.

@@ -1,6 +1,7 @@
 // The booking that ends a break about money.
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/incoming.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/operations/break_operations.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
@@ -16,6 +17,17 @@
 #include <algorithm>
 
 namespace settled {
+namespace {
+/// Returns true if this booking says that the operator has reversed a sale. A debit with the sale's reference
+/// is a reversal whichever account bears it, except that a part which people book as a cost is a fee.
+bool reverses_a_sale(const OpenBreak& open, const AccountRow* bearer, const Settlement& s) {
+  const auto& line = open.subject.difference;
+  if (open.kind != difference::returned || !comes_to_a_wallet(s.order) || line.account != s.debit_account ||
+      line.posting >= 0 || s.compensated_by || (final_status(s.status) && s.status != Status::COMPLETED))
+    return false;
+  return !bearer || bearer->kind != AccountKind::cost || -line.posting >= s.order.amount.minor;
+}
+}  // namespace
 
 Result<BreakOperations::Difference> BreakOperations::difference_in_transit(SettlementId first,
                                                                            const std::string& book_to) const {
@@ -105,6 +117,14 @@ Result<BreakOperations::Difference> BreakOperations::difference_of_statement(con
                    say_try("compare_again")};
   const AccountId named = AccountId::from(book_to).value_or(AccountId{});
   Difference found{.posting = {ours.id, proposed.posting}};
+  if (const Settlement& sale = known.payment.settlement;
+      reverses_a_sale(open, core_.accounts().find(named), sale)) {
+    const bool merchant_bears_it = named == sale.credit_account;
+    if (auto refusal = merchant_bears_it ? reversals_.cannot_charge(sale, -proposed.posting)
+                                         : reversals_.cannot_note(sale))
+      return std::move(*refusal);
+    if (merchant_bears_it) return Difference{found.posting, named};
+  }
   if (book_to == to_suspense) return found;
   const AccountRow* to = core_.accounts().find(named);
   if (!to || to == &ours || to->currency != ours.currency || to->status != AccountStatus::open ||
@@ -172,6 +192,11 @@ Result<BreakOperations::Difference> BreakOperations::difference_of(const OpenBre
   if (!found) return found;
   const AccountId owner = known.closed ? found->posting.account : found->other;
   if (auto refusal = found->is_funding ? known.doubled_for(owner) : std::nullopt) return std::move(*refusal);
+  // What the merchant lacks becomes its debt.
+  if (const Settlement& sale = known.payment.settlement;
+      !known.closed && owner == sale.credit_account &&
+      reverses_a_sale(open, core_.accounts().find(owner), sale))
+    return found;
 
   Postings both;
   for (const auto& [account, amount] : {found->posting, Posting{found->other, -found->posting.amount}})
@@ -257,12 +282,20 @@ void BreakOperations::close_with(const OpenBreak& open, const Difference& differ
              item->text() + " of " + open.id.text() + (is_fact ? " for " + payment.text() : ""), item,
              open.id, is_fact ? payment : SettlementId{}};
 
-  if (is_fact)
+  const bool is_reversal =
+      difference.posting.account && reverses_a_sale(open, core_.accounts().find(difference.other), s);
+  if (is_reversal && difference.other == s->credit_account) {
+    reversals_.charge(known.payment, -difference.posting.amount, cause, batch);
+  } else if (is_reversal) {
     book_as_fact(open, difference, cause, known.payment, batch);
-  else if (difference.is_funding)
+    reversals_.note(known.payment, -difference.posting.amount, batch.fundings.back().journal, cause, batch);
+  } else if (is_fact) {
+    book_as_fact(open, difference, cause, known.payment, batch);
+  } else if (difference.is_funding) {
     post_funding(difference.posting, difference.other, cause, open.subject.reference, "", batch);
-  else if (difference.posting.account)
+  } else if (difference.posting.account) {
     facts_.adjust(difference.posting, difference.other, cause, batch);
+  }
   steps_.end_break(open.kind.c_str(), open.subject.id, by, reason, batch);
   if (!difference.other)
     std::get<ClosedBreakRow>(batch.breaks.back()).in_suspense = difference.posting.amount;

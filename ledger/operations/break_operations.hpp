@@ -18,6 +18,7 @@
 #include "ledger/checks/screener.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "ledger/operations/fact_book.hpp"
+#include "ledger/operations/sale_reversals.hpp"
 #include "ledger/operations/settlement_steps.hpp"
 #include "ledger/state/breaks.hpp"
 #include "ledger/state/incidents.hpp"
@@ -64,7 +65,8 @@ class BreakOperations {
  public:
   BreakOperations(const LedgerBookSettings& settings, LedgerCore& core, RecordBook& records,
                   const OpenOrders& open, Breaks& breaks, Transit& transit, const Incidents& incidents,
-                  const Screener& screener, const FundsCheck& funds, SettlementSteps& steps, FactBook& facts)
+                  const Screener& screener, const FundsCheck& funds, SettlementSteps& steps, FactBook& facts,
+                  SaleReversals& reversals)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -75,7 +77,8 @@ class BreakOperations {
         screener_(screener),
         funds_(funds),
         steps_(steps),
-        facts_(facts) {}
+        facts_(facts),
+        reversals_(reversals) {}
 
   /// The facts are elsewhere. Here is only their place in the chain of events.
   EventNoted note_event(const NoteEvent& request, LedgerBatch& batch);
@@ -181,6 +184,7 @@ class BreakOperations {
   const FundsCheck& funds_;
   SettlementSteps& steps_;
   FactBook& facts_;
+  SaleReversals& reversals_;
 };
 
 }  // namespace settled

@@ -2,6 +2,7 @@
 
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/records/decisions.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/json/json_text.hpp"
@@ -135,7 +136,7 @@ void FactBook::give_back(PastPayment& past, PaymentFact fact, const BookedFor& c
   json.text("journal", fact.journal.text())
       .text("amount", format_amount(std::abs(fact.amount), currency))
       .text("currency", currency.code())
-      .number("rest_minor", s.order.amount.minor - s.returned);
+      .number("rest_minor", refundable(s));
   if (fact.amount > 0) json.text("code", fact.code).text("detail", reason_in_words(fact.code).in(Lang::en));
   core_.event(batch, now, fact.amount > 0 ? "settlement.returned" : "settlement.return_undone", s.id.uuid,
               json.done());

@@ -32,6 +32,9 @@ void SettlementSteps::turn_to_suspense(Settlement& s, const Text& why, LedgerBat
   // Its merchant must neither count on the money, nor learn of a list.
   s.order.payee = {};
   s.order.owner.clear();
+  s.fee = s.tax = 0;
+  s.fee_account = s.tax_account = {};
+  s.payee_pays_fee = false;
   s.credit_account = core_.own_account(AccountKind::suspense, s.order.amount.currency, settings_.ids,
                                        settings_.clock(), batch);
 }
@@ -70,6 +73,7 @@ Submission OrderOpener::open_incoming(Settlement s, const OpenSettlements::Item&
 
   // From here on it cannot fail.
   if (against) steps_.turn_to_suspense(s, against->detail, batch);
+  steps_.open_house_accounts(s, batch);
   s.connector = arrival.connector;
   s.bank_reference = s.order.obligation_id;
   s.next_cut_off = 0;

@@ -151,8 +151,14 @@ RecordsFound RuleOperations::decide_record(const DecideRecord& request, LedgerBa
   if (is_rule(request.kind)) rules_ = rules_from(records_.records());
   if (request.kind == participant_type.name) participants_ = participants_from(records_.records());
   if (request.kind == merchant_plan_type.name && request.approve && decided.refusals.empty())
-    if (const auto plan = merchant_plan(records_.records(), AccountId::from(request.name).value(), now))
+    if (const auto plan = merchant_plan(records_.records(), AccountId::from(request.name).value(), now)) {
       tell_of_new_account(*plan, now, core_, batch);
+      steps_.stop_where(
+          [&](const Settlement& s) {
+            return s.debit_account == plan->wallet && settles_a_merchant(s) && !plan->pays_to(s.order.payee);
+          },
+          Stop::replaced, batch);
+    }
   return decided;
 }
 

@@ -2,6 +2,7 @@
 
 #include "domain/reconciliation/reconciliation.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -67,6 +68,22 @@ bool StatementOperations::fund(AccountId account, const IncomingMoney& credit, L
                                  day_text(credit.day), batch);
   steps_.end_break(difference::unknown_to_us, id_of_item(account, line), std::string(runtime_client),
                    "it has funded its account, by rule", batch);
+  return true;
+}
+
+bool StatementOperations::reverse(const ReversedSale& reversal, PastPayment sale, LedgerBatch& batch) {
+  const SettlementPtr s = sale.settlement;
+  const ItemName line{ItemName::Of::line, reversal.line};
+  const auto amount = std::min(reversal.amount, refundable(s));
+  // The books of a restored backup may lack a refund.
+  if (amount <= 0 || settings_.recovering() || !comes_to_a_wallet(s->order) ||
+      std::ranges::count(sale.history.facts, line.text(), &PaymentFact::bank_id) > 0 ||
+      reversals_.cannot_charge(s, amount))
+    return false;
+  // From here on it cannot fail.
+  reversals_.charge(sale, amount, {.key = line.text() + " reverses", .item = line, .payment = s->id}, batch);
+  steps_.end_break(difference::returned, id_of_item(s->debit_account, line, s->id),
+                   std::string(runtime_client), "the reversal was booked", batch);
   return true;
 }
 

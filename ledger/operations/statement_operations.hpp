@@ -1,6 +1,6 @@
 // What follows in the ledger from the statement of a bank: a doubt ends, money that came in funds an account,
-// and a difference becomes a break. The reconciler has found each. This checks it against the books as they
-// are now, and leaves out what does not fit any more.
+// a sale is reversed, and a difference becomes a break. The reconciler has found each. This checks it against
+// the books as they are now, and leaves out what does not fit any more.
 #pragma once
 #include "ledger/operations/break_operations.hpp"
 #include "messages/differences.hpp"
@@ -11,7 +11,7 @@ class StatementOperations {
  public:
   StatementOperations(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
                       Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, const FactBook& facts,
-                      BreakOperations& break_operations)
+                      BreakOperations& break_operations, SaleReversals& reversals)
       : settings_(settings),
         core_(core),
         records_(records),
@@ -19,12 +19,15 @@ class StatementOperations {
         funds_(funds),
         steps_(steps),
         facts_(facts),
-        break_operations_(break_operations) {}
+        break_operations_(break_operations),
+        reversals_(reversals) {}
 
   /// Returns the settlement as completed if it was in doubt, otherwise an empty one.
   SettlementPtr prove(AccountId account, const PaidAtBank& paid, PastPayment past, LedgerBatch& batch);
   /// False if it needs two people. REQUIRES: its beneficiary has no funding with its reference.
   bool fund(AccountId account, const IncomingMoney& credit, LedgerBatch& batch);
+  /// Books as much of a reversal as is left of its sale. Returns false if it has booked nothing.
+  bool reverse(const ReversedSale& reversal, PastPayment sale, LedgerBatch& batch);
   Count report(const ReportDifferences& request, LedgerBatch& batch);
 
  private:
@@ -38,6 +41,7 @@ class StatementOperations {
   SettlementSteps& steps_;
   const FactBook& facts_;
   BreakOperations& break_operations_;
+  SaleReversals& reversals_;
 };
 
 }  // namespace settled

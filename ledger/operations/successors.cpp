@@ -40,7 +40,7 @@ SettlementPtr SettlementSteps::take_next_bank(const SettlementPtr& ended, Ledger
   s.order.payout.amount = s.order.amount.minor;
   s.debit_account = ended->debit_account;
   take_whole_fee(s, ended);
-  const auto cut = facts_.slicer.cut(s.order, 1);
+  const auto cut = facts_.slicer.cut(s, 1);
   if (!cut) return {};
   facts_.slicer.apply(cut->front(), s);
   if (!apply_checks(checks_, {CheckMoment::next_bank, s}).found.empty()) return {};

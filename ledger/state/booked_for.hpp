@@ -13,7 +13,10 @@ struct BookedFor {
         rule = "rule",                                         // a deposit that a statement shows
         arrival = "arrival", false_arrival = "false_arrival",  // of a treasury transfer
         not_credited = "not_credited",                         // an incoming payment leaves suspense
-        payment = "payment",                                   // any other correction of a payment
+        reversal = "reversal",                                 // an operator has taken a sale back
+        reversal_fee = "reversal_fee", reversal_tax = "reversal_tax",  // what goes back with that
+        debt = "debt",                                                 // a wallet's debt rises or is repaid
+        payment = "payment",                                           // any other correction of a payment
         by_hand = "by_hand";
   };
 

@@ -38,6 +38,16 @@ std::vector<Uuid> Breaks::subjects_with(const char* kind, SettlementId settlemen
   return subjects;
 }
 
+SettlementId Breaks::disputed_sale(AccountId wallet, Micros since) const {
+  constexpr auto kind = difference::returned;
+  for (auto at = open_.lower_bound({kind, Uuid{}}); at != open_.end() && at->first.first == kind; ++at) {
+    const auto& line = at->second.subject.difference;
+    if (line.book_to == wallet && line.posting < 0 && line.payment && time_of_id(at->second.id.uuid) >= since)
+      return line.payment;
+  }
+  return {};
+}
+
 const BreakId* Breaks::find(const char* kind, const Uuid& subject) const {
   const auto at = open_.find({kind, subject});
   return at == open_.end() ? nullptr : &at->second.id;

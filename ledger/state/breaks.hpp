@@ -88,6 +88,8 @@ class Breaks {
   bool contains(const BreakId& id) const { return keys_.contains(id); }
   /// The subjects of the open breaks of this kind that name the settlement.
   std::vector<Uuid> subjects_with(const char* kind, SettlementId settlement) const;
+  /// Returns a sale of this wallet whose reversal is a break that was opened at `since` or later, or none.
+  SettlementId disputed_sale(AccountId wallet, Micros since) const;
 
   /// Does nothing if the subject has an open break of this kind.
   void open(BreakId id, std::string kind, BreakSubject subject, std::string detail, Micros at,

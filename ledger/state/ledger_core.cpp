@@ -51,6 +51,7 @@ std::int64_t LedgerCore::owned_by_customers(Currency currency) const {
 
 void LedgerCore::index(const AccountRow& a) {
   if (of_a_customer(a.kind)) return;
+  if (a.kind == AccountKind::debt) return index_debt(a);
   if (a.kind == AccountKind::treasury) treasury_.push_back(a.id);
   if (a.kind == AccountKind::nostro) {
     nostros_[{std::string(short_bic(a.bank_text())), a.currency}].push_back(a.id);
@@ -63,6 +64,26 @@ void LedgerCore::index(const AccountRow& a) {
   // There may be several fee accounts: the oldest is the house's.
   if (a.kind != AccountKind::nostro && a.bank_text().empty())
     house_accounts_.try_emplace({a.kind, a.currency.index()}, a.id);
+}
+
+void LedgerCore::index_debt(const AccountRow& debt) {
+  const AccountId wallet = AccountId::from(accounts_.external_ids().at(debt.id)).value();
+  debt_accounts_[wallet] = debt.id;
+  if (debt.balance > 0)
+    debtors_.insert(wallet);
+  else
+    debtors_.erase(wallet);
+}
+
+AccountId LedgerCore::debt_account(AccountId wallet, const Ids& ids, Micros at, LedgerBatch& batch) {
+  if (!debt_accounts_.contains(wallet))
+    open_account({.id = {ids()},
+                  .kind = AccountKind::debt,
+                  .currency = accounts_.at(wallet).currency,
+                  .name = "debt",
+                  .external_id = wallet.text()},
+                 at, batch);
+  return debt_accounts_.at(wallet);
 }
 
 std::span<const AccountId> LedgerCore::nostros(const std::string& bank, Currency currency) const {
@@ -187,6 +208,7 @@ void LedgerCore::enter(const Posting& posting, const Uuid& journal, Micros at, L
   a.balance = must_add(a.balance, change);
   ++a.version;
   count_owned(a, change);
+  if (a.kind == AccountKind::debt) index_debt(a);
   auto& delta = batch.deltas[posting.account];
   delta.balance = must_add(delta.balance, change);
   ++delta.entries;

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -38,6 +39,13 @@ class LedgerCore {
 
   /// The same, opened if it was never needed before.
   AccountId own_account(AccountKind kind, Currency currency, const Ids& ids, Micros at, LedgerBatch& batch);
+  /// Returns the account that has this wallet's debt, and opens it if it was never needed before.
+  AccountId debt_account(AccountId wallet, const Ids& ids, Micros at, LedgerBatch& batch);
+  std::int64_t debt_of(AccountId wallet) const {
+    return debtors_.contains(wallet) ? accounts_.at(debt_accounts_.at(wallet)).balance : 0;
+  }
+  /// The wallets that have a debt now.
+  const std::set<AccountId>& debtors() const { return debtors_; }
   /// What the wallets of all participants but this one have together.
   std::int64_t owned_by_others(const std::string& owner, Currency currency) const;
   /// What the wallets without a participant have together.
@@ -97,6 +105,7 @@ class LedgerCore {
 
   void count_owned(const AccountRow& account, std::int64_t change);
   void index(const AccountRow& account);
+  void index_debt(const AccountRow& debt);
   void enter(const Posting& posting, const Uuid& journal, Micros at, LedgerBatch& batch);
   Standing standing(const AccountRow& row) const;
   void report_crossing(const AccountRow& row, Standing before, Micros at, LedgerBatch& batch);
@@ -109,6 +118,8 @@ class LedgerCore {
   std::map<std::pair<AccountKind, std::uint8_t>, AccountId> house_accounts_;
   std::map<std::pair<std::string, Currency>, std::int64_t> owned_;  // by participant; by "": of all of them
   std::map<Currency, std::int64_t> of_customers_;
+  std::map<AccountId, AccountId> debt_accounts_;  // by wallet
+  std::set<AccountId> debtors_;
 };
 
 }  // namespace settled

@@ -2,10 +2,13 @@
 #pragma once
 
 #include "domain/merchants/merchant_settlement.hpp"
+#include "domain/merchants/settlement_turn.hpp"
 #include "domain/nettings/netting_run.hpp"
 #include "domain/payouts/payout_state.hpp"
 #include "messages/history.hpp"
+#include "messages/operating.hpp"
 #include "messages/page.hpp"
+#include "messages/reading.hpp"
 
 #include <caf/typed_actor.hpp>
 
@@ -14,12 +17,33 @@ namespace settled {
 /// The next settlement of each of these wallets that has its minimum to pay.
 struct DraftSettlements {
   std::vector<MerchantPlan> plans;
-  bool once_a_day = true;
+  bool by_a_person = false;  // It is due now, whatever the timetable says.
 };
 /// A first settlement may cover years of entries.
 inline constexpr std::chrono::seconds draft_time_max{600};
+struct NextSettlement {
+  MerchantSettlement draft;
+  SettlementTurn turn;
+  Micros pays_at = 0;  // It is due then, its bank account may be paid, and its window is open.
+  bool goes_now = false;
+};
 struct SettlementDrafts {
-  std::vector<MerchantSettlement> all;
+  std::vector<NextSettlement> all;
+};
+
+/// What a merchant is owed and has not been sent.
+struct MerchantDue {
+  AccountId wallet;
+  std::string merchant;
+  Money amount;
+  Micros pays_at = 0, due_since = 0;  // `due_since` is 0 while it is not due.
+  Text cause = {};                    // why it is overdue. While its window is closed, an earlier cause stays
+  bool needs_a_person = false;
+};
+/// Replaces the list that the liquidity forecast and the alerts read.
+struct KeepMerchantDues {
+  std::string merchant = {};  // empty: of all
+  std::vector<MerchantDue> all = {};
 };
 
 /// The newest first.
@@ -28,12 +52,15 @@ struct ListMerchantSettlements {
   PayoutId id = {};
   Uuid before = {};
   int limit = 1;
+  TimeRange made = {};
 };
 struct MerchantSettlementView {
   MerchantSettlement settlement;
   PayoutView payout = {};  // empty: it is archived
 };
-struct MerchantSettlementPage : Page<MerchantSettlementView> {};
+struct MerchantSettlementPage : Page<MerchantSettlementView> {
+  bool merchant_is_unknown = false;
+};
 
 struct ReadSettlementLines {
   AccountId wallet;
@@ -60,10 +87,29 @@ struct MerchantFound {
     std::optional<MerchantPlan> plan;
     Takings volume;
     Micros volume_since = 0;
+    std::optional<NextSettlement> next = {};
+    Text overdue_because = {};
+    std::int64_t debt = 0;
+    Micros debt_since = 0;
   };
   std::string id = {}, name = {};  // empty: there is none
   std::vector<Wallet> wallets = {};
   std::vector<Record> people = {}, prices = {};
+};
+
+/// The fees and the tax that a merchant has paid in a period, over all its wallets.
+struct ReadMerchantFees {
+  std::string name;
+  TimeRange period;
+};
+struct MerchantFees {
+  struct Row {
+    Currency currency;
+    std::string kind;  // as in MerchantLine; empty: the total of its currency
+    std::int64_t count = 0, gross = 0, fee = 0, tax = 0;
+  };
+  std::string id = {}, name = {};  // empty: there is no such merchant
+  std::vector<Row> rows = {};
 };
 
 /// The newest first.
@@ -79,24 +125,25 @@ struct RunSummary {
 };
 struct RunPage : Page<RunSummary> {};
 
-using SettlerReaderActor =
-    caf::typed_actor<caf::replies_to<DraftSettlements>::with<SettlementDrafts>,
-                     caf::replies_to<ListMerchantSettlements>::with<MerchantSettlementPage>,
-                     caf::replies_to<ReadSettlementLines>::with<MerchantLinePage>,
-                     caf::replies_to<ReadMerchant>::with<MerchantFound>,
-                     caf::replies_to<ListNettingRuns>::with<RunPage>>;
+using SettlerReaderActor = caf::typed_actor<
+    caf::replies_to<DraftSettlements>::with<SettlementDrafts>,
+    caf::replies_to<ListMerchantSettlements>::with<MerchantSettlementPage>,
+    caf::replies_to<ReadSettlementLines>::with<MerchantLinePage>,
+    caf::replies_to<ReadMerchant>::with<MerchantFound>, caf::replies_to<ReadMerchantFees>::with<MerchantFees>,
+    caf::replies_to<KeepMerchantDues>::with<Count>, caf::replies_to<ListNettingRuns>::with<RunPage>>;
 
 // To the settler.
 
 struct SettleMerchants {};
 struct LookAfterNettings {};
-/// Before its time of day, or once more. All else of its plans holds.
+/// Before its time of day, once more, or after a rejection. All else of its plans holds.
 struct SettleMerchantNow {
   std::string name;
 };
 struct MerchantsSettled {
   std::vector<PayoutId> payouts;
   std::vector<Refusal> refusals;
+  bool merchant_is_unknown = false;
 };
 
 using SettlerActor = caf::typed_actor<caf::replies_to<SettleMerchants>::with<HistoryDone>,

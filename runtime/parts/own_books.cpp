@@ -22,7 +22,15 @@ CoverSources cover_sources(PartContext& context) {
     return session.state == WindowState::none ? std::chrono::weekday(day).iso_encoding() <= 5
                                               : session.value_date == day;
   };
-  return {[&context] { return context.records.get(); }, is_business_day, context.clock};
+  const auto opening_from = [offset, always = windows_are_always_open(context.config)](
+                                const Records& records, Currency currency, Method method, Micros at) {
+    if (always) return at;
+    const Rules rules = rules_from(records);
+    const auto session =
+        decide(rules.windows, rules.calendars, {currency, method, at / one_second, {}}, offset);
+    return session.state == WindowState::open ? at : std::max(at, session.opens_at * one_second);
+  };
+  return {[&context] { return context.records.get(); }, is_business_day, context.clock, opening_from};
 }
 
 TreasurerActor start_treasurer(PartContext& context) {

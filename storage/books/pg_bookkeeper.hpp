@@ -17,6 +17,8 @@ struct CoverSources {
   std::function<std::shared_ptr<const Records>()> records;
   IsBusinessDay is_business_day;
   Clock clock;
+  /// Returns the first moment from `at` on at which the window of such a payment is open.
+  std::function<Micros(const Records&, Currency, Method, Micros at)> opening_from = {};
 };
 
 struct BookkeeperSettings {

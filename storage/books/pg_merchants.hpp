@@ -2,18 +2,22 @@
 #pragma once
 
 #include "messages/books/settler.hpp"
+#include "storage/books/pg_bookkeeper.hpp"
 
 #include <pqxx/pqxx>
 
 namespace settled {
 
-/// REQUIRES: `tx` sees one state of the database.
-SettlementDrafts draft_settlements(pqxx::work& tx, const DraftSettlements& question, const Records& records,
-                                   Micros now);
+/// Sums up the entries that each of these settlements covers.
+void read_takings(pqxx::work& tx, std::span<MerchantSettlement* const> stretches);
+/// Reads a JSON array of ids, or null.
+std::vector<SettlementId> carried_parts(const pqxx::field& ids);
 void insert_merchant_settlement(pqxx::transaction_base& tx, const MerchantSettlement& one);
-MerchantSettlementPage list_merchant_settlements(pqxx::work& tx, const ListMerchantSettlements& question);
-/// Throws InArchive.
+MerchantSettlementPage list_merchant_settlements(pqxx::work& tx, const ListMerchantSettlements& question,
+                                                 const Records& records);
+MerchantFound read_merchant(pqxx::work& tx, const std::string& name, const CoverSources& sources);
+/// These two throw InArchive.
 MerchantLinePage read_merchant_lines(pqxx::work& tx, const ReadSettlementLines& question);
-MerchantFound read_merchant(pqxx::work& tx, const std::string& name, const Records& records, Micros now);
+MerchantFees read_merchant_fees(pqxx::work& tx, const ReadMerchantFees& question, const Records& records);
 
 }  // namespace settled

@@ -36,8 +36,8 @@ BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
       answer(tx, DropBulk{job.id});
     tx.exec_params0("delete from bulk_portions where process_start <> $1", q.process_start);
   }
-  for (const BulkJob& draft :
-       read_bulk_jobs(tx, "state = 'CHECKED' and uploaded_at < " + tx.quote(rfc3339(q.drafts_before))))
+  for (const BulkJob& draft : read_bulk_jobs(
+           tx, "state in ('DRAFT','CHECKED') and uploaded_at < " + tx.quote(rfc3339(q.drafts_before))))
     if (draft.choices.pay_at < q.drafts_before)
       answer(tx, ChangeBulk{.job = draft.id,
                             .step = BulkStep::stop,
@@ -120,7 +120,7 @@ class JobViews {
     using namespace std::chrono_literals;
     auto job = read_bulk_job(tx, q.job);
     if (!job || !job->shown()) return no_bulk_job(tx, q.job);
-    if (job->state == BulkState::CHECKED) job->twins = twins_of(tx, *job);
+    if (job->awaits_people()) job->twins = twins_of(tx, *job);
 
     const auto began = Steady::now();
     const bool may_lag = q.to_show && job->state == BulkState::RUNNING && job->last_row >= large_job_rows;
@@ -169,7 +169,8 @@ BulkPage answer(pqxx::work& tx, const ListBulks& q) {
     std::vector<BulkView> jobs;
     for (BulkJob& job : read_bulk_jobs(
              tx, "(state <> 'CHECKING' or announced) and " + in_period("uploaded_at", q.filter.created) +
-                     (q.uploaded_for.empty() ? "" : " and uploaded_for = " + tx.quote(q.uploaded_for)) +
+                     (q.uploaded_for.empty() ? " and (state <> 'DRAFT' or uploaded_for = '')"
+                                             : " and uploaded_for = " + tx.quote(q.uploaded_for)) +
                      (before ? " and id < '" + to_string(before) + "'" : "") + " order by id desc limit " +
                      std::to_string(most))) {
       const auto counts = rough_counts(tx, job);

@@ -46,11 +46,12 @@ Result<Account> payer_of(pqxx::transaction_base& tx, const BulkJob& job) {
 }
 
 /// One participant must not use up the readers and the disk.
-std::optional<Refusal> beyond_own_drafts(pqxx::transaction_base& tx, const std::string& participant) {
+std::optional<Refusal> beyond_own_drafts(pqxx::transaction_base& tx, const BulkJob& job) {
   constexpr int drafts_max = 10;
   const auto is_full = tx.exec_params1(R"(
-    select bool_or(state = 'CHECKING') or count(*) >= $2 from bulk_jobs where uploaded_for = $1 and state in ('CHECKING','CHECKED'))",
-                                       participant, drafts_max);
+    select bool_or(state = 'CHECKING') or count(*) >= $2 from bulk_jobs
+    where uploaded_for = $1 and state in ('CHECKING','DRAFT','CHECKED') and (id <> $3::uuid or state = 'CHECKING'))",
+                                       job.uploaded_for, drafts_max, to_string(job.replaces.uuid));
   if (!is_full[0].as<bool>(false)) return std::nullopt;
   return Refusal{Errc::illegal_transition, "", say_merchant("own_payrolls_max", drafts_max)};
 }
@@ -91,10 +92,8 @@ BulkFound begin_bulk_check(pqxx::transaction_base& tx, const BeginBulk& q) {
     if (!wallet) return bulk_refused(wallet.refusal());
     job.account = *wallet;
   }
-  if (!kept && !job.uploaded_for.empty()) {
-    if (auto refusal = beyond_own_drafts(tx, job.uploaded_for)) return bulk_refused(std::move(*refusal));
-    if (needs_own_second_person(tx, job)) job.first_person.clear();
-  }
+  if (!kept && !job.uploaded_for.empty())
+    if (auto refusal = beyond_own_drafts(tx, job)) return bulk_refused(std::move(*refusal));
   job.announced = job.announced || q.again;
   ++job.checks;
   if (kept) write_bulk_job(tx, job);
@@ -124,16 +123,17 @@ PayeesFound find_bulk_payees(pqxx::transaction_base& tx, const FindPayees& q) {
   for (const auto& row : tx.exec_params(
            R"(
          select t.place, a.id = $2::uuid, a.tier, a.balance,
-             coalesce((select c.name from customer_wallets w join customers c on c.id = w.customer_id where w.account_id = a.id), a.name)
+             coalesce((select c.name from customer_wallets w join customers c on c.id = w.customer_id where w.account_id = a.id), a.name), a.owner
       from unnest($1::bigint[]) with ordinality t(msisdn, place),
-         lateral (select id, tier, balance, name from accounts
+         lateral (select id, tier, balance, name, owner from accounts
                   where msisdn = t.msisdn and currency = $3 and kind = 'wallet' and status = 'open' limit 1) a)",
            pqxx::binarystring(phones.bytes()), to_string(q.payer.uuid), std::string(q.currency.code())))
     found.wallets.at(row[0].as<std::size_t>() - 1) = {
         .wallet = row[1].as<bool>() ? PayeeWallet::payer : PayeeWallet::here,
         .tier = row[2].as<std::int16_t>(),
         .balance = row[3].as<std::int64_t>(),
-        .name = row[4].c_str()};
+        .name = row[4].c_str(),
+        .owner = row[5].c_str()};
   return found;
 }
 

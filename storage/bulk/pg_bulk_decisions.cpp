@@ -2,6 +2,8 @@
 
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
+#include "domain/access/team.hpp"
+#include "domain/compliance/compliance_records.hpp"
 #include "ledger/state/record_book.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
@@ -9,6 +11,7 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "storage/write/pg_decision_reader.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/recovery.hpp"
@@ -58,6 +61,18 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
   return std::nullopt;
 }
 
+/// Returns true if the uploader's participant has a rule of two people now, and its second person has not
+/// signed. The rule may be younger than the file.
+bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {
+  if (job.uploaded_for.empty() ||
+      !has_second_person(read_versions_of(tx, second_person_type.name, job.uploaded_for), job.uploaded_for,
+                         at_any_time))
+    return false;
+  const std::string& signer = job.first_person;
+  return signer == job.uploaded_by ||
+         participant_of_client(read_versions_of(tx, client_type.name, signer), signer) != job.uploaded_for;
+}
+
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
@@ -67,10 +82,10 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
                    say_bulk("bulk_shown_digest", job.id.text())};
   // A participant's person can only be the first of the two.
   if (!q.caller.participant.empty())
-    return job.first_person.empty()
+    return job.first_person.empty() || lacks_own_signature(tx, job)
                ? cannot_be_second(q.caller, job.uploaded_by, job.uploaded_at)
                : Refusal{Errc::illegal_transition, "", say_merchant("house_approves_next")};
-  if (job.first_person.empty() && needs_own_second_person(tx, job))
+  if (lacks_own_signature(tx, job))
     return Refusal{Errc::illegal_transition, "", say_merchant("merchant_signs_first", job.uploaded_for)};
   const bool is_second = !job.first_person.empty() && needed.minor > q.alone_max;
   if (is_second && q.caller.client == job.first_person)
@@ -104,6 +119,9 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
 }
 
 std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+  // Otherwise one person could submit another's draft, and approve it as the second one.
+  if (q.step == BulkStep::submit && q.caller.client != job.uploaded_by)
+    return Refusal{Errc::forbidden, input::subject, say_merchant("only_uploader_submits", job.uploaded_by)};
   if (q.step != BulkStep::approve && q.step != BulkStep::resume) return std::nullopt;
   if (q.awaits_sign_off) return Refusal{Errc::illegal_transition, "", say_recovery("waits_for_sign_off")};
   if (q.step == BulkStep::approve) return refuse_approval(tx, job, q);
@@ -117,6 +135,8 @@ std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& jo
 }
 
 Refusal wrong_state(const BulkJob& job, const char* field, Text allowed) {
+  if (job.state == BulkState::DRAFT)
+    return {Errc::illegal_transition, field, say_merchant("not_submitted", job.id.text(), job.uploaded_by)};
   return {Errc::illegal_transition, field,
           job.replaced_by ? say_bulk("bulk_replaced", job.id.text(), job.replaced_by.text())
                           : say_bulk("bulk_wrong_state", job.id.text(), to_string(job.state)),
@@ -133,7 +153,7 @@ bool done_before(const BulkJob& job, const ChangeBulk& q) {
 
 /// Returns false if a second person has to approve it, too.
 bool sign(BulkJob& job, const ChangeBulk& q) {
-  if (job.first_person.empty() && (job.needed().minor > q.alone_max || !q.caller.participant.empty())) {
+  if (!q.caller.participant.empty() || (job.first_person.empty() && job.needed().minor > q.alone_max)) {
     job.first_person = q.caller.client;
     job.note = say_bulk("bulk_one_of_two", q.caller.client);
     return false;
@@ -215,21 +235,13 @@ std::optional<Refusal> refuse_replacement(pqxx::transaction_base& tx, const Bulk
 
 void replace_draft(pqxx::transaction_base& tx, BulkJob draft, BulkId by, const Caller& caller) {
   draft.replaced_by = by;
-  if (draft.state == BulkState::CHECKED) {
+  if (draft.awaits_people()) {
     stop_job(tx, draft, caller);
     draft.state = BulkState::STOPPED;
     draft.ended_at = wall_time();
     draft.note = say_bulk("bulk_replaced", draft.id.text(), by.text());
   }
   record_change(tx, draft, "bulk.replaced", caller);
-}
-bool needs_own_second_person(pqxx::transaction_base& tx, const BulkJob& job) {
-  if (job.uploaded_for.empty()) return false;
-  const auto rule = tx.exec_params(
-      "select value from records where kind = $1 and name = $2 and state = 'in_force' order by version desc "
-      "limit 1",
-      std::string(second_person_type.name), job.uploaded_for);
-  return !rule.empty() && !rule[0][0].is_null();
 }
 
 }  // namespace settled

@@ -19,7 +19,4 @@ std::optional<Refusal> refuse_replacement(pqxx::transaction_base& tx, const Bulk
 /// Stops the draft for good. REQUIRES: it was never approved, and is locked.
 void replace_draft(pqxx::transaction_base& tx, BulkJob draft, BulkId by, const Caller& caller);
 
-/// A participant has uploaded it, which has its own rule of two people.
-bool needs_own_second_person(pqxx::transaction_base& tx, const BulkJob& job);
-
 }  // namespace settled

@@ -58,7 +58,7 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   view.available.currency = view.job.currency;
   if (const auto payer = read_paying_account(tx, view.job))
     view.available.minor = funds_for_a_file(tx, *payer);
-  if (view.job.state == BulkState::CHECKED) view.remarks = remarks_on_payees(tx, view.job);
+  if (view.job.awaits_people()) view.remarks = remarks_on_payees(tx, view.job);
   const auto warn = [&] { view.job.note = and_also(view.job.note, warning_of_lost_rows(tx, view.job)); };
   if (view.job.approved_by.empty()) {
     warn();

@@ -6,7 +6,8 @@ namespace settled {
 namespace {
 
 // On debit-normal accounts, a debit raises the balance (domain/account.hpp).
-#define SIGN "(case when a.kind in ('nostro','treasury','clearing','own_transit','cost') then 1 else -1 end)"
+#define SIGN \
+  "(case when a.kind in ('nostro','treasury','clearing','own_transit','cost','debt') then 1 else -1 end)"
 #define OPEN "('FUNDS_LOCKED','EXECUTING','CONFIRMING')"
 
 constexpr SqlCheck checks[] = {

@@ -104,7 +104,7 @@ std::vector<OverCredit> over_credited(pqxx::transaction_base& tx) {
   for (const auto& row : tx.exec("select " + settlement_columns + R"( from (select *)" +
                                  (older.empty() ? "" : ", '' as reasons") +
                                  R"( from settlement_transactions) s
-      where returned <> 0 and status = 'COMPLETED'
+      where returned <> 0 and status = 'COMPLETED' and kind <> 'collection'
         and id not in (select settlement_id from breaks where state = 'open' and settlement_id is not null))"))
     ids.push_back(returned.emplace_back(settlement_from_row(row)).id);
 

@@ -57,7 +57,7 @@ constexpr const char* choose_settlements = R"(
           where ended_at is null and status = 'COMPLETED' and compensated_by is null and returned < amount
     union select settlement_id from bank_file_payments where file_id in (select id from bank_files where state in ('written','in_doubt'))
     union select unnest(array[id, rerun_of, replaces]) from bulk_jobs
-          where id > {last_id} or state in ('CHECKING','CHECKED','APPROVED','RUNNING','PAUSED');
+          where id > {last_id} or state in ('CHECKING','DRAFT','CHECKED','APPROVED','RUNNING','PAUSED');
   create temp table staying as
   with recursive needed(id) as (
     table open_work

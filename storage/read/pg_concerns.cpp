@@ -9,6 +9,7 @@
 #include "storage/pg/pg_results.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
 #include "text/catalogue/concerns.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/json/json_text.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
@@ -65,9 +66,33 @@ std::vector<Concern> concerning_work(pqxx::transaction_base& tx, const ConcernLi
     where state <> 'ended' and state <> 'waiting' and (state <> 'at_bank' or to_timestamp(changed_at / 1e6) < now() - interval '1 hour'))");
 }
 
+/// It names the merchants with the largest sums, and counts the others.
+std::vector<Concern> concerning_merchants(pqxx::transaction_base& tx, const ConcernLimits&) {
+  constexpr const char* overdue = R"(
+      (select *, case when needs_a_person then 'merchant_overdue' else 'merchant_waits' end as kind,
+              row_number() over (partition by needs_a_person order by amount desc, account) <= 100 as is_named
+       from merchant_dues where cause <> '') dues)";
+  auto all = concerns_about(
+      tx, fmt::format("select kind, 'others'::text, due_since, currency, amount from {} where not is_named",
+                      overdue));
+  for (Concern& others : all) others.cause = say_merchant("further_merchants", others.count);
+  for (const auto& row :
+       tx.exec(fmt::format("select * from {} where is_named order by amount desc", overdue)))
+    all.push_back(
+        {.kind =
+             row["needs_a_person"].as<bool>() ? ConcernKind::merchant_overdue : ConcernKind::merchant_waits,
+         .subject = AccountId{uuid_in(row["account"])}.text(),
+         .cause = Text::from_stored(row["cause"].c_str()).value_or(verbatim(row["merchant"].c_str())),
+         .since = micros_from(row["due_since"].c_str()),
+         .sums = {{row["amount"].as<std::int64_t>(), *currency_from(row["currency"].c_str())}}});
+  return all;
+}
+
+/// Nobody replays a merchant's settlement, because its next one pays that money.
 std::vector<Concern> concerning_dead_letters(pqxx::transaction_base& tx) {
-  return concerns_about(
-      tx, "select 'dead_letters'::text, ''::text, finalized_at, currency, amount from payout_dead_letters");
+  return concerns_about(tx, R"(
+      select 'dead_letters'::text, ''::text, finalized_at, currency, amount from payout_dead_letters
+      where not exists (select from merchant_settlements where payout = payout_id))");
 }
 
 std::vector<Concern> concerning_lost_transfers(pqxx::transaction_base& tx) {
@@ -190,8 +215,9 @@ class ConcernReader {
     if (const auto began = Steady::now(); began >= slow_ones_due_) {
       slow_ones_ = concerning_dead_letters(tx);
       std::ranges::move(concerning_lost_transfers(tx), std::back_inserter(slow_ones_));
-      const auto& [records, is_business_day, clock] = limits_.cover;
-      std::ranges::move(CoverReader(tx, *records(), clock()).concerns(is_business_day, limits_.production),
+      const CoverSources& cover = limits_.cover;
+      std::ranges::move(CoverReader(tx, *cover.records(), cover.clock())
+                            .concerns(cover.is_business_day, limits_.production),
                         std::back_inserter(slow_ones_));
       if (limits_.production) std::ranges::move(concerning_fundings(tx), std::back_inserter(slow_ones_));
       if (const auto took = Steady::now() - began;
@@ -199,7 +225,7 @@ class ConcernReader {
         slow_ones_due_ = began + std::min<Steady::duration>(500 * took, std::chrono::minutes(10));
     }
     StoredConcerns found{slow_ones_};
-    for (const ReadSome some : {concerning_breaks, concerning_work, concerning_suspense,
+    for (const ReadSome some : {concerning_breaks, concerning_work, concerning_merchants, concerning_suspense,
                                 concerning_statements, concerning_history, concerning_copies})
       std::ranges::move(some(tx, limits_), std::back_inserter(found.all));
     return found;

@@ -2,6 +2,7 @@
 #include "domain/bank.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/read/pg_office.hpp"
+#include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
 namespace settled {
@@ -20,6 +21,13 @@ constexpr const char* due_without_hold = R"(
   from bulk_jobs j, json_to_recordset(j.totals::json) t(operator text, amount numeric), lateral (
     select id from accounts where kind = 'nostro' and status = 'open' and bank = t.operator and currency = j.currency order by balance desc limit 1) a
   where j.state in ('APPROVED', 'RUNNING', 'PAUSED'))";
+
+/// `sums` selects a currency, a time and an amount. The fullest treasury account is taken to pay them.
+std::string on_paying_account(const std::string& sums) {
+  return "select a.id, at, 0, least(amount, $2) from (" + sums + R"() sums(currency, at, amount), lateral (
+    select id from accounts where kind = 'treasury' and status = 'open' and currency = sums.currency
+    order by external_id = '', balance desc limit 1) a)";
+}
 }  // namespace
 
 LiquidityFound read_liquidity(pqxx::transaction_base& tx, const ReadLiquidity& q) {
@@ -37,19 +45,31 @@ LiquidityFound read_liquidity(pqxx::transaction_base& tx, const ReadLiquidity& q
                                          .known_until = sealed_until,
                                          .follows_windows = static_cast<bool>(bic_from(account.bank))};
   }
-  const auto for_each_row = [&](const char* sql, Micros time, auto take) {
+  const auto for_each_row = [&](const std::string& sql, Micros time, auto take) {
     for (const auto& row : tx.exec_params(sql, rfc3339(time), largest_balance))
       if (const auto facts = by_id.find(row[0].c_str()); facts != by_id.end())
         take(facts->second, micros_from(row[1].c_str()), row);
   };
-  for_each_row(moved_by_hour, q.now - liquidity_weeks * one_week - one_day,
-               [](LiquidityFacts& facts, Micros hour, const pqxx::row& row) {
-                 facts.hours[hour] = {row[2].as<std::int64_t>(), row[3].as<std::int64_t>()};
-                 facts.known_from = std::min(facts.known_from, hour);
-               });
+  const Micros first = q.now - liquidity_weeks * one_week - one_day;
+  for_each_row(moved_by_hour, first, [](LiquidityFacts& facts, Micros hour, const pqxx::row& row) {
+    facts.hours[hour] = {row[2].as<std::int64_t>(), row[3].as<std::int64_t>()};
+    facts.known_from = std::min(facts.known_from, hour);
+  });
   for_each_row(due_without_hold, q.now, [](LiquidityFacts& facts, Micros at, const pqxx::row& row) {
     facts.due.push_back({at, row[2].as<std::int64_t>()});
   });
+  for_each_row(on_paying_account(
+                   "select currency, date_bin('1 hour', at, 'epoch'), sum(amount) from merchant_settlements "
+                   "where payout >= " +
+                   id_at(first) + " and at >= $1 group by 1, 2"),
+               first, [](LiquidityFacts& facts, Micros hour, const pqxx::row& row) {
+                 facts.hours_of_merchants[hour].went_out = row[3].as<std::int64_t>();
+               });
+  for_each_row(on_paying_account(
+                   "select currency, greatest(pays_at, $1), sum(amount) from merchant_dues group by 1, 2"),
+               q.now, [](LiquidityFacts& facts, Micros at, const pqxx::row& row) {
+                 facts.due_to_merchants.push_back({at, row[3].as<std::int64_t>()});
+               });
   LiquidityFound found;
   for (auto& [id, facts] : by_id) found.accounts.push_back(std::move(facts));
   return found;

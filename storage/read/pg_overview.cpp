@@ -37,14 +37,32 @@ std::string sums_seen_by(pqxx::transaction_base& tx, const ListSettlements& visi
                   seen_by_participant(tx.quote(visible.only_bank), tx.quote(visible.only_owner))));
 }
 
+constexpr const char* settles_merchant =
+    "exists (select from merchant_settlements m where m.payout = s.payout)";
+
+/// A merchant's settlement moves sales that were counted before. These rows take it out of other sums again,
+/// and leave its fee in.
+std::string less_settlements(pqxx::transaction_base& tx, const ListSettlements& visible, TimeRange time) {
+  // A part may go to another bank some days after its settlement was made.
+  const auto parts = fmt::format(R"((
+    select s.* from merchant_settlements m, lateral (select * from settlement_transactions where payout = m.payout offset 0) s
+    where {0} and {1} in ('', m.merchant) and {2}))",
+                                 ids_around("m.payout", {time.from - one_week, time.to}),
+                                 tx.quote(visible.only_owner), in_period("s.created_at", time));
+  return " union all select ended, created, bank, connector, kind, flow, status, outcome, currency, -count, "
+         "-amount, -moved, 0 from (" +
+         sums_by_minute(parts) + ") settlements";
+}
+
 /// No sums are kept for participants, so each payment is a row. One between two of them counts for both.
 std::string payments_of_participants(TimeRange time) {
-  return R"(
-    select participant, currency, flow, 1 as count, amount, finalized_at as ended, case status when 'COMPLETED' then fee else 0 end as fees,
+  return fmt::format(R"(
+    select participant, currency, flow, counts as count, counts * amount as amount, finalized_at as ended, case status when 'COMPLETED' then fee else 0 end as fees,
            case when status = 'COMPLETED' then 'completed' when failure_code not in ('', 'cancelled') then 'failed' end as outcome
-    from settlement_transactions, lateral (values (owner), (case status when 'COMPLETED' then nullif(payee_owner, owner) end)) p(participant)
-    where (owner <> '' or payee_owner <> '') and participant <> '' and )" +
-         ordered_within(time);
+    from settlement_transactions s, lateral (values (owner), (case status when 'COMPLETED' then nullif(payee_owner, owner) end)) p(participant),
+         lateral (select (s.payout is null or not {})::int) as sale(counts)
+    where (owner <> '' or payee_owner <> '') and participant <> '' and {})",
+                     settles_merchant, ordered_within(time));
 }
 
 /// The columns that `figures_from` reads, after the currency and one more.
@@ -76,6 +94,30 @@ std::string sums_of_day(pqxx::transaction_base& tx, const ReadOverview& q) {
   return sums_seen_by(tx, q.visible, day);
 }
 
+void add_money_in_and_out(pqxx::transaction_base& tx, const ReadOverview& q, Overview& overview) {
+  const auto comes_in = flow_where(
+      [](const FlowRow& row) { return row.kind == OrderKind::collection && row.transit == ViaTransit::no; });
+  const auto goes_out = flow_where(
+      [](const FlowRow& row) { return row.kind != OrderKind::collection && row.transit == ViaTransit::no; });
+  for (const auto& row : tx.exec(fmt::format(R"(
+         select currency, coalesce(sum(money_in), 0), coalesce(sum(money_out), 0) from (
+           select currency, case when payee_owner = {0} or owner = {0} and {1} then amount end,
+                  case when owner = {0} and {2} and (payout is null or not {3}) then amount end
+           from settlement_transactions s where {4} and (owner = {0} or payee_owner = {0}) and status = 'COMPLETED'
+         union all
+           select sale.currency, 0, reversal.amount
+           from payment_facts reversal, lateral (select * from settlement_transactions where id = reversal.settlement_id offset 0) sale
+           where reversal.kind = 'credited' and {5} and sale.kind = 'collection' and sale.owner = {0}
+         ) moved(currency, money_in, money_out) group by 1)",
+                                             tx.quote(q.visible.only_owner), comes_in, goes_out,
+                                             settles_merchant, ordered_within({q.day, q.day + one_day}),
+                                             in_period("reversal.at", {q.day, q.day + one_day})))) {
+    const Currency currency = *currency_from(row[0].c_str());
+    overview.currencies[currency].money_in = decimal(row[1].c_str(), currency);
+    overview.currencies[currency].money_out = decimal(row[2].c_str(), currency);
+  }
+}
+
 void add_balances(pqxx::transaction_base& tx, const ReadOverview& q, Overview& overview) {
   const auto& owner = q.visible.only_owner;
   const auto accounts =
@@ -97,15 +139,17 @@ void add_balances(pqxx::transaction_base& tx, const ReadOverview& q, Overview& o
 
 Overview read_overview(pqxx::transaction_base& tx, const ReadOverview& q) {
   Overview overview;
-  for (const auto& row :
-       tx.exec(fmt::format(R"(
+  for (const auto& row : tx.exec(fmt::format(
+           R"(
          select currency, hour, {} from ({}) sums, date_bin('1 hour', created, 'epoch') as hour where {} group by currency, rollup (hour))",
-                           figure_columns(), sums_of_day(tx, q), flow_in(q.visible.flows)))) {
+           figure_columns(), sums_of_day(tx, q) + less_settlements(tx, q.visible, {q.day, q.day + one_day}),
+           flow_in(q.visible.flows)))) {
     const Currency currency = *currency_from(row[0].c_str());
     auto& found = overview.currencies[currency];
     const std::string hour = row[1].c_str();
     (hour.empty() ? found.day : found.hours[micros_from(hour)]) = figures_from(row, currency);
   }
+  if (!q.visible.only_owner.empty()) add_money_in_and_out(tx, q, overview);
   if (q.with_balances) add_balances(tx, q, overview);
   return overview;
 }
@@ -114,9 +158,11 @@ Volumes read_volumes(pqxx::transaction_base& tx, const ReadVolumes& q) {
   using By = ReadVolumes::By;
   const bool is_kept = q.by != By::participant && q.visible.only_owner.empty();
   if (!is_kept && q.days.from <= end_of_archive(tx).at) throw InArchive();
-  const auto sums = is_kept                   ? sums_between(tx, SumsBy::creation, q.days.from, q.days.to)
-                    : q.by == By::participant ? payments_of_participants(q.days)
-                                              : sums_seen_by(tx, q.visible, q.days);
+  const auto sums = q.by == By::participant
+                        ? payments_of_participants(q.days)
+                        : (is_kept ? sums_between(tx, SumsBy::creation, q.days.from, q.days.to)
+                                   : sums_seen_by(tx, q.visible, q.days)) +
+                              less_settlements(tx, q.visible, q.days);
   const char* group = q.by == By::day    ? "to_char(created at time zone 'UTC', 'YYYY-MM-DD')"
                       : q.by == By::bank ? "coalesce(nullif(bank, ''), connector)"
                                          : "participant";

@@ -8,7 +8,7 @@ namespace settled {
 std::string has_outcome(PaymentOutcome outcome) {
   const std::string open = "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
   const std::string denied = "(compensated_by is not null and kind in ('collection','repayment'))";
-  const std::string went_back = "(compensated_by is not null or refunded = amount or returned = amount)";
+  const std::string went_back = "(compensated_by is not null or refunded + returned = amount)";
   switch (outcome) {
     case PaymentOutcome::pending:
       return open + " and unknown_since is null";

@@ -28,6 +28,7 @@ class Comparison {
     find_reversals();
     references_of_files_ = find_parts(work_, id_);
     read_lines();
+    mark_lines_of_open_sales();
     read_entries();
     read_owners(work_, account_, in_);
     if (in_.distrusts_uploads) mark_items_with_breaks();
@@ -92,6 +93,19 @@ class Comparison {
            where r.kind = 'journal_entry' and r.state = 'in_force')",
                                      id_))
       replaced_.emplace(number_in(row[0]), number_in(row[1]));
+  }
+
+  void mark_lines_of_open_sales() {
+    OpenItems sales;
+    for (const auto& row : work_.run(R"(
+           select reference from settlement_transactions
+           where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING') and kind = 'collection' and debit_account = $1)",
+                                     id_))
+      sales.add_entry({}, {row[0].c_str()});
+    std::ranges::sort(sales.keys, {}, &OpenItems::Key::hash);
+    for (const OpenItems::Key& key : in_.lines.keys)
+      if (std::ranges::binary_search(sales.keys, key.hash, {}, &OpenItems::Key::hash))
+        in_.lines.items[key.item].of_open_sale = true;
   }
 
   void mark_items_with_breaks() {

@@ -75,7 +75,9 @@ std::string payment_columns() {
   return fmt::format(R"(
       s.id as settlement, s.status as settlement_status, posting_of(s, $1) as posting, {} as ended,
       case when s.compensated_by is null and s.kind not in ('collection','repayment') then s.debit_account end as payer,
-      (select max(state) from breaks where settlement_id = s.id and kind = 'late_success') as late_break)",
+      (select max(state) from breaks where settlement_id = s.id and kind = 'late_success') as late_break,
+      case when s.compensated_by is null and s.flow in ('collection','from_another_house') then s.credit_account end as seller,
+      s.amount - s.refunded - s.returned as refundable)",
                      day_number("s.finalized_at::date"));
 }
 
@@ -90,7 +92,30 @@ PaymentOfLine payment_from(const pqxx::row& row) {
           .payer = {uuid_in(row["payer"])},
           .late_break = late.empty()     ? never
                         : late == "open" ? open
-                                         : closed};
+                                         : closed,
+          .seller = {uuid_in(row["seller"])},
+          .refundable = number_in(row["refundable"])};
+}
+
+/// The line `v` has the amount of a refund of `s` whose entry no line has matched.
+constexpr const char* is_like_our_refund = R"(
+    v.minor < 0 and s.kind = 'collection' and exists (
+      select from settlement_transactions back
+      where back.parent = s.id and back.amount = -v.minor and back.status not in ('FAILED','ROLLED_BACK')
+        and (back.status <> 'COMPLETED' or exists (
+              select from reconciliation_open_items
+              where account_id = $1 and not is_line and id = entry_of($1, back.id, back.finalized_at))) offset 0))";
+
+/// An operator may book a reversal on another day than it has advised. This finds the other line of the two,
+/// if `v` debits the sale `s` and a reversal of it is booked already.
+std::string advice_of_the_same_reversal() {
+  return fmt::format(R"(
+      select w.id from {} w
+      where v.minor < 0 and v.ours and s.kind = 'collection' and s.returned > 0
+        and w.ours and hashtext(left(w.keys, {size})) = hashtext(left(v.keys, {size})) and w.account_id = $1
+        and w.minor = v.minor and w.day <> v.day and not (w.final and v.final)
+        and (w.bank_reference = v.bank_reference or '' in (w.bank_reference, v.bank_reference)))",
+                     lines_sql, fmt::arg("size", short_reference_size));
 }
 
 /// What a payer has written in the line `v`.
@@ -363,8 +388,8 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
                     Leftovers& left, const std::string& ids) {
   const auto id = to_string(account.id.uuid);
   look_up_payments(work, id, ids);
-  const auto query =
-      fmt::format(R"(
+  const auto query = fmt::format(
+      R"(
       select i.id, v.file_id, v.final, v.evidence, v.ours and strpos(v.keys, ' ') = 0 as ours, v.takes_back, v.charge, v.minor,
              {1} as charges, v.counterparty_name, {7} as words,
              case when v.ours then split_part(v.keys, ' ', 1)
@@ -372,17 +397,18 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
              case when not v.ours then left(v.bank_reference, {0}) end as of_bank, twin.id as may_repeat,
              exists (select from hub_evidence h where h.line = i.id) as of_hub_notice,
              v.evidence and (twin.id is not null or i.id in ({2}) or {3}) as disputed,
-             exists (select {8} offset 0) as has_failed, not v.ours and {9} as beside_balance,
+             exists (select {8} offset 0) as has_failed, not v.ours and {9} as beside_balance, {10} as is_like_our_refund,
              {4}
       {5} left join settlement_transactions s on s.id = i.settlement_id and {6}
       left join lateral (select t.id from bank_statement_lines own
                          join bank_statement_lines t on t.id = own.may_repeat and t.minor is not null
                          join bank_statements ts on ts.id = t.statement_id and ts.stage <> 'apart'
-                         where own.id = i.id) twin on true)",
-                  funding_reference_max, bounded("v.charges * v.scale"),
-                  decided_lines + std::string(rule.distrusts_uploads ? lines_beside_closed_gaps : ""),
-                  may_be_taken_back(), payment_columns(), best_lines_of(asked_lines), has_its_reference,
-                  words_of_line, failures_of_line(), stands_beside_a_balance());
+                         where own.id = i.id
+                         union all {11} limit 1) twin on true)",
+      funding_reference_max, bounded("v.charges * v.scale"),
+      decided_lines + std::string(rule.distrusts_uploads ? lines_beside_closed_gaps : ""),
+      may_be_taken_back(), payment_columns(), best_lines_of(asked_lines), has_its_reference, words_of_line,
+      failures_of_line(), stands_beside_a_balance(), is_like_our_refund, advice_of_the_same_reversal());
   std::set<ItemName> early;
   for (const auto& row : work.run(query, id, ids)) {
     LeftItem& line = item_named(left, {ItemName::Of::line, number_in(row["id"])});
@@ -397,6 +423,7 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
     line.of_hub_notice = row["of_hub_notice"].as<bool>();
     line.has_failed_elsewhere = row["has_failed"].as<bool>();
     line.beside_balance = row["beside_balance"].as<bool>(false);
+    line.is_like_our_refund = row["is_like_our_refund"].as<bool>(false);
     line.disputed = row["disputed"].as<bool>() || line.has_failed_elsewhere;
     line.line_amount = number_in(row["minor"]);
     line.charges = number_in(row["charges"]);

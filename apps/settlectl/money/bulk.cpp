@@ -10,6 +10,7 @@
 #include "port/limits.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/files.hpp"
+#include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/recovery.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/catalogue/titles.hpp"
@@ -37,7 +38,7 @@ struct BulkFlags {
   std::vector<int> drop;
   std::vector<std::tuple<int, std::string, std::string>> set;  // row, field, text
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
-       rerun = false, no_wait = false, checked_unpaid = false;
+       rerun = false, no_wait = false, checked_unpaid = false, draft = false, submit = false;
   ReadingFlags reading;
 };
 
@@ -51,7 +52,7 @@ std::string sum_of(const json& job, const char* name) {
 bool ended(const json& job) {
   const auto state = text(job, "state");
   return state == "DONE" || state == "STOPPED" || state == "REFUSED" || state == "PAUSED" ||
-         state == "CHECKED";
+         state == "CHECKED" || state == "DRAFT";
 }
 
 json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
@@ -62,7 +63,8 @@ json upload(const Context& context, ApiClient& client, const BulkFlags& o) {
                filter(o.account.find_first_of("+0123456789") == 0 ? "sender_msisdn" : "account", o.account) +
                filter("policy", o.policy) + filter("country", o.country) + filter("replaces", o.replaces) +
                filter("pay_at", o.pay_at) + filter("sheet", choices.sheet) +
-               filter("decimal", o.reading.decimal) + filter("pay_to", o.pay_to);
+               filter("decimal", o.reading.decimal) + filter("pay_to", o.pay_to) +
+               filter("draft", o.draft ? "true" : "");
   for (const auto& [field, title] : choices.columns) query += filter((field + "_column").c_str(), title);
   // Sent again, the file is checked again. Only an approval pays.
   return parsed(send_file(context, client, path, query, content), client.url());
@@ -183,6 +185,7 @@ int bulk(const Context& context, const BulkFlags& o) {
   json job = known ? fetch(client, path + '/' + percent_encoded(o.file)) : upload(context, client, o);
   if (!o.drop.empty() || !o.set.empty() || (known && !o.pay_at.empty()))
     job = change(client, job, "correct", correction_of(o));
+  if (o.submit) job = change(client, job, "submit");
   if (o.rerun) job = change(client, job, "rerun");
   if (o.pause) job = change(client, job, "pause");
   if (o.resume)
@@ -212,7 +215,9 @@ int bulk(const Context& context, const BulkFlags& o) {
     std::puts(dumped(job).c_str());
   } else {
     print_problems(client, job);
-    if (state == "CHECKED")
+    if (state == "DRAFT")
+      tell(say_merchant("ctl_submit_next", text(job, "id")));
+    else if (state == "CHECKED")
       tell(say_bulk("bulk_ctl_next", text(job, "id")));
     else if (state != "REFUSED")
       tell(say_bulk("bulk_ctl_result", grouped(number(job, "paid")), grouped(number(job, "failed")),
@@ -221,7 +226,8 @@ int bulk(const Context& context, const BulkFlags& o) {
       tell(say_bulk("bulk_ctl_stopped", grouped(number(job, "had_left")), grouped(number(job, "cancelled"))));
   }
   if (state == "REFUSED") return exit_data;
-  return state == "CHECKED" ? (number(job, "wrong") > 0 ? exit_failed : exit_ok) : exit_code(job);
+  return state == "CHECKED" || state == "DRAFT" ? (number(job, "wrong") > 0 ? exit_failed : exit_ok)
+                                                : exit_code(job);
 }
 
 int list_files(const Context& context) {
@@ -263,6 +269,7 @@ void add_verbs_of_a_job(CLI::App& noun, Line& line, const std::shared_ptr<BulkFl
   } verbs[] = {
       {"show", "One file, with the rows that have a problem", " --out result.csv"},
       {"set", "Correct a draft", " --set 7 amount 150000 --drop 9", nullptr, add_correction_flags},
+      {"submit", "Ask for the approval of a draft", "", &BulkFlags::submit},
       {"approve", "Have exactly the file that is shown paid, and wait for the end", "", &BulkFlags::approve,
        add_approval_flags},
       {"pause", "Send no further row until it is resumed", "", &BulkFlags::pause},
@@ -302,6 +309,7 @@ void add_bulk(CLI::App& app, Line& line) {
   c->add_option("--country", o->country, "The country code of numbers that have none, such as 221");
   c->add_option("--pay-to", o->pay_to, "Which one is paid in a row that has both: msisdn or bank_account");
   c->add_option("--replaces", o->replaces, "The file that this one corrects: blk_…. It is stopped");
+  c->add_flag("--draft", o->draft, "Nobody can approve it before you have submitted it");
   c->add_flag("--approve", o->approve, "Approve it at once, and wait for the end");
   for (const auto add_flags : {add_correction_flags, add_approval_flags, add_result_flags}) add_flags(*c, *o);
   add_reading_flags(*c, o->reading, false);

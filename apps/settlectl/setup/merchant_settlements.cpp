@@ -25,12 +25,22 @@ int print_merchant(const Context& context, const std::string& name) {
     print(say_merchant("ctl_merchant_wallet", text(wallet, "id"), figure(wallet, "balance"),
                        text(wallet, "currency"), moment(wallet, "volume_since"),
                        figure(wallet.at("volume"), "gross")));
+    if (!text(wallet, "debt_since").empty())
+      print(say_merchant("ctl_merchant_debt", figure(wallet, "debt"), text(wallet, "currency"),
+                         moment(wallet, "debt_since")),
+            Colour::yellow);
     const json& plan = wallet.at("plan");
     if (plan.is_null()) continue;
     print(say_merchant("ctl_merchant_plan", text(plan, "at"), text(plan, "account_number"),
                        text(plan, "bank")));
     if (time_from(text(plan, "pays_from")) > wall_time())
       print(say_merchant("new_account_waits", moment(plan, "pays_from")), Colour::yellow);
+    const json next = wallet.value("next_settlement", json());
+    if (next.is_null()) continue;
+    if (const auto why = text(next, "overdue_because"); !why.empty()) print(verbatim(why), Colour::yellow);
+    if (!text(next, "at").empty())
+      print(say_merchant("ctl_next_settlement", moment(next, "at"), figure(next, "amount"),
+                         text(wallet, "currency")));
   }
   print_table(merchant.at("people"), {{"client", "id"}, {heading("col_role"), "role"}});
   print_table(merchant.at("prices"),
@@ -38,12 +48,26 @@ int print_merchant(const Context& context, const std::string& name) {
   return exit_ok;
 }
 
-int print_merchants_settlements(const Context& context, const std::string& name) {
+struct MerchantReportFlags {
+  std::string name, from, to, month, format = "csv";
+};
+
+int print_merchants_fees(const Context& context, MerchantReportFlags& o) {
+  return print_download(context, path_of_merchant(o.name) +
+                                     "/fees?format=" + (context.json ? "json" : o.format) +
+                                     (o.month.empty() ? "" : "&month=" + percent_encoded(o.month)));
+}
+
+int print_merchants_settlements(const Context& context, MerchantReportFlags& o) {
   ApiClient api(context);
-  print_list(context, all_pages(api, path_of_merchant(name) + "/settlements?limit=200"),
-             say_ctl("ctl_empty_list"),
+  auto path = (o.name.empty() ? "/api/v1/merchant-settlements" : path_of_merchant(o.name) + "/settlements") +
+              "?limit=200";
+  if (!o.from.empty()) path += "&created_from=" + percent_encoded(o.from);
+  if (!o.to.empty()) path += "&created_to=" + percent_encoded(o.to);
+  print_list(context, all_pages(api, path), say_ctl("ctl_empty_list"),
              {{"ID", "id"},
               {"date", "at", moment},
+              {heading("col_name"), "merchant"},
               {heading("col_state"), "status"},
               {right(heading("col_gross")), "gross", figure},
               {right(say_merchant("col_merchant_refunds")), "refunds", figure},
@@ -81,7 +105,22 @@ void add_merchant_settlements(CLI::App& merchant, Line& line) {
         ->required();
   };
   verb("show", "Its wallets, plans, people and prices", print_merchant);
-  verb("settlements", "What was paid out to it", print_merchants_settlements);
+  const auto o = std::make_shared<MerchantReportFlags>();
+  auto* list = command(merchant, "settlements", "What was paid out to it, or to all merchants",
+                       "  settlectl participant merchant settlements bookshop\n"
+                       "  settlectl participant merchant settlements --from 2027-01-04 --to 2027-01-04\n");
+  list->add_option("NAME", o->name);
+  list->add_option("--from", o->from, "The first day, in UTC");
+  list->add_option("--to", o->to, "The last day");
+  run_with(list, line, o, print_merchants_settlements);
+  auto* fees =
+      command(merchant, "fees", "Its fees and their tax in a month",
+              "  settlectl participant merchant fees bookshop --month 2027-01 --format html >fees.html\n");
+  fees->add_option("NAME", o->name)->required();
+  fees->add_option("--month", o->month, "Such as 2027-01. Left out: this month");
+  fees->add_option("--format", o->format, "csv, or html for a page to print")
+      ->check(CLI::IsMember({"csv", "html"}));
+  run_with(fees, line, o, print_merchants_fees);
   verb("statement", "What one settlement covers, as CSV", print_merchants_statement, "ID",
        "out_01j9… >statement.csv");
   verb("settle", "Settle it now, by its plans", settle_the_merchant);

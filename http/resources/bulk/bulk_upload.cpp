@@ -26,8 +26,9 @@ const std::vector<std::string_view>& upload_settings() {
     return names;
   }();
   static const auto all = [] {
-    std::vector<std::string_view> names{"account",  "sender_msisdn", "policy",  "country", "file_name",
-                                        "replaces", "sheet",         "decimal", "pay_at",  "pay_to"};
+    std::vector<std::string_view> names{"account",   "sender_msisdn", "policy", "country",
+                                        "file_name", "replaces",      "sheet",  "decimal",
+                                        "pay_at",    "pay_to",        "draft"};
     names.insert(names.end(), columns.begin(), columns.end());
     return names;
   }();
@@ -99,6 +100,9 @@ void set(UploadBulk& upload, std::string_view name, const std::string& value, Ca
       upload.choices.pay_at = *at;
     else
       refuse(say_office("pay_time_form"));
+  } else if (name == "draft") {
+    upload.choices.as_draft = value == "true";
+    if (value != "true" && value != "false") refuse(verbatim("true, false"));
   } else if (name == "file_name") {
     upload.file_name = shown_file_name(value);
   } else {
@@ -170,6 +174,7 @@ UploadBulk::Correction bulk_correction_body(Body& in, Micros now) {
 }
 
 Task correct_bulk(Call& call) {
+  if (auto refusal = cannot_send_files(call.client())) call.errors.push_back(std::move(*refusal));
   UploadBulk request;
   request.caller = call.acting();
   request.replaces = id_in_path<BulkId>(call).value_or(BulkId());

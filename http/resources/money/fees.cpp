@@ -20,13 +20,14 @@ std::optional<Charged> charged_for(std::string_view type) {
   if (type == "collect") return Charged::collection;
   if (type == "disburse" || type == "payout") return Charged::payout;
   if (type == "transfer") return Charged::between_operators;
+  if (type == "receive") return Charged::incoming;
   return std::nullopt;
 }
 
 QuoteRequest quote_body(Body& in) {
   in.named("QuoteRequest");
   const auto what =
-      in.choice("type", false, charged_for, "wallet_transfer, collect, disburse, transfer, payout",
+      in.choice("type", false, charged_for, "wallet_transfer, collect, disburse, transfer, payout, receive",
                 {"wallet_transfer: between two wallets here. payout: to a bank. The others are the types of "
                  "a payment over operators. Left out: wallet_transfer."});
   QuoteRequest request{in.money()};

@@ -109,10 +109,14 @@ const Settlement& own_leg(const PaymentView& payment) {
 
 void refunded_and_legs_rows(Shape out, const PaymentView& payment, Lang lang) {
   const Settlement& own = own_leg(payment);
-  out.amount(
-      "refunded",
-      payment_state(payment.legs) == "REFUNDED" && own.refunded == 0 ? gross_amount(own) : own.refunded,
-      own.order.amount.currency);
+  const auto reversed = collects(own.order) ? own.returned : 0, refunded = own.refunded + reversed;
+  out.amount("refunded",
+             payment_state(payment.legs) == "REFUNDED" && refunded == 0 ? gross_amount(own) : refunded,
+             own.order.amount.currency);
+  out.only_if(reversed != 0)
+      .amount(
+          "reversed", reversed, own.order.amount.currency,
+          {"The part of `refunded` that the operator has given back to the customer by reversing the sale."});
   out.list("legs", payment.legs, with(leg_shape, lang));
 }
 }  // namespace

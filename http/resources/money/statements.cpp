@@ -27,12 +27,12 @@ const std::string& counterparty(const StatementLine& line, const Account& accoun
 
 // This and the next write one page. The first has the beginning of the text, and the last its end.
 void statement_line_shape(Shape out, const StatementLine& line, const Account& account) {
-  out.extends(with(entry_shape, line.entry, account.currency));
+  EntryView entry = line.entry;
+  entry.counterparty = counterparty(line, account);
+  entry.reference = line.reference;
+  out.extends(with(entry_shape, entry, account.currency));
   out.text("kind", line.kind, {.like = "settlement|funding|compensation|netting"});
-  out.text_or_null("counterparty", counterparty(line, account),
-                   {"The other bank, the other phone number, or the beneficiary of a payout."});
   out.text_or_null("obligation_id", line.obligation_id);
-  out.text_or_null("reference", line.reference);
   out.text_or_null("bank_reference", line.bank_reference);
   out.text_or_null("purpose", line.purpose);
   out.text_or_null("value_date", line.value_date, {.format = "date"});

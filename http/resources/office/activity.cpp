@@ -105,6 +105,12 @@ ListAudit audit_filters(Call& call, const Query& query) {
           .time = {time_filter(call, query, "created_from"), time_filter(call, query, "created_to", true)}};
 }
 
+EventPage audit_for(const Viewer& viewer, EventPage page) {
+  if (!viewer.sees_freezes())
+    for (EventView& event : page.items) event = without_freeze(std::move(event));
+  return page;
+}
+
 Task show_audit(Call& call) {
   const auto query = query_of(call, {"kind", "client", "created_from", "created_to", "limit", "cursor"});
   if (!query) return {};
@@ -114,7 +120,7 @@ Task show_audit(Call& call) {
   return search<EventPage>(
       std::move(question),
       [](PendingRequest& asker, const EventPage& page) {
-        answer_page(asker, page.items, page.next, event_shape);
+        answer_page(asker, audit_for(asker.viewer, page).items, page.next, event_shape);
       },
       Text());
 }
@@ -140,7 +146,7 @@ Task export_audit_page(const ListAudit& question, Lang lang) {
     const auto take = [=](PendingRequest& t, const EventPage& page) {
       auto next = question;
       next.before = page.next;
-      auto response = audit_as_csv(page, question.before == 0, lang);
+      auto response = audit_as_csv(audit_for(t.viewer, page), question.before == 0, lang);
       if (page.next != 0) response.rest = t.continued(context, export_audit_page(next, lang));
       t.answer(std::move(response));
     };

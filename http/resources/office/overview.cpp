@@ -17,7 +17,8 @@ void overview_sums_rows(Shape out, const Overview::Sums& sums, Currency currency
   out.number("failed", sums.failed, {"Each try that was refused or has expired."});
   out.number("open", sums.open);
   out.text("amount", or_zero(sums.amount),
-           {.says = "Of those that succeeded, before refunds.", .as = "AmountText"});
+           {.says = "Of those that succeeded, before refunds. Merchants' settlements are not counted.",
+            .as = "AmountText"});
   out.text("fees", or_zero(sums.fees), {.as = "AmountText"});
 }
 
@@ -31,6 +32,14 @@ void day_shape(Shape out, const std::pair<const Currency, Overview::OfCurrency>&
   out.named("OverviewDay");
   overview_sums_rows(out, one.second.day, one.first);
   out.currency(one.first);
+  out.only_if(!one.second.money_in.empty())
+      .text("money_in", one.second.money_in,
+            {.says = "Only for a participant: what its wallets have received, before fees.",
+             .as = "AmountText"});
+  out.only_if(!one.second.money_out.empty())
+      .text("money_out", one.second.money_out,
+            {.says = "Only for a participant: its payments and refunds, without its settlements.",
+             .as = "AmountText"});
   out.list("hours", one.second.hours, [&](const auto& hour) {
     out.named("OverviewHour");
     overview_sums_rows(out, hour.second, one.first);

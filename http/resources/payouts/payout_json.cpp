@@ -102,7 +102,7 @@ void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
   out.flag("replayable", !slice.followed && !cannot_replay(s));
   out.text_or_null("stopped", to_string(s.stopped),
                    {.says = "Why it is not sent any more.",
-                    .one_of = "superfluous|restored|compliance|recalled|dismissed"});
+                    .one_of = "replaced|superfluous|restored|compliance|recalled|dismissed"});
   out.text_or_null("waiting", to_string(s.waiting), {.one_of = "window|liquidity|compliance|bank"});
   reasons_row(out, "waiting_reasons", s);
   out.text_or_null("detail", slice_detail(s, viewer.lang), {"Why it waits, has failed or has come back."});

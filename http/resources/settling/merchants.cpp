@@ -6,6 +6,7 @@
 #include "http/list_filter.hpp"
 #include "http/resources/payouts/payout_json.hpp"
 #include "http/resources/resources.hpp"
+#include "http/resources/settling/merchant_reports.hpp"
 #include "http/sheet_answer.hpp"
 #include "http/tasks.hpp"
 
@@ -14,7 +15,7 @@ namespace {
 void takings_rows(Shape out, const Takings& sums, Currency currency) {
   out.number("collections", sums.collections);
   out.amount("gross", sums.gross, currency);
-  out.amount("refunds", sums.refunds, currency);
+  out.amount("refunds", sums.refunds, currency, {"With the sales that operators have reversed."});
   out.amount("fee", sums.fee, currency, {"Without its tax, and less what refunds have given back."});
   out.amount("tax", sums.tax, currency);
   out.amount("net", sums.net(), currency);
@@ -33,7 +34,15 @@ void merchant_plan_rows(Shape out, const MerchantPlan& plan) {
   out.time("pays_from", plan.pays_from, {"A changed bank account gets nothing before this time."});
 }
 
-void merchant_shape(Shape out, const MerchantFound& merchant) {
+void next_settlement_rows(Shape out, const MerchantFound::Wallet& wallet, Lang lang) {
+  const NextSettlement next = wallet.next.value_or(NextSettlement{});
+  out.time("at", next.turn.waits_for.empty() ? next.pays_at : 0,
+           {"Null: a person of the institution must start it."});
+  out.amount("amount", next.draft.amount.minor, wallet.account.currency, {"With the takings so far."});
+  out.text_or_null("overdue_because", wallet.overdue_because.in(lang), {"Only for the institution."});
+}
+
+void merchant_shape(Shape out, const MerchantFound& merchant, Lang lang) {
   out.named("Merchant");
   out.text("id", merchant.id);
   out.text("name", merchant.name);
@@ -49,6 +58,11 @@ void merchant_shape(Shape out, const MerchantFound& merchant) {
              out.object("volume", with(takings_rows, wallet.volume, account.currency));
              out.object_or_null("plan", wallet.plan.has_value(),
                                 with(merchant_plan_rows, wallet.plan.value_or(MerchantPlan{})));
+             out.object_or_null("next_settlement", wallet.next.has_value(),
+                                with(next_settlement_rows, wallet, lang));
+             out.amount("debt", wallet.debt, account.currency,
+                        {"What reversed sales have taken beyond its balance."});
+             out.time("debt_since", wallet.debt_since);
            },
            {"The first 50."});
   out.list("people", merchant.people, [&](const Record& client) {
@@ -80,10 +94,13 @@ void merchant_settlement_shape(Shape out, const MerchantSettlementView& view) {
   stage_row(out.only_if(!view.payout.empty()), view.payout.empty() ? "" : stage_of_payout(view.payout));
   out.amount("opening_balance", one.opening(), currency);
   takings_rows(out, one.takings, currency);
-  out.amount("other", one.takings.other, currency, {"Payouts, returns and fundings."});
+  out.amount("other", one.takings.other, currency,
+             {"Payouts, returns, deposits, debts and journal entries."});
   out.amount("closing_balance", one.closing, currency);
   out.amount("kept", one.closing - one.amount.minor, currency,
              {"For the reserve, later debits, payouts in doubt, and this payout's fee."});
+  out.amount("reserve", one.reserve, currency, {"A part of `kept`."});
+  out.amount("payout_fee", one.payout_fee, currency, {"A part of `kept`, with its tax."});
   out.money(one.amount, {"What is paid out."});
   out.texts("carries", one.carries, {"Slices of earlier payouts whose money has come back."});
 }
@@ -91,12 +108,27 @@ void merchant_settlement_shape(Shape out, const MerchantSettlementView& view) {
 void merchant_line_shape(Shape out, const MerchantLine& line, Currency currency) {
   out.named("MerchantLine");
   out.time("at", line.at);
-  out.text("kind", line.kind, {.one_of = "collection|refund|payout|other"});
+  out.text("kind", line.kind, {.one_of = "collection|refund|reversal|payout|debt|other"});
   out.text("id", line.id);
   out.text_or_null("reference", line.reference);
   for (const auto& [name, minor] :
        {std::pair("gross", line.gross()), {"fee", line.fee}, {"tax", line.tax}, {"net", line.net}})
     out.amount(name, minor, currency);
+}
+
+void merchant_fees_shape(Shape out, const MerchantFees& fees, const std::string& month) {
+  out.named("MerchantFees");
+  out.text("merchant", fees.id);
+  out.text("month", month);
+  out.list("rows", fees.rows, [&](const MerchantFees::Row& row) {
+    out.text("kind", row.kind.empty() ? "total" : row.kind,
+             {.one_of = "collection|refund|reversal|payout|other|total"});
+    out.currency(row.currency);
+    out.number("count", row.count);
+    out.amount("gross", row.gross, row.currency, {"Below zero if it has left the wallets."});
+    out.amount("fee", row.fee, row.currency, {"Without its tax. Below zero if it was given back."});
+    out.amount("tax", row.tax, row.currency);
+  });
 }
 
 void merchants_settled_shape(Shape out, const MerchantsSettled& done, Lang lang) {
@@ -123,28 +155,62 @@ Task show_merchant(Call& call) {
         if (found.id.empty()) return asker.refuse(nothing_here(say_merchant("no_such_merchant")));
         if (asker.viewer.of_the_house() && !asker.viewer.scopes.has(Scope::settings_read))
           found.people.clear();
-        answer_with(asker, 200, merchant_shape, found);
+        // A cause may name a freeze, or the institution's own balances.
+        if (!asker.viewer.sees_freezes())
+          for (MerchantFound::Wallet& wallet : found.wallets) wallet.overdue_because = {};
+        answer_with(asker, 200, merchant_shape, found, asker.lang);
       });
 }
 
 Task settle_merchant_now(Call& call) {
   expect_no_body(call);
   const auto show = [](PendingRequest& asker, const MerchantsSettled& done) {
+    if (done.merchant_is_unknown) return asker.refuse(nothing_here(say_merchant("no_such_merchant")));
     answer_with(asker, 200, merchants_settled_shape, done, asker.lang);
   };
   return ask<MerchantsSettled>(&FrontActors::settler, SettleMerchantNow{merchant_in_path(call)}, show,
                                &FrontLimits::job_max);
 }
 
-Task list_settlements_of_merchant(Call& call) {
-  const auto query = query_of(call, {"limit", "cursor"});
+Task list_settlements_of(const std::string& merchant, Call& call) {
+  const auto query = query_of(call, {"created_from", "created_to", "limit", "cursor"});
   if (!query) return {};
-  return ask<MerchantSettlementPage>(
-      &FrontActors::settler_reader,
-      ListMerchantSettlements{merchant_in_path(call), {}, cursor_of(call, *query), limit_of(call, *query)},
-      [](PendingRequest& asker, const MerchantSettlementPage& page) {
-        answer_page(asker, page.items, page.next, merchant_settlement_shape);
-      });
+  const ListMerchantSettlements question{
+      .merchant = merchant,
+      .before = cursor_of(call, *query),
+      .limit = limit_of(call, *query),
+      .made = {time_filter(call, *query, "created_from"), time_filter(call, *query, "created_to", true)}};
+  return ask<MerchantSettlementPage>(&FrontActors::settler_reader, question,
+                                     [](PendingRequest& asker, const MerchantSettlementPage& page) {
+                                       if (page.merchant_is_unknown)
+                                         return asker.refuse(nothing_here(say_merchant("no_such_merchant")));
+                                       answer_page(asker, page.items, page.next, merchant_settlement_shape);
+                                     });
+}
+Task list_settlements_of_merchant(Call& call) { return list_settlements_of(merchant_in_path(call), call); }
+Task list_merchant_settlements(Call& call) { return list_settlements_of(call.acting().participant, call); }
+
+Task show_merchant_fees(Call& call) {
+  const auto query = query_of(call, {"month", "format", "lang"});
+  if (!query) return {};
+  const auto month = (*query)["month"].empty() ? rfc3339(call.now).substr(0, 7) : (*query)["month"];
+  const auto first = month.size() == 7 && month >= "2000" ? date_from(month + "-01") : std::nullopt;
+  if (!first || utc_start_of(*first) > call.now) {
+    call.errors.push_back(not_allowed("month", month, say_merchant("fees_month_form")));
+    return {};
+  }
+  const TimeRange period{utc_start_of(*first),
+                         utc_start_of(std::chrono::year_month_day(*first) + std::chrono::months(1))};
+  return ask<MerchantFees>(
+      &FrontActors::settler_reader, ReadMerchantFees{merchant_in_path(call), period},
+      [month, form = report_form_of(call, *query), has_ended = period.to <= call.now](
+          PendingRequest& asker, const MerchantFees& fees) {
+        if (fees.id.empty()) return asker.refuse(nothing_here(say_merchant("no_such_merchant")));
+        if (form.format == ReportForm::Format::json)
+          return answer_with(asker, 200, merchant_fees_shape, fees, month);
+        answer_report(asker, form, "fees-" + month, merchant_fees_report(fees, month, has_ended, form));
+      },
+      &FrontLimits::job_max);
 }
 
 /// Finds the settlement of the path, and runs the task that `next` makes of it.
@@ -189,33 +255,10 @@ Task list_merchant_lines(Call& call) {
 Task write_merchant_statement(const MerchantSettlement& one, std::int64_t after, Lang lang) {
   return [=](FrontContext context, const PendingPtr& asker) {
     const auto write = [=](PendingRequest& reader, const MerchantLinePage& page) {
-      const Currency currency = one.amount.currency;
-      CellRows rows;
-      if (after == one.after_version) rows.push_back(title_cells(say_merchant("statement_titles"), lang));
-      for (const MerchantLine& line : page.items)
-        rows.push_back({{rfc3339(line.at)},
-                        {line.kind},
-                        {line.id},
-                        {line.reference},
-                        amount_cell(line.gross(), currency),
-                        amount_cell(line.fee, currency),
-                        amount_cell(line.tax, currency),
-                        amount_cell(line.net, currency),
-                        {std::string(currency.code())}});
-      if (page.next == 0)
-        for (const auto& [name, sum] : {std::pair("opening_balance", one.opening()),
-                                        {"closing_balance", one.closing},
-                                        {"paid_out", one.amount.minor}})
-          rows.push_back({{},
-                          {name},
-                          {one.payout.text()},
-                          {},
-                          {},
-                          {},
-                          {},
-                          amount_cell(sum, currency),
-                          {std::string(currency.code())}});
-      auto response = csv_response(one.payout.text(), rows, lang, after == one.after_version);
+      auto response =
+          csv_response("settlement-" + std::to_string(one.number) + '-' + rfc3339(one.at).substr(0, 10),
+                       merchant_statement_rows(one, page, after == one.after_version, lang), lang,
+                       after == one.after_version);
       if (page.next != 0)
         response.rest = reader.continued(context, write_merchant_statement(one, page.next, lang));
       reader.answer(std::move(response));
@@ -248,28 +291,38 @@ Route merchant_question(std::string_view pattern, std::string_view summary, std:
 }  // namespace
 
 Resource merchant_resource() {
-  return {.shapes = {described<merchant_shape>, described<merchant_settlement_shape>,
-                     described<merchant_line_shape>, described<merchants_settled_shape>},
-          .routes = {
-              merchant_question("/api/v1/merchants/{name}", "A merchant's wallets, people, prices and volume",
-                                "Merchant", show_merchant),
-              merchant_question("/api/v1/merchants/{name}/settlements", "Its settlements, newest first",
-                                "[MerchantSettlement]", list_settlements_of_merchant),
-              merchant_question("/api/v1/merchant-settlements/{id}", "One settlement of a merchant",
-                                "MerchantSettlement", show_merchant_settlement),
-              merchant_question("/api/v1/merchant-settlements/{id}/lines", "The entries that it covers",
-                                "[MerchantLine]", list_merchant_lines),
-              merchant_question("/api/v1/merchant-settlements/{id}/statement", "The same as CSV", "text/csv",
-                                export_merchant_statement, {"lang"}),
-              {.method = "POST",
-               .pattern = "/api/v1/merchants/{name}/settle",
-               .summary = "Settle a merchant now, by the plans that two people have approved",
-               .needs = Scope::operations_write,
-               .control = Control::two_people,
-               .body = Route::no_body,
-               .answer = "MerchantSettled",
-               .read = settle_merchant_now},
-          }};
+  return {
+      .shapes = {described<merchant_shape>, described<merchant_settlement_shape>,
+                 described<merchant_line_shape>, described<merchant_fees_shape>,
+                 described<merchants_settled_shape>},
+      .routes = {
+          merchant_question("/api/v1/merchants/{name}", "A merchant's wallets, people, prices and volume",
+                            "Merchant", show_merchant),
+          merchant_question("/api/v1/merchants/{name}/settlements", "Its settlements, newest first",
+                            "[MerchantSettlement]", list_settlements_of_merchant,
+                            {"created_from", "created_to"}),
+          merchant_question(
+              "/api/v1/merchants/{name}/fees", "Its fees and their tax in a month, also as a page to print",
+              "MerchantFees|text/csv|text/html", show_merchant_fees, {"fee_month", "report_format", "lang"}),
+          merchant_question("/api/v1/merchant-settlements", "The settlements of all merchants, newest first",
+                            "[MerchantSettlement]", list_merchant_settlements,
+                            {"created_from", "created_to"}),
+          merchant_question("/api/v1/merchant-settlements/{id}", "One settlement of a merchant",
+                            "MerchantSettlement", show_merchant_settlement),
+          merchant_question("/api/v1/merchant-settlements/{id}/lines", "The entries that it covers",
+                            "[MerchantLine]", list_merchant_lines),
+          merchant_question("/api/v1/merchant-settlements/{id}/statement", "The same as CSV", "text/csv",
+                            export_merchant_statement, {"lang"}),
+          {.method = "POST",
+           .pattern = "/api/v1/merchants/{name}/settle",
+           .summary = "Settle a merchant now, by the plans that two people have approved",
+           .needs = Scope::operations_write,
+           .control = Control::two_people,
+           .body = Route::no_body,
+           .answer = "MerchantSettled",
+           .refusals = {Errc::not_found},
+           .read = settle_merchant_now},
+      }};
 }
 
 }  // namespace settled

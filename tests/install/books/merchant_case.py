@@ -50,6 +50,13 @@ class MerchantCase(BooksCase):
     def settle(self):
         return self.awa.post(f"merchants/{self.name}/settle").ok()
 
+    def in_review(self):
+        self.house.agree("risk_rule/" + self.name, check="amount", above="5000", currency="XOF", action="hold", text="large")
+        made = slice_of(self.settle()["settlements"][0])
+        self.awa.call("DELETE", "records/risk_rule/" + self.name).ok()
+        self.kofi.approve("risk_rule/" + self.name).ok()
+        return made
+
     def settled(self):
         (made,) = self.settle()["settlements"]
         self.ended("payouts/" + made)

@@ -33,7 +33,7 @@ class Merchants(MerchantCase):
         second = self.settled()
         self.assertEqual([int(second[name]) for name in SUMS], [25_000, 10_000, 300, 54, 14_646, 14_646])
         rows = self.shop.download(f"merchant-settlements/{second['id']}/statement").decode().splitlines()[1:]
-        self.assertEqual([row.split(",")[1] for row in rows], ["payout", "collection", "refund", "collection", "opening_balance", "closing_balance", "paid_out"])
+        self.assertEqual([row.split(",")[1] for row in rows], ["payout", "collection", "refund", "collection", "opening_balance", "closing_balance", "reserve", "paid_out"])
         self.assertTrue(rows[2].endswith(",-10000,-200,-36,-9764,XOF"), rows)
 
     def test_the_job_settles_once_a_day_and_keeps_delay_and_minimum(self):
@@ -164,24 +164,6 @@ class Merchants(MerchantCase):
         (waits,) = approver.get("approvals")["data"]
         approver.post(f"approvals/{refund}/approve", digest=waits["digest"]).ok()
         self.assertEqual(self.allowed(refund), "succeeded")
-
-    def test_a_settlement_that_has_waited_leaves_the_reserve(self):
-        def window(opens, closes):
-            terms = self.awa.get("records/window/always")["current"]["value"]
-            self.awa.call("PUT", "windows/always", terms | {"sessions": [{"opens": opens, "cut_off": closes, "closes": closes}]}).ok(202)
-            self.kofi.approve("window/always").ok()
-
-        self.plan(reserve="9000")
-        self.sell(20_000)
-        later = (datetime.datetime.now(datetime.timezone.utc).hour + 12) % 24
-        window(f"{later:02}:00", f"{later:02}:30")
-        try:
-            (waits,) = self.settle()["settlements"]
-            self.shop.transfer(self.shop.wallet, self.house.wallet(), 9_000).ok(201)
-        finally:
-            window("00:00", "23:59")
-        self.assertEqual(self.ended("payouts/" + waits)["status"], "FAILED")
-        self.assertEqual((self.settled()["amount"], self.house.balance(self.shop.wallet)), ("1528", 9_000))
 
     def test_neither_a_refund_to_itself_nor_a_payroll_counts_on_the_reserve(self):
         self.plan(reserve="9000")

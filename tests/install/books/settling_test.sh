@@ -14,6 +14,22 @@ test_a_merchant_gets_each_franc_of_its_takings_once() {
   cases merchants Merchants
 }
 
+test_a_reversed_sale_is_booked_once_and_is_neither_refunded_nor_paid_out() {
+  cases reversals Reversals
+}
+
+test_a_merchant_is_paid_when_its_window_is_open_and_can_account_for_it() {
+  cases merchants_owed Owed
+}
+
+test_a_plan_stays_due_until_it_has_paid() {
+  cases merchants_owed Overdue
+}
+
+test_a_payroll_is_a_private_draft_and_neighbours_stay_apart() {
+  cases neighbours Neighbours
+}
+
 test_a_settlement_bank_needs_level_2_whose_hold_hinders_no_inquiry() {
   cases nettings Levels
 }

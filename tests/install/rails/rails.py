@@ -101,6 +101,19 @@ class Rails(RailCase):
         self.assertNotIn(second, [one["id"] for one in self.house.open_breaks()])
         self.has(1040)
 
+    def test_only_a_price_for_incoming_money_applies_to_it(self):
+        self.house.merchant("priced", 0)
+        self.wallet = self.house.wallet(owner="priced")
+        self.house.agree("fee_schedule/XOF-collect@priced", paid_by="receiver", bands=[{"percent": "5"}])
+        self.comes_in(1000, self.wallet["id"])
+        self.has(1000)
+        self.house.agree("fee_schedule/XOF-receive@priced", paid_by="receiver", bands=[{"percent": "2", "min": "10"}])
+        sale = self.comes_in(4000, self.wallet["id"])
+        self.comes_in(7, self.wallet["id"])
+        self.ended(self.offered(self.transfer()))
+        self.has(1000 + 3920 + 7 + 290)
+        self.assertEqual(self.awa.get("payments/" + sale["id"])["fee"], "80")
+
     def test_money_of_a_listed_payer_is_held_unseen_by_the_merchant(self):
         held = self.comes_in(60, self.wallet["id"], payeurNom="Igor Zorbatov")["id"]
         self.refused(self.awa.post(f"breaks/{self.break_of(held, 'not_credited')['id']}/close", book_to=self.wallet["id"], reason="x"), 422, "Zorbatov")

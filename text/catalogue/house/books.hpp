@@ -175,6 +175,7 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
      "Cette clé a servi pour une autre écriture, {id}."},
     {"ledger_clearing", "Fundings by hand", "Approvisionnements manuels"},
     {"ledger_cost", "Costs", "Charges"},
+    {"ledger_debt", "Owed by a merchant", "Créance sur un marchand"},
     {"ledger_equity", "Equity", "Capitaux propres"},
     {"ledger_fee", "Fee income", "Commissions perçues"},
     {"ledger_income", "Other income", "Autres produits"},
