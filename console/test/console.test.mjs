@@ -326,6 +326,8 @@ test("a file shows its errors and the account that pays, and is paid after its a
   await page.getByRole("row", { name: /77 12.*country code/ }).waitFor();
   await page.locator("li", { hasText: /Row 3 · Moussa Ba Column "Téléphone".*Needed: a number with its country code/ }).waitFor();
   await page.locator("dd", { hasText: /^Salaire$/ }).waitFor();
+  await page.getByRole("button", { name: "Submit for approval" }).press("Enter");
+  await heading(page, /to approve$/);
   await page.reload(); // as the colleague who gets its address
   await page.getByRole("button", { name: /^Pay / }).press("Enter");
   await page.getByText("The money leaves the account Caisse du Golfe").waitFor();

@@ -146,10 +146,9 @@ test("a clerk corrects a faulty French workbook in place, and files its result",
   await finish(clerk, "Retirer");
   await sees(clerk, "Retirée");
   assert.deepEqual(await barriers(clerk), []);
+  await press(clerk, "Soumettre pour approbation");
 
   await follow(second, "To do");
-  // The draft before the last correction has the same name and sum, and may still stand in the inbox.
-  await second.locator(`main a[href="${new URL(clerk.url()).pathname}"]`).waitFor();
   await follow(second, /paie.xlsx · 275\s000/);
   await press(second, /^Pay /);
   await sees(second, "2 rows were corrected or left out");

@@ -110,3 +110,25 @@ test("the house gives a merchant a plan and settles it, and the merchant reads t
   await visit("files");
   await sees("Drop a file of salaries here");
 });
+
+test("a merchant sees its next settlement, corrects its payroll, and then submits it", async () => {
+  const [wallet] = (await get("merchants/shop")).wallets;
+  await post(`accounts/${wallet.id}/fund`, { amount: "500", currency: "XOF", reference: "takings" });
+  await visit("");
+  await page.locator(".figures > *", { hasText: "Next settlement" }).getByText(/500/).waitFor();
+  assert.deepEqual(await barriers(page), []);
+
+  await visit("files");
+  await page.getByLabel("Paid from").selectOption(wallet.id);
+  await page
+    .locator("[type=file]")
+    .setInputFiles({ name: "pay.csv", mimeType: "text/csv", buffer: Buffer.from("msisdn,amount\n+221775550202,1k\n") });
+  await press(/^Correct Row 2/);
+  await field("Amount").fill("100");
+  await submit();
+  await sees(/check them, and then submit/);
+  assert.deepEqual((await get("bulk?outcome=pending")).data, []);
+  await press("Submit for approval");
+  await sees("The house gives the last approval");
+  assert.equal((await get("bulk?outcome=pending")).data[0].state, "CHECKED");
+});

@@ -39,6 +39,7 @@ export const accountKinds = [
   "suspense",
   "transit",
   "clearing",
+  "debt",
   "own_transit",
   "cost",
   "income",

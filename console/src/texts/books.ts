@@ -5,6 +5,7 @@ export const bookTexts = {
   view_cover: ["Cover", "Couverture"],
   view_accounting: ["Accounting", "Comptabilité"],
   view_entries: ["Suspense and entries", "Suspens et écritures"],
+  kind_debt: ["Debt of a merchant", "Dette d’un marchand"],
   kind_own_transit: ["Own transfers in transit", "Virements internes"],
   kind_cost: ["Costs", "Charges"],
   kind_income: ["Other income", "Autres produits"],

@@ -32,6 +32,7 @@ export const payoutTexts = {
     "Le payeur a reçu la partie revenue. Payez ce qui reste dû par un nouveau virement, ou rappelez le reste. Classez ensuite cette tranche.",
   ],
   slice_stopped: ["Not sent again", "Plus envoyée"],
+  stopped_replaced: ["The merchant’s bank account has been replaced.", "Le compte bancaire du marchand a été remplacé."],
   stopped_superfluous: ["A bank has taken another try of this payment.", "Une banque a pris une autre tentative de ce paiement."],
   stopped_restored: [
     "A restored backup may lack a payment of the same money.",

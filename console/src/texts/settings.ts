@@ -93,6 +93,7 @@ export const settingTexts = {
   // Fees and limits.
   f_charged: ["Charged on", "Prélevés sur"],
   charged_: ["Wallet transfers", "Transferts"],
+  charged_receive: ["Money from other institutions", "Fonds reçus d’autres établissements"],
   charged_collect: ["Collections", "Encaissements"],
   charged_payout: ["Disbursements and payouts", "Décaissements et virements"],
   charged_transfer: ["Cross-operator transfers", "Transferts entre opérateurs"],

@@ -5,9 +5,8 @@ import { FormPanel } from "../kit/form";
 import { Opens } from "../kit/page";
 import { Dialog, Section } from "../kit/parts";
 import { go, to } from "../route";
-import { may } from "../store";
 import { t } from "../text";
-import { path } from "./file_upload";
+import { maySend, path } from "./file_upload";
 
 type Job = Shown<"Bulk">;
 type Row = Shown<"BulkRow">;
@@ -26,11 +25,11 @@ const cells: Spec[] = [
 const payAt: Spec = { name: "pay_at", label: "f_pay_at", kind: "datetime-local", hint: "f_pay_at_hint" };
 
 export const canBeCorrected = (job: Job): boolean =>
-  (job.state === "CHECKED" || job.state === "REFUSED") &&
+  (job.state === "DRAFT" || job.state === "CHECKED" || job.state === "REFUSED") &&
   !job.replaced_by &&
   !job.rerun_of &&
   job.uploaded_by === session.value?.client &&
-  may("payroll:write");
+  maySend();
 const correct = (job: Job, body: Values) => post<Job>(`${path}/${job.id}/correct`, body).then(({ id }) => go(to("files", id), true));
 const rowName = (row: Row): string => [`${t("file_row")} ${row.row}`, row.name].filter(Boolean).join(" · ");
 

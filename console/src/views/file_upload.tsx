@@ -1,13 +1,14 @@
-// A file of salaries is dropped, or chosen. Nothing is paid before a person has approved it.
+// A file of salaries is dropped, or chosen. It is a draft until its uploader submits it.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { type Account, call, formOf, type Refusal } from "../api";
 import { Control } from "../kit/fields";
 import { go, to } from "../route";
-import { useAsked } from "../store";
+import { may, ofTheHouse, useAsked } from "../store";
 import { lang, t, type TextId } from "../text";
 
 export const path = "/api/v1/bulk";
+export const maySend = (): boolean => may(ofTheHouse() ? "payroll:write" : "transfers:write");
 
 /** What a corrected file takes over from the file that it replaces. */
 export interface Draft {
@@ -87,7 +88,7 @@ export function Upload({ draft }: { draft?: Draft }) {
     setBusy(true);
     setRefused(null);
     try {
-      go(to("files", (await call<{ id: string }>("POST", path, formOf(file, said))).id));
+      go(to("files", (await call<{ id: string }>("POST", path, formOf(file, { ...said, draft: "true" }))).id));
     } catch (error) {
       const { message, pointer, allowed } = error as Refusal;
       const asks = choices.some(([name]) => name === pointer) ? pointer : undefined;

@@ -10,9 +10,7 @@ import { Table } from "../kit/table";
 import { known, lang, t } from "../text";
 import { accountName } from "../kit/fields";
 import { canBeCorrected, Edits, PayDate, RowForm, RowVerbs } from "./file_edits";
-import { path, Upload } from "./file_upload";
-
-const maySend = (): boolean => may(ofTheHouse() ? "payroll:write" : "transfers:write");
+import { maySend, path, Upload } from "./file_upload";
 
 type State = Shown<"BulkState">;
 type Summary = Shown<"BulkSummary">;
@@ -21,6 +19,7 @@ type Row = Shown<"BulkRow">;
 
 const tones: Record<State, Tone> = {
   CHECKING: "held",
+  DRAFT: "act",
   CHECKED: "wait",
   REFUSED: "quiet",
   APPROVED: "held",
@@ -306,19 +305,26 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
       else setSaid(message || t("no_answer_to_change"));
     }
   };
-  const own = job.needs_second_person && job.uploaded_by === session.value?.client;
+  const isUploader = job.uploaded_by === session.value?.client;
+  const own = job.needs_second_person && isUploader;
   const moves = job.state === "APPROVED" || job.state === "RUNNING";
-  const draft = (job.state === "CHECKED" || job.state === "REFUSED") && !job.replaced_by;
+  const draft = (job.state === "DRAFT" || job.state === "CHECKED" || job.state === "REFUSED") && !job.replaced_by;
   const sum = money(job.needed, job.currency);
   return (
     <>
       <div class="actions">
-        {job.state === "CHECKED" && (
+        {job.state === "DRAFT" && isUploader && (
+          <button type="button" class="primary" disabled={!maySend()} onClick={() => void act("submit")}>
+            {t("file_submit")}
+          </button>
+        )}
+        {job.state === "DRAFT" && <span>{t("file_is_draft", { name: job.uploaded_by })}</span>}
+        {job.state === "CHECKED" && (ofTheHouse() || !isUploader) && (
           <button type="button" class="primary" disabled={own || !may("approve")} onClick={() => setOpen("approve")}>
             {t("file_approve", { sum })}…
           </button>
         )}
-        {job.state === "CHECKED" && own && <span>{t("file_second_person")}</span>}
+        {job.state === "CHECKED" && own && ofTheHouse() && <span>{t("file_second_person")}</span>}
         {job.state === "CHECKED" && !ofTheHouse() && <span>{t("file_house_approves")}</span>}
         {draft && (
           <button
@@ -346,7 +352,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
             {t("file_resume")}
           </button>
         )}
-        {(moves || job.state === "PAUSED" || job.state === "CHECKED") && (
+        {(moves || job.state === "PAUSED" || job.state === "DRAFT" || job.state === "CHECKED") && (
           <button type="button" disabled={!maySend()} onClick={() => setOpen("stop")}>
             {t("file_stop")}…
           </button>

@@ -75,7 +75,7 @@ function Holds({ account }: { account: Account }) {
 
 function Entries({ account }: { account: Account }) {
   const list = useList<Shown<"Entry">>(`/api/v1/accounts/${account.id}/entries`, 15);
-  const rises = ["nostro", "treasury", "clearing", "own_transit", "cost"].includes(account.kind) ? "debit" : "credit";
+  const rises = ["nostro", "treasury", "clearing", "debt", "own_transit", "cost"].includes(account.kind) ? "debit" : "credit";
   const isPayment = (journal: string) => journal.startsWith("set_");
   return (
     <Section title={t("entries")}>

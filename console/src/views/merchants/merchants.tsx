@@ -1,7 +1,7 @@
 // A merchant's page. The house and the merchant see the same.
-import { post, session, type Shown } from "../../api";
-import { at, grouped, money } from "../../format";
-import { inWords, type Values } from "../../kit/fields";
+import { post, query, session, type Shown } from "../../api";
+import { at, dayOf, grouped, money } from "../../format";
+import { inWords, type Spec, type Values } from "../../kit/fields";
 import { Grid } from "../../kit/grid";
 import { Card, Downloads, Empty, Filters, filtersHere, More, Opens, PageHead } from "../../kit/page";
 import { Dialog, Facts, StageWord, Trouble } from "../../kit/parts";
@@ -14,10 +14,17 @@ import { Wallet } from "./wallet";
 const rows_max = 100;
 const sums = ["gross", "refunds", "fee", "tax", "net", "kept"] as const;
 
-function Settlements({ path }: { path: string }) {
-  const list = useList<Shown<"MerchantSettlement">>(`${path}/settlements`, 10);
+const days: Spec[] = [
+  { name: "created_from", label: "settlements_from", kind: "date" },
+  { name: "created_to", label: "settlements_to", kind: "date" },
+];
+
+function Settlements({ path, ofAll }: { path: string; ofAll?: boolean }) {
+  const { created_from, created_to } = filtersHere();
+  const list = useList<Shown<"MerchantSettlement">>(path + query({ created_from, created_to }), 10);
   return (
     <Card title={t("takings_settlements")}>
+      {!ofAll && <Filters specs={days} />}
       <Trouble refusal={list.refusal} />
       {list.rows.length ? (
         <Grid
@@ -26,7 +33,7 @@ function Settlements({ path }: { path: string }) {
           numbersFrom={2}
           rows={list.rows.map((one) => [
             one.id,
-            <Link href={to("activity", one.id)}>{at(one.at)}</Link>,
+            <Link href={to("activity", one.id)}>{ofAll ? `${one.merchant} · ${at(one.at)}` : at(one.at)}</Link>,
             <StageWord stage={one.stage} />,
             ...sums.map((sum) => grouped(one[sum])),
             <b>{money(one.amount, one.currency)}</b>,
@@ -39,6 +46,22 @@ function Settlements({ path }: { path: string }) {
         list.loaded && <Empty>{t("takings_none")}</Empty>
       )}
       <More of={list} />
+    </Card>
+  );
+}
+
+function MonthlyFees({ path }: { path: string }) {
+  const today = new Date();
+  const months = Array.from({ length: 13 }, (_, back) => dayOf(Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - back)).slice(0, 7));
+  return (
+    <Card title={t("merchant_fees")}>
+      <div class="verbs">
+        {months.map((month) => (
+          <a key={month} href={`${path}/fees${query({ month, format: "html", lang: lang.value })}`} target="_blank" rel="noopener">
+            {month}
+          </a>
+        ))}
+      </div>
     </Card>
   );
 }
@@ -83,7 +106,8 @@ function OneMerchant({ id }: { id: string }) {
           {!merchant.prices.length && <Empty>{t("nothing_set")}</Empty>}
         </Card>
       </div>
-      <Settlements path={path} />
+      <Settlements path={`${path}/settlements`} />
+      <MonthlyFees path={path} />
       {merchant.people.length > 0 && (
         <Card title={t("view_people")}>
           <Grid
@@ -105,7 +129,7 @@ function AllMerchants() {
   return (
     <>
       <PageHead title={t("view_merchants")} note={t("about_merchants")} />
-      <Filters specs={[{ name: "text", label: "f_name" }]} />
+      <Filters specs={[{ name: "text", label: "f_name" }, ...days]} />
       <Trouble refusal={refusal} />
       {found.length ? (
         <Grid
@@ -119,6 +143,7 @@ function AllMerchants() {
         data && <Empty>{t(text ? "nothing_matches" : "merchants_none")}</Empty>
       )}
       {found.length > rows_max && <small>{t("only_first", { count: rows_max })}</small>}
+      {may("accounts:read") && <Settlements path="/api/v1/merchant-settlements" ofAll />}
     </>
   );
 }

@@ -56,7 +56,7 @@ function PlanForm({ merchant, wallet: { id, currency }, close }: Props & { close
 }
 
 export function Wallet({ merchant, wallet }: Props) {
-  const { id, name, plan, volume, currency } = wallet;
+  const { id, name, plan, volume, currency, next_settlement: next } = wallet;
   const verbs = may("settings:write") && (
     <div class="verbs">
       <Opens label={t("record_merchant_plan")} of={name}>
@@ -81,9 +81,12 @@ export function Wallet({ merchant, wallet }: Props) {
   return (
     <Card title={<Link href={to("accounts", id)}>{[name, currency].filter(Boolean).join(" · ")}</Link>} aside={verbs}>
       {plan?.pays_from && Date.parse(plan.pays_from) > now.value && <p class="trouble">{t("plan_waits", { at: at(plan.pays_from) })}</p>}
+      {next?.overdue_because && <p class="trouble">{next.overdue_because}</p>}
       <Facts
         rows={[
           [t("figure_balance"), money(wallet.balance, currency)],
+          wallet.debt_since && [t("merchant_debt", { at: at(wallet.debt_since) }), money(wallet.debt, currency)],
+          next && [t("next_settlement"), `${money(next.amount, currency)} · ${next.at ? at(next.at) : t("next_waits")}`],
           [t("takings_since", { at: at(wallet.volume_since) }), `${money(volume.gross, currency)} (${count(volume.collections)})`],
           [t("plan_account"), plan ? `${plan.holder} · ${plan.account_number} · ${plan.bank}` : t("plan_none")],
           ...(plan ? terms() : []).map((spec): [string, string] => [

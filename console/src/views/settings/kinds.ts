@@ -55,7 +55,7 @@ export const fundingFields: Spec[] = [
 const feeSchedule = (participants: Option[]): Kind => ({
   naming: [
     currencyField,
-    { name: "charged", label: "f_charged", options: optionsOf("charged", ["collect", "payout", "transfer", ""]) },
+    { name: "charged", label: "f_charged", options: optionsOf("charged", ["collect", "payout", "transfer", "receive", ""]) },
     { name: "owner", label: "f_own_price", options: orAll(participants.filter(([one]) => one !== "house")) },
   ],
   fields: [

@@ -13,6 +13,7 @@ import { addressOf, type Item } from "../activity/activity";
 import { NewPayment } from "../activity/new_payment";
 import { Disputes, Situation } from "../banks";
 import { type Day, Figures } from "./figures";
+import { MerchantDay } from "./merchant_day";
 import { PeriodFigures, Shares, useVolumes } from "./period";
 import { isForMe, tasks } from "./tasks";
 import { TaskList } from "./todo";
@@ -55,6 +56,9 @@ function Ahead({ currencies }: { currencies: string[] }) {
   );
 }
 
+/** A merchant knows its own name, so it sees who has paid it. */
+const otherParty = (one: Item) => (!ofTheHouse() && (one.type === "collect" || one.type === "receive") ? one.payer : one.payee);
+
 function Latest() {
   const some = useAsked<Page<Item>>("/api/v1/activity?limit=5", 15).data?.data;
   if (!some?.length) return null;
@@ -65,7 +69,7 @@ function Latest() {
           <li key={one.id}>
             <div>
               <Link href={addressOf(one)}>
-                <Named name={one.payee.name ?? one.payee.id} />
+                <Named name={otherParty(one).name ?? otherParty(one).id} />
               </Link>
               <small>
                 {t(`pay_${one.type}`)} · {at(one.created_at)}
@@ -135,6 +139,7 @@ export function Today() {
       {!isDay && volumes.data && currency && (
         <PeriodFigures span={span} currency={currency} rows={rows.filter((one) => one.currency === currency)} />
       )}
+      {isDay && !ofTheHouse() && <MerchantDay day={day} currency={currency} />}
       {isDay && day && <Figures day={day} weekBefore={before?.find((one) => one.currency === day.currency)} midnight={midnight} />}
       {!isDay && currency && ofTheHouse() && <Shares span={span} currency={currency} />}
       {asked.data && !currency && (

@@ -1,0 +1,32 @@
+// What a merchant wants to know first: what came in, what went out, and when it is paid next.
+import { session, type Shown } from "../../api";
+import { at } from "../../format";
+import { FigureCard } from "../../kit/page";
+import { Money } from "../../kit/parts";
+import { may, useAsked } from "../../store";
+import { t } from "../../text";
+import type { Day } from "./figures";
+
+export function MerchantDay({ day, currency }: { day?: Day; currency?: string }) {
+  const path = `/api/v1/merchants/${encodeURIComponent(session.value?.participant ?? "")}`;
+  const wallets = useAsked<Shown<"Merchant">>(may("accounts:read") ? path : null, 60).data?.wallets ?? [];
+  const shown = currency ?? wallets[0]?.currency;
+  if (!shown || !wallets.length) return null;
+  return (
+    <div class="figures">
+      <FigureCard label={t("money_in")}>
+        <Money amount={day?.money_in ?? "0"} currency={shown} />
+      </FigureCard>
+      <FigureCard label={t("money_out")} note={t("money_out_note")}>
+        <Money amount={day?.money_out ?? "0"} currency={shown} />
+      </FigureCard>
+      {wallets
+        .filter((wallet) => wallet.plan && wallet.currency === shown)
+        .map(({ id, next_settlement: next }) => (
+          <FigureCard key={id} label={t("next_settlement")} note={next ? (next.at ? at(next.at) : t("next_waits")) : t("next_none")}>
+            <Money amount={next?.amount ?? "0"} currency={shown} />
+          </FigureCard>
+        ))}
+    </div>
+  );
+}
