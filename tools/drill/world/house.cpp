@@ -97,8 +97,12 @@ std::vector<json> House::list(const std::string& path) {
 
 void House::set_record(const std::string& kind_and_name, const json& value) {
   const auto path = "/records/" + kind_and_name;
-  const auto asked = granted(
-      call("PUT", path, json{{"value", value}, {"reason", "for the drill"}}.dump(), clerk_key_), path);
+  // A window has a route of its own.
+  const bool is_window = kind_and_name.starts_with("window/");
+  const auto body = is_window ? value : json{{"value", value}, {"reason", "for the drill"}};
+  const auto route = is_window ? "/windows" + kind_and_name.substr(kind_and_name.find('/')) : path;
+  auto asked = granted(call("PUT", route, body.dump(), clerk_key_), route);
+  if (is_window) asked = granted(call("GET", path, "", clerk_key_), path);
   if (!asked.at("proposal").is_null())
     granted(post_as_approver(path + "/approve", {{"digest", asked.at("proposal").at("digest")}}), path);
 }

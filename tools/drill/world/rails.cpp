@@ -17,6 +17,7 @@ constexpr std::int64_t rail_float = 1'000'000'000, wallet_at_first = 50'000'000;
 
 std::string rail_settings(const std::string& url) {
   return fmt::format(R"([settlement]
+windows = "scheduled"
 inquiry_first_ms = 50
 inquiry_max_ms = 500
 send_begins_max_ms = 2000
@@ -161,7 +162,10 @@ std::string play_rails(const Options& options, std::uint64_t seed) try {
   RailPlay play(site, rails, seed);
   play.play();
   if (auto wrong = lasting_difference([&] { return play.difference(); }); !wrong.empty()) return wrong;
-  if (auto wrong = play_settling(site, rails, folder / "rails", seed); !wrong.empty()) return wrong;
+  if (auto wrong =
+          play_settling(site, rails, folder / "rails", seed, std::min(options.together, options.seeds));
+      !wrong.empty())
+    return wrong;
   const auto verified = run_to_end({.command = {options.program_folder / "settlectl", "verify", "--sandbox",
                                                 "none", "--database-url", site.endpoint().database_url}});
   return verified.code == 0 ? "" : "verify says: " + verified.said;

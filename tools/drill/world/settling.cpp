@@ -12,12 +12,12 @@
 
 namespace settled::drill::world {
 std::string play_settling(Site& site, sandbox::Server& rails, const std::filesystem::path& folder,
-                          std::uint64_t seed) {
+                          std::uint64_t seed, int seeds) {
   using std::chrono::milliseconds;
   constexpr int turns = 30, turns_per_kill = 9;
   House house(site, "settling");
+  MerchantPlay merchants(house, rails.bank(), seed, seeds);
   DefaultPlay defaults(house, rails.bank(), folder / "files" / "received", seed);
-  MerchantPlay merchants(house, rails.bank(), seed);
   for (const char* fault : {R"("refuse","code":"AM04")", R"("silent")", R"("duplicate")", R"("out_of_order")",
                             R"("pending","ms":1500)"})
     if (!accepted(

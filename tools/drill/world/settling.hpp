@@ -5,6 +5,7 @@
 
 #include "tools/drill/world/house.hpp"
 #include "tools/sandbox/server.hpp"
+#include "tools/sandbox/statements/day_statement.hpp"
 
 #include <map>
 #include <random>
@@ -36,30 +37,44 @@ class DefaultPlay {
   Francs on_vostros_, at_bank_;  // when all is settled
 };
 
+/// Each seed has a merchant that sells and refunds, whose operator reverses sales, and that may replace its
+/// bank account. The settlement window is closed for some turns.
 class MerchantPlay {
  public:
-  MerchantPlay(House& house, sandbox::Bank& bank, std::uint64_t seed);
+  MerchantPlay(House& house, sandbox::Bank& bank, std::uint64_t first_seed, int seeds);
   void turn(int number);
   /// Settles each merchant once more. Empty if all is right then.
   std::string difference();
 
  private:
   struct Shop {
-    std::string name, bank, wallet = {};
-    std::map<std::string, std::int64_t> sales = {};  // by id, less fee and tax; refunds are below zero
+    std::string name, bank, customer, wallet = {}, new_bank = {};
+    std::mt19937_64 chance;
+    std::map<std::string, std::int64_t> sales =
+        {};                                   // by id, less fee, tax and reversals; refunds are below zero
+    std::vector<std::string> untouched = {};  // sales that nobody has tried to give back
+    std::int64_t reversed = 0;                // by the operator's own count
   };
+  void set_plan(const Shop& shop, const std::string& bank);
+  void set_window(bool is_open);
   void sell(Shop& shop, int thousands);
+  static std::string take_a_sale(Shop& shop);
+  void refund(Shop& shop, const std::string& sale);
+  void reverse(Shop& shop, const std::string& sale);
+  void tell_reversal(const sandbox::BookedLine& line, StatementFormat format);
+  json wallet_of(const Shop& shop);
   std::string difference_of(const Shop& shop);
 
   House& house_;
   sandbox::Bank& bank_;
-  std::mt19937_64 chance_;
-  std::vector<Shop> shops_{{"bakery", "BAKESNDA"}, {"garage", "GARASNDA"}};
+  std::string operator_;  // our account there
+  std::vector<Shop> shops_;
+  int advices_ = 0;
   bool has_closed_ = false;
 };
 
 /// Returns what is wrong; empty: nothing. `folder` is that of the sandbox.
 std::string play_settling(Site& site, sandbox::Server& rails, const std::filesystem::path& folder,
-                          std::uint64_t seed);
+                          std::uint64_t seed, int seeds);
 
 }  // namespace settled::drill::world
