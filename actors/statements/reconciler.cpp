@@ -109,7 +109,7 @@ class Reconciliation {
   }
 
   /// REQUIRES: what it tells is durable.
-  void note(std::string kind, JsonObject payload, const Caller& caller) {
+  void note(std::string kind, const JsonObject& payload, const Caller& caller) {
     ask<EventNoted>(settings_.ledger,
                     NoteEvent{.kind = std::move(kind), .payload = payload.done(), .caller = caller});
   }
