@@ -57,7 +57,7 @@ function Ahead({ currencies }: { currencies: string[] }) {
 }
 
 /** A merchant knows its own name, so it sees who has paid it. */
-const otherParty = (one: Item) => (!ofTheHouse() && (one.type === "collect" || one.type === "receive") ? one.payer : one.payee);
+const otherParty = (one: Item) => (!ofTheHouse() && one.type === "collect" ? one.payer : one.payee);
 
 function Latest() {
   const some = useAsked<Page<Item>>("/api/v1/activity?limit=5", 15).data?.data;
