@@ -197,6 +197,7 @@ class Overdue(OwedCase):
         self.assertEqual((len(self.settlements()), eventually(self.alerts)[0][0]), (1, "merchant_waits"))
         self.next_day()
         self.assertEqual([one["amount"] for one in self.settlements()], ["9764", "9764"])
+        self.assertEqual(sorted(self.ended("payouts/" + one["id"])["outcome"] for one in self.settlements()), ["failed", "succeeded"])
 
     def test_a_closed_account_and_a_rejection_wait_for_a_person(self):
         def waits(words, count):
