@@ -73,7 +73,7 @@ bool is_cut_from(const BareLine& cut, const BareLine& whole) {
 bool have_other_ids(const BareLine& a, const BareLine& b) {
   const auto one = a.line.statement->format, other = b.line.statement->format;
   const bool both_ours = !a.line.ours.empty() && !b.line.ours.empty();
-  return (both_ours ? a.own != b.own
+  return (both_ours ? a.own != b.own || (in_one_format(one, other) && are_other_ids(a.end_to_end, b.end_to_end))
                     : are_other_ids(a.end_to_end, b.end_to_end) ||
                           (in_one_family(one, other) && are_other_ids(a.reference, b.reference))) ||
          (in_one_format(one, other) && !a.bank.empty() && !b.bank.empty() && a.bank != b.bank) ||
@@ -88,6 +88,13 @@ bool covers(const StatementSpan& one, const StatementSpan& other, DayNumber day)
   return is_final(one.format) &&
          (!is_final(other.format) || (has_balances && !is_sheet(one.format)) ||
           (has_balances && (one.opening == other.opening || one.closing == other.closing)));
+}
+
+/// A sale can be reversed in equal parts, each with an advice of its own. Our reference then names the sale,
+/// and does not show that the two lines are one booking.
+bool are_advices_of_reversals(const ComparedLine& a, const ComparedLine& b) {
+  return a.amount < 0 && a.is_reversal && b.is_reversal && a.statement->format == b.statement->format &&
+         !is_final(a.statement->format);
 }
 
 Likeness likeness_of(const BareLine& a, const BareLine& b) {
@@ -105,7 +112,8 @@ Likeness likeness_of(const BareLine& a, const BareLine& b) {
       (!b.bank.empty() && b.bank == a.reference))
     return other_looks && !one_of_ours ? Likeness::doubtful : Likeness::same;
   if (other_looks) return Likeness::different;
-  if (one_own && (!one_format || identifies_a_payment(a.own))) return Likeness::same;
+  if (one_own && (!one_format || identifies_a_payment(a.own)) && !are_advices_of_reversals(a.line, b.line))
+    return Likeness::same;
   if (one_format && !a.line.time.empty() && a.line.time == b.line.time) return Likeness::same;
 
   // A report during the day may leave all references out.

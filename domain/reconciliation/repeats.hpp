@@ -23,6 +23,7 @@ struct ComparedLine {
   std::string ours = {};                     // its references of ours, as LineClues has them
   std::string reference = {}, end_to_end = {}, bank_reference = {};
   std::string party = {}, party_account = {}, text = {}, time = {};
+  bool is_reversal = false;
 };
 
 struct LinePair {

@@ -51,7 +51,8 @@ std::map<std::int64_t, StatementSpan> read_spans(StatementWork& work, const std:
 /// amounts.
 constexpr const char* lines_to_compare = R"(
     select l.id, l.minor, s.id, {2}, {3}, case when l.ours then l.keys else '' end, l.reference, l.end_to_end_id, l.bank_reference,
-           l.counterparty_name, l.counterparty_account, left(l.description, 500), l.time, left(l.keys, 16) collate "C" as key
+           l.counterparty_name, l.counterparty_account, left(l.description, 500), l.time, left(l.keys, 16) collate "C" as key,
+           l.takes_back
     from bank_statements s join bank_statement_lines l on l.id between s.first_line and s.last_line
     where s.id = any({0} || '{1}'::bigint[]) and l.minor is not null
       and not exists (select from bank_statement_repeats r where r.line = l.id)
@@ -80,7 +81,7 @@ std::vector<LinePair> find_pairs(StatementWork& work, std::int64_t statement, co
     (number(2) == statement ? fresh : earlier)
         .push_back({number(0), amount, &spans.at(number(2)), integer_from<DayNumber>(row[3]),
                     integer_from<DayNumber>(row[4]), text(5), text(6), text(7), text(8), text(9), text(10),
-                    text(11), text(12)});
+                    text(11), text(12), text(14) == "t"});
   });
   finder.compare(fresh, earlier);
   return finder.pairs();

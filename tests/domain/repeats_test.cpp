@@ -73,6 +73,15 @@ BOOST_AUTO_TEST_CASE(where_nothing_shows_one_or_two_it_is_a_doubt) {
                       {{.bank_reference = "B20260316", .party = "Sekou"}}) == "11?1");
 }
 
+BOOST_AUTO_TEST_CASE(our_reference_does_not_make_two_advised_reversals_one) {
+  const auto reversal = [](std::string end_to_end) {
+    return Lines{{.amount = -20'000, .ours = "SALE0123456789AB", .end_to_end = std::move(end_to_end), .is_reversal = true}};
+  };
+  BOOST_TEST(pairs_of(advice, reversal("R-1"), advice, reversal("R-2")) == "");
+  BOOST_TEST(pairs_of(advice, reversal(""), advice, reversal("")) == "11?1");
+  BOOST_TEST(pairs_of(advice, reversal("R-1"), statement, reversal("R-2")) == "11=1");
+}
+
 BOOST_AUTO_TEST_CASE(lines_without_ids_are_one_if_a_statement_has_the_whole_day) {
   BOOST_TEST(pairs_of(sheet, {{}}, {StatementFormat::xlsx, day - 1, day + 1}, {{}, {}}) == "11=1");
   BOOST_TEST(pairs_of(report, {{}}, statement, {{.end_to_end = "V-21"}}) == "11=1");

@@ -11,9 +11,9 @@ class Reversals(MerchantCase):
     def reference_of(self, sale):
         return self.awa.get("settlements/" + sale["id"])["reference"]
 
-    def operator_debits(self, sale, *amounts, marked=True, accepted=True, text="", day=TODAY):
+    def operator_debits(self, sale, *amounts, marked=True, accepted=True, text="", day=TODAY, prefix=None):
         lines = [(-amount, f"{text} {self.reference_of(sale)}") for amount in amounts]
-        file = self.house.upload(self.operator, None, lines, reversal=marked, prefix=uuid.uuid4().hex[:8], day=day)
+        file = self.house.upload(self.operator, None, lines, reversal=marked, prefix=prefix or uuid.uuid4().hex[:8], day=day)
         if accepted:
             self.house.accept(file)
         return file
@@ -142,6 +142,22 @@ class Reversals(MerchantCase):
         self.assertIn("again: ask the bank", found["detail"])
         self.assertEqual(self.shop.get("payments/" + sale["id"])["reversed"], "20000")
         self.close(found, book_to="nothing")
+
+    def test_equal_parts_in_two_advices_are_both_booked_if_their_ids_differ(self):
+        sale = self.sell(70_000)
+        self.operator_debits(sale, 20_000)
+        self.operator_debits(sale, 20_000)
+        self.assertEqual((self.shop.get("payments/" + sale["id"])["reversed"], self.breaks_about(sale)), ("40000", []))
+
+    def test_equal_parts_that_nothing_tells_apart_are_a_break_that_stops_a_refund(self):
+        sale = self.sell(70_000)
+        self.operator_debits(sale, 20_000, prefix=self.name)
+        self.operator_debits(sale, 20_000, prefix=self.name)
+        (found,) = self.breaks_about(sale)
+        self.assertIn("again: ask the bank", found["detail"])
+        self.refused(self.refund(sale), 409, "may have reversed")
+        self.close(found, book_to="nothing")
+        self.assertEqual(self.shop.get("payments/" + sale["id"])["reversed"], "20000")
 
     def test_a_frozen_wallet_keeps_its_money_and_gets_a_debt(self):
         sale = self.sell(10_000)
