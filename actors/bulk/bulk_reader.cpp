@@ -242,7 +242,7 @@ void correct(ReaderSelf self, const UploadBulk& q) {
   const auto with_draft = [=](BulkFound& found) {
     if (!found.found) return end_with(self, std::move(found));
     const BulkJob& draft = found.found->job;
-    // The front answers a stranger as if there were no such file.
+    // The front answers another participant as if there were no such file.
     if (!draft.is_seen_by(q.caller.participant)) return end_with(self, std::move(found));
     const auto choices = corrected_choices(draft, q);
     if (!choices) return end_with(self, {.found = {}, .refusals = {choices.refusal()}});

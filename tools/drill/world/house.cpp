@@ -97,14 +97,19 @@ std::vector<json> House::list(const std::string& path) {
 
 void House::set_record(const std::string& kind_and_name, const json& value) {
   const auto path = "/records/" + kind_and_name;
-  // A window has a route of its own.
-  const bool is_window = kind_and_name.starts_with("window/");
-  const auto body = is_window ? value : json{{"value", value}, {"reason", "for the drill"}};
-  const auto route = is_window ? "/windows" + kind_and_name.substr(kind_and_name.find('/')) : path;
-  auto asked = granted(call("PUT", route, body.dump(), clerk_key_), route);
-  if (is_window) asked = granted(call("GET", path, "", clerk_key_), path);
-  if (!asked.at("proposal").is_null())
-    granted(post_as_approver(path + "/approve", {{"digest", asked.at("proposal").at("digest")}}), path);
+  const json body{{"value", value}, {"reason", "for the drill"}};
+  approve_proposal(path, granted(call("PUT", path, body.dump(), clerk_key_), path));
+}
+
+void House::set_window(const std::string& name, const json& window) {
+  const auto route = "/windows/" + name, path = "/records/window/" + name;
+  granted(call("PUT", route, window.dump(), clerk_key_), route);
+  approve_proposal(path, granted(call("GET", path, "", clerk_key_), path));
+}
+
+void House::approve_proposal(const std::string& path, const json& record) {
+  if (!record.at("proposal").is_null())
+    granted(post_as_approver(path + "/approve", {{"digest", record.at("proposal").at("digest")}}), path);
 }
 
 House::Decision House::act(const std::string& path, json body) {

@@ -32,6 +32,7 @@ class House {
   /// All pages. REQUIRES: `path` has a query.
   std::vector<json> list(const std::string& path);
   void set_record(const std::string& kind_and_name, const json& value);
+  void set_window(const std::string& name, const json& window);
   /// In francs. Returns its id.
   std::string funded_account(const char* kind, const char* member, const std::string& holder,
                              std::int64_t francs);
@@ -47,6 +48,7 @@ class House {
   Decision close_break(const std::string& id, const std::string& book_to);
 
  private:
+  void approve_proposal(const std::string& path, const json& record);
   Decision approve(const Reply& asked);
   Reply call(const char* method, const std::string& path, const std::string& body, const std::string& key,
              const char* type = "application/json");

@@ -56,7 +56,7 @@ void MerchantPlay::set_window(bool is_open) {
   auto window =
       R"({"zone":"UTC","currency":"XOF","sessions":[{"opens":"00:00","cut_off":"23:59","closes":"23:59"}]})"_json;
   window["weekdays"] = is_open ? json{1, 2, 3, 4, 5, 6, 7} : json::array({in_three_days});
-  house_.set_record("window/STAR-UEMOA", window);
+  house_.set_window("STAR-UEMOA", window);
 }
 
 void MerchantPlay::sell(Shop& shop, int thousands) {
