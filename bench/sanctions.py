@@ -20,6 +20,10 @@ chance = random.Random(sys.argv[3] if len(sys.argv) > 3 else "1")
 Named = list[tuple[str, str]]  # the reference of an entry, and a name
 
 
+TITLE_AND_NAME = re.compile(r"^\W*(?:(?:TITLES)\W+\w+|\w+\W+(?:TITLES))\W*$".replace(
+    "TITLES", "sh[ae][iy]kh?|mullah?|imam|mall?am|maul[a-z]+|mawlawi|mufti|qari|hafiz|usta[dz]h?|(?:[ae]l\\W?)?had?j+i?|dr|doctor|general|colonel|commander|major"), re.I)
+
+
 def screen(names: list[str], lists: list[Path]) -> list[set[str]]:
     """For each name, the entries that hold it."""
     lines = "".join(" ".join(name.split()) + "\n" for name in names)
@@ -34,7 +38,7 @@ def lines_of(name: str) -> list[str]:
 
 
 def listed_names() -> tuple[Named, Named, Named]:
-    """All main names, those of persons, and the strong aliases of two or more words."""
+    """All main names, those of persons, and the strong aliases of two or more words, but for a title with one name."""
     main, persons, aliases = [], [], []
     for party in ElementTree.parse(LISTS[0]).findall("*/*"):
         reference = party.findtext("REFERENCE_NUMBER", "").strip()
@@ -45,7 +49,7 @@ def listed_names() -> tuple[Named, Named, Named]:
         main.append((row[0], row[1]))
         persons += [(row[0], " ".join(reversed(row[1].split(", ", 1))))] if row[2] == "individual" else []
     aliases += [(row[0], row[3]) for row in list(csv.reader(lines_of("alt.csv")))[:-1]]
-    return main, persons, [one for one in aliases if len(one[1].split()) > 1]
+    return main, persons, [one for one in aliases if len(one[1].split()) > 1 and not TITLE_AND_NAME.match(one[1])]
 
 
 def with_slip(name: str, kind: str) -> str:
@@ -91,10 +95,14 @@ def measure() -> list[bool]:
     main, persons, aliases = listed_names()
     met = [report("main names", held_by_own_entry(main), 100), report("strong aliases", held_by_own_entry(aliases), 100)]
     for kind in ("a letter doubled", "a letter lost", "a letter changed", "letters swapped", "words reordered", "words joined"):
-        met.append(report("persons, " + kind, held_by_own_entry([(entry, with_slip(name, kind)) for entry, name in persons]), 97))
+        met.append(report("persons, " + kind, held_by_own_entry([(entry, with_slip(name, kind)) for entry, name in persons]), 99))
     for file, column, most in (("west_african_names.csv", "name", 0.2), ("invented_people.csv", "full_name", 1)):
         names = [row[column] for row in csv.DictReader(lines_of(file))]
         met.append(report(file, [bool(found) for found in screen(names, LISTS)], most=most))
+    drawn = list(csv.DictReader(lines_of("drawn_names.csv")))
+    for country in sorted({row["country"] for row in drawn}):
+        names = [row["name"] for row in drawn if row["country"] == country]
+        met.append(report("drawn_names.csv, " + country, [bool(found) for found in screen(names, LISTS)], most=1))
     return met + measure_pairs()
 
 

@@ -89,6 +89,7 @@ class WordPairing {
     if (found_.joined) cost_ += for_joining;
     if (found_.more > 0) cost_ += for_more_words;
     if (found_.fewer > 0) cost_ += for_fewer_words + for_each_further_word * (found_.fewer - 1);
+    found_.is_mistyped = changed_ == 1 && mistyped_ == 1 && found_.more + found_.fewer == 0;
     found_.score = std::max(0, 100 - cost_);
     return found_;
   }
@@ -119,6 +120,8 @@ class WordPairing {
 
   void count_pair(const NameWord& a, const NameWord& b) {
     letters_ += std::max(character_count(a.text), character_count(b.text));
+    changed_ += a.text != b.text;
+    mistyped_ += !a.usual && differ_by_a_slip(a.text, b.text);
     if (a.minor || b.minor) return;
     ++pairs_;
     if (!a.common && !b.common) found_.only_common = false;
@@ -156,7 +159,7 @@ class WordPairing {
 
   PairedWords ours_, other_;
   Likeness found_;
-  int cost_ = 0, pairs_ = 0;
+  int cost_ = 0, pairs_ = 0, changed_ = 0, mistyped_ = 0;
   std::size_t letters_ = 0;
 };
 }  // namespace

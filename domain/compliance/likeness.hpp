@@ -15,8 +15,10 @@ struct Likeness {
   int spellings = 0, slips = 0;  // words that are spelt otherwise, and that have one wrong letter
   int more = 0, fewer = 0;       // words that only our name has, and only the other one
   bool only_common = true;       // all paired words are common names
+  bool is_mistyped = false;      // the only difference is one letter, which gives no usual spelling
 
   bool is_near() const { return spellings + slips > 0; }
+  bool is_exact() const { return !is_near() && more == 0 && fewer == 0; }
   Text in_words() const;
 };
 

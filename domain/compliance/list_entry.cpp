@@ -8,7 +8,7 @@
 
 namespace settled {
 namespace {
-std::vector<std::string> texts_under(const JsonValue& entry, std::string_view name) {
+std::vector<std::string> texts_of_member(const JsonValue& entry, std::string_view name) {
   std::vector<std::string> all;
   if (const JsonValue* list = entry.member(name))
     for (const JsonValue& one : list->below) all.push_back(one.text);
@@ -17,6 +17,7 @@ std::vector<std::string> texts_under(const JsonValue& entry, std::string_view na
 
 bool holds_no_less(const ListEntry& after, const ListEntry& before) {
   return after.name == before.name && after.born == before.born &&
+         (!is_ship_or_aircraft(after) || is_ship_or_aircraft(before)) &&
          std::ranges::includes(after.aliases, before.aliases) &&
          std::ranges::includes(after.weak_aliases, before.weak_aliases);
 }
@@ -30,6 +31,11 @@ std::string title_of(const ListEntry& entry) {
   return entry.reference == entry.name ? entry.name : entry.reference + ' ' + entry.name;
 }
 }  // namespace
+
+bool is_ship_or_aircraft(const ListEntry& entry) {
+  const auto head = std::string_view(entry.note).substr(0, entry.note.find(';'));
+  return head.starts_with('[') && (head.ends_with("] vessel") || head.ends_with("] aircraft"));
+}
 
 void put_in_order(ListEntries& entries) {
   for (ListEntry& entry : entries)
@@ -76,8 +82,8 @@ ListEntries stored_entries(std::string_view lines) {
   ListEntries all;
   for (auto end = lines.find('\n'); end != lines.npos; end = lines.find('\n')) {
     const auto one = json_value_from(lines.substr(0, end)).value();
-    all.push_back({text_of(one, "reference"), text_of(one, "name"), texts_under(one, "aliases"),
-                   texts_under(one, "weak_aliases"), texts_under(one, "born"), text_of(one, "note")});
+    all.push_back({text_of(one, "reference"), text_of(one, "name"), texts_of_member(one, "aliases"),
+                   texts_of_member(one, "weak_aliases"), texts_of_member(one, "born"), text_of(one, "note")});
     lines.remove_prefix(end + 1);
   }
   return all;

@@ -22,6 +22,11 @@ struct ListEntry {
   std::size_t names() const { return 1 + aliases.size() + weak_aliases.size(); }
   auto operator<=>(const ListEntry&) const = default;
 };
+/// True for a ship or an aircraft. The note of an entry of OFAC begins with its programmes and its type, as
+/// in
+/// "[IRAN] vessel". This form is stored, so it holds for lists that an earlier release has loaded too.
+bool is_ship_or_aircraft(const ListEntry& entry);
+
 /// Sorted, each once.
 using ListEntries = std::vector<ListEntry>;
 void put_in_order(ListEntries& entries);

@@ -1,7 +1,9 @@
 #include "domain/compliance/screening_list.hpp"
 
+#include "domain/bank.hpp"
 #include "domain/compliance/pairing_rules.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/encoding/unicode.hpp"
 
 #include <algorithm>
 #include <bit>
@@ -14,10 +16,11 @@ using IndexKey = ScreenedText::Key;
 constexpr std::size_t part_words_max = 16, slipping_word_max = 30;
 /// With more further words, a text is no name. It must then have all words of a listed one.
 constexpr int further_names_max = 2;
+constexpr int for_further_text = 8;
 constexpr std::uint16_t every_word = 0xFFFF;
 // What counts beside the likeness. A birth date alone never lets an equal name pass, because we have only the
 // client's word for it.
-constexpr int for_weak_alias = 30, for_common_names = 13, for_other_year = 15, for_other_day = 8,
+constexpr int for_weak_alias = 30, for_common_names = 16, for_other_year = 15, for_other_day = 8,
               for_same_day = 15;
 
 std::uint32_t hash_without(std::string_view word, std::size_t left_out = std::string_view::npos) {
@@ -75,10 +78,54 @@ std::pair<int, int> found_and_not(std::uint16_t found, std::uint16_t all) {
   return {count, std::popcount(all) - count};
 }
 
-int score_of(const NameMatch& match) {
+/// A listed name of one word is often a town or a plain word too, such as "IBADAN LTDA". So a free text must
+/// have its legal form as well, and a short word must be the whole text.
+Likeness likeness_of_one_word(std::string_view text, std::string_view listed) {
+  constexpr std::size_t letters_min = 5;
+  const auto ours = folded_words(text), whole = folded_words(listed);
+  const bool has_more = ours.size() > whole.size();
+  if (std::ranges::search(ours, whole).empty() || (has_more && listed.size() < letters_min)) return {};
+  return {.score = has_more ? 100 - for_further_text : 100, .more = has_more ? 1 : 0, .only_common = false};
+}
+
+/// Looks for the whole listed name in adjacent words of a free text. One further word may stand among them,
+/// unless they are only common names.
+Likeness likeness_within(const NameWords& text, const NameWords& listed) {
+  const auto begins_like_a_listed_word = [&](const NameWord& word) {
+    return std::ranges::any_of(listed, [&](const NameWord& one) {
+      return one.text.starts_with(word.text) || word.text.starts_with(one.text);
+    });
+  };
+  Likeness best;
+  for (auto first = text.begin(); first != text.end(); ++first) {
+    if (!begins_like_a_listed_word(*first)) continue;
+    for (auto end = first + 1; end - first <= std::min(std::ssize(listed) + 2, text.end() - first); ++end) {
+      Likeness like = likeness(as_whole_name({first, end}), listed);
+      const bool is_whole = !like.is_near() && like.fewer == 0 && like.more <= (like.only_common ? 0 : 1);
+      if (like.more == 0 && end - first < std::ssize(text)) {
+        like.more = 1;
+        like.score -= for_further_text;
+      }
+      if (is_whole && like.score > best.score) best = like;
+      if (end == text.end()) break;
+    }
+  }
+  return best;
+}
+
+/// A particle may be one of the two words of a listed name, so each word of a free text is looked up.
+std::vector<IndexKey> keys_of_text(NameWords words, TextKind kind) {
+  if (kind == TextKind::free_text)
+    for (NameWord& word : words) word.minor = false;
+  return index_keys(words);
+}
+
+int score_of(const NameMatch& match, TextKind kind) {
   const Likeness& like = match.like;
   int score = like.score - (match.weak ? for_weak_alias : 0);
-  if (like.only_common && (like.fewer > 0 || (like.more > 0 && like.is_near()))) score -= for_common_names;
+  // One typing error does not let a listed name pass, however common its words are.
+  if (kind == TextKind::name && like.only_common && !like.is_exact())
+    score = std::max(score - for_common_names, like.is_mistyped ? std::min(score, alike_score) : 0);
   if (match.birth == BirthFit::same_day) score += for_same_day;
   if (match.birth == BirthFit::other_day) score -= for_other_day;
   if (match.birth == BirthFit::other_year) score -= for_other_year;
@@ -86,17 +133,23 @@ int score_of(const NameMatch& match) {
 }
 }  // namespace
 
-ScreenedText::ScreenedText(std::string_view text) {
+ScreenedText::ScreenedText(std::string_view text, TextKind of_kind) : written(text), kind(of_kind) {
   NameWords all = name_words(text);
   if (all.empty()) return;
+  // A branch is listed if its bank is.
+  if (constexpr std::size_t of_bank = 8; short_bic(text).size() > of_bank && bic_from(text)) {
+    const auto bank = all.front().text.substr(0, of_bank);
+    const NameWords words{{.text = bank, .sound = bank, .exact = true}};
+    parts.push_back({words, index_keys(words)});
+  }
   const bool is_long = all.size() > part_words_max;
   for (std::size_t first = 0; is_long && first + part_words_max / 2 < all.size();
        first += part_words_max / 2) {
     const auto some = std::span(all).subspan(first, std::min(part_words_max, all.size() - first));
     Part& part = parts.emplace_back(Part{{some.begin(), some.end()}, {}});
-    part.keys = index_keys(part.words);
+    part.keys = keys_of_text(part.words, kind);
   }
-  auto keys = is_long ? std::vector{key_of_all_letters(all)} : index_keys(all);
+  auto keys = is_long ? std::vector{key_of_all_letters(all)} : keys_of_text(all, kind);
   parts.push_back({std::move(all), std::move(keys)});
 }
 
@@ -127,14 +180,19 @@ ScreeningList::ScreeningList(ListEntries entries) : entries_(std::move(entries))
 }
 
 void ScreeningList::add(std::string_view text, std::size_t entry, bool is_alias, bool weak) {
+  // "Zenaga Relief Fund (ZRF)" is also written without its abbreviation.
+  if (const auto bracket = text.find(" (");
+      text.ends_with(')') && bracket != text.npos && text.find(' ') < bracket)
+    add(text.substr(0, bracket), entry, is_alias, weak);
   NameWords words = name_words(text);
   const auto all_words = bits_of(words);
   for (const IndexKey& key : index_keys(words))
     places_.push_back({key.hash, static_cast<std::uint32_t>(names_.size()), key.words, all_words});
   // With its legal form, one word is a company's whole name.
   const bool one_word = words.size() == 1 && !words.front().exact && text.find(' ') == text.npos;
-  names_.push_back(
-      {std::move(words), text, static_cast<std::uint32_t>(entry), weak || (is_alias && one_word)});
+  const bool says_little = is_alias && (one_word || is_title_and_common_name(words));
+  names_.push_back({std::move(words), text, static_cast<std::uint32_t>(entry), weak || says_little,
+                    !weak && one_word && bic_from(text)});
 }
 
 std::span<const ScreeningList::Place> ScreeningList::bucket_of(std::uint32_t hash) const {
@@ -142,7 +200,7 @@ std::span<const ScreeningList::Place> ScreeningList::bucket_of(std::uint32_t has
   return std::span(places_).subspan(buckets_[bucket], buckets_[bucket + 1] - buckets_[bucket]);
 }
 
-std::vector<std::uint32_t> ScreeningList::candidates(const ScreenedText::Part& part) const {
+std::vector<std::uint32_t> ScreeningList::candidates(const ScreenedText::Part& part, TextKind kind) const {
   struct Found {
     std::uint16_t ours = 0, listed = 0, all_listed = 0;
   };
@@ -163,22 +221,39 @@ std::vector<std::uint32_t> ScreeningList::candidates(const ScreenedText::Part& p
     const auto [ours, listed, all_listed] = std::exchange(by_name[name], {});
     const auto [our_words, more] = found_and_not(ours, all_ours);
     const auto [their_words, fewer] = found_and_not(listed, all_listed);
+    if (kind == TextKind::free_text) return fewer > 0;
     return std::min(our_words, their_words) < pairs_needed(more, fewer) ||
            (more > 0 && fewer > (more > further_names_max ? 0 : 1));
   });
   return names;
 }
 
-std::vector<NameMatch> ScreeningList::matches(const ScreenedText& text, std::optional<Date> born,
-                                              bool near) const {
+/// `words` are those of a part of the text. Returns nothing if they do not match the name.
+std::optional<Likeness> ScreeningList::compare(const ScreenedText& text, const NameWords& words,
+                                               const Name& name, bool near) const {
+  const Likeness like = text.kind != TextKind::free_text ? likeness(words, name.words)
+                        : name.words.size() == 1         ? likeness_of_one_word(text.written, name.text)
+                                                         : likeness_within(words, name.words);
+  if (like.score < alike_score) return std::nullopt;
+  if (like.is_exact()) return like;
+  if (is_ship_or_aircraft(entries_[name.entry]) || (like.is_near() && !(near && text.kind == TextKind::name)))
+    return std::nullopt;
+  return like;
+}
+
+std::vector<NameMatch> ScreeningList::matches(const ScreenedText& text, const Birth& birth, bool near) const {
   std::vector<NameMatch> all;
   for (const auto& part : text.parts)
-    for (const auto place : candidates(part)) {
+    for (const auto place : candidates(part, text.kind)) {
       const Name& name = names_[place];
-      const Likeness like = likeness(part.words, name.words);
-      if (like.score < alike_score || (like.is_near() && !near)) continue;
-      all.push_back({name.entry, name.text, like, name.weak, birth_fit(entries_[name.entry], born)});
-      all.back().score = score_of(all.back());
+      const auto like = compare(text, part.words, name, near);
+      if (!like) continue;
+      const ListEntry& entry = entries_[name.entry];
+      const bool is_that_bank = name.is_bic && like->is_exact() && bic_from(text.written);
+      const bool has_its_birthday = birth_fit(entry, birth.stated) == BirthFit::same_day;
+      all.push_back({name.entry, name.text, *like, name.weak && !is_that_bank,
+                     has_its_birthday ? BirthFit::same_day : birth_fit(entry, birth.known)});
+      all.back().score = score_of(all.back(), text.kind);
     }
   std::ranges::sort(all, {},
                     [](const NameMatch& one) { return std::tuple(one.entry, -one.score, one.listed); });

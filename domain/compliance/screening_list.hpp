@@ -12,9 +12,22 @@
 
 namespace settled {
 
+enum class TextKind : std::uint8_t {
+  name,       // of a person or a company; only these have near matches
+  code,       // a BIC, a phone number or an account number
+  free_text,  // a purpose or an address; it matches a listed name that it contains whole
+};
+
+/// The birth date of a screened party.
+struct Birth {
+  std::optional<Date> known = {};   // from the institution's own file of the customer
+  std::optional<Date> stated = {};  // by the uploader of a payroll, so it never lowers a score
+};
+
 /// A text, prepared once for all lists. A long one is read in overlapping parts.
 struct ScreenedText {
-  explicit ScreenedText(std::string_view text);
+  /// REQUIRES: the text outlives this object.
+  ScreenedText(std::string_view text, TextKind of_kind);
 
   struct Key {
     std::uint32_t hash;
@@ -25,6 +38,8 @@ struct ScreenedText {
     NameWords words;
     std::vector<Key> keys;
   };
+  std::string_view written;
+  TextKind kind;
   std::vector<Part> parts;
 };
 
@@ -32,7 +47,7 @@ struct NameMatch {
   std::size_t entry = 0;    // its place in the list
   std::string_view listed;  // its name or alias
   Likeness like;
-  bool weak = false;  // a weak alias, or an alias of one word
+  bool weak = false;  // a weak alias, an alias of one word, or one that is a title with a common name
   BirthFit birth = BirthFit::unknown;
   int score = 0;
 
@@ -49,7 +64,7 @@ class ScreeningList {
 
   const ListEntries& entries() const { return entries_; }
   /// The best one of each entry, also if a weak alias or a birth date keeps it from holding.
-  std::vector<NameMatch> matches(const ScreenedText& text, std::optional<Date> born, bool near) const;
+  std::vector<NameMatch> matches(const ScreenedText& text, const Birth& birth, bool near) const;
 
  private:
   struct Name {
@@ -57,6 +72,7 @@ class ScreeningList {
     std::string_view text;
     std::uint32_t entry;
     bool weak;
+    bool is_bic;  // an alias that has the form of one
   };
   struct Place {
     std::uint32_t hash, name;
@@ -64,7 +80,9 @@ class ScreeningList {
   };
   void add(std::string_view text, std::size_t entry, bool is_alias, bool weak);
   std::span<const Place> bucket_of(std::uint32_t hash) const;
-  std::vector<std::uint32_t> candidates(const ScreenedText::Part& part) const;
+  std::vector<std::uint32_t> candidates(const ScreenedText::Part& part, TextKind kind) const;
+  std::optional<Likeness> compare(const ScreenedText& text, const NameWords& words, const Name& name,
+                                  bool near) const;
 
   ListEntries entries_;
   std::vector<Name> names_;

@@ -40,11 +40,12 @@ BlockedFile::BlockedFile(BlockedList read) : list(std::move(read)), near(entries
 
 std::vector<ListHit> ScreeningLists::hits(const ScreenedName& name) const {
   std::vector<ListHit> all;
-  const ScreenedText text(name.text);
-  const bool also_near = near && !name.is_code;
+  const ScreenedText text(name.text, name.kind);
+  const Birth birth{name.born, date_from(name.stated_birth)};
   if (file && file->list.size() > 0) {
     const ListPtr list(file, &file->near);
-    auto others = also_near ? list->matches(text, name.born, true) : std::vector<NameMatch>();
+    auto others =
+        near && name.kind == TextKind::name ? list->matches(text, birth, true) : std::vector<NameMatch>();
     if (const auto whole_words = file->list.screen(name.text))
       for (const ScreeningHit& hit : *whole_words) {
         all.push_back(
@@ -60,7 +61,7 @@ std::vector<ListHit> ScreeningLists::hits(const ScreenedName& name) const {
     for (const NameMatch& match : others) all.push_back(hit_of(name.text, blocked_list_name, list, match));
   }
   for (const auto& [title, list] : loaded)
-    for (const NameMatch& match : list->matches(text, name.born, also_near))
+    for (const NameMatch& match : list->matches(text, birth, near))
       all.push_back(hit_of(name.text, title, list, match));
   std::ranges::stable_sort(all, std::greater{}, &ListHit::score);
   return all;

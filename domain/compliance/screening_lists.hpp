@@ -38,7 +38,8 @@ struct ScreenedName {
   /// Whose it is: a phone number, an account at a bank, or a BIC. Of a free text: payer and payee.
   std::string party = {};
   std::optional<Date> born = {};
-  bool is_code = false;  // a BIC or a number, which has no near matches
+  TextKind kind = TextKind::name;
+  std::string stated_birth = {};  // as a payroll has it; YYYY-MM-DD if it has one meaning
   bool operator==(const ScreenedName&) const = default;
 };
 

@@ -1,5 +1,6 @@
 #include "domain/compliance/spelling.hpp"
 
+#include "domain/compliance/common_names.hpp"
 #include "domain/rules/screening.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
@@ -8,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <unordered_map>
+#include <unordered_set>
 
 namespace settled {
 namespace {
@@ -77,7 +79,12 @@ constexpr auto abbreviations = std::to_array<std::string_view>(
     {"societe ste", "etablissements etablissement ets", "international intl", "brothers bros"});
 constexpr std::string_view minor_words =
     "al el ul ben bin ibn bint ould ag de del da dos du des la le les van von der of the and et mr mrs ms "
-    "mme mlle dr prof sir jr sr haji hajji hadj hadji elhadj elhadji alhaji alhadji sheikh shaykh mullah";
+    "mme mlle dr prof sir jr sr haji hajji hadj hadji elhadj elhadji alhaji alhadji sheikh shaykh mullah "
+    "ets etablissement etablissements entreprise fils freres sons";
+constexpr std::string_view titles =
+    "sheikh shaykh cheick mullah mulla imam malam mallam maulana maulvi mawlawi mufti qari hafiz ustadh "
+    "ustaz "
+    "haji hadj elhadj alhaji dr doctor prof mr general colonel commander captain major";
 
 constexpr auto same_sounds = std::to_array<std::pair<std::string_view, std::string_view>>(
     {{"sch", "S"}, {"tch", "S"}, {"ch", "S"}, {"sh", "S"},   {"dj", "j"},   {"kh", "k"},  {"gh", "g"},
@@ -127,9 +134,13 @@ std::string in_latin_letters(std::string word) {
 
 struct KnownWords {
   std::unordered_map<std::string, NameWord> by_sound;
+  std::unordered_set<std::string> usual, sounds_of_titles;
   std::vector<std::string> minor = folded_words(minor_words);
 
   KnownWords() {
+    for (const auto names : {common_given_names, common_family_names})
+      for (const auto& one : folded_words(names)) add({one}, true);
+    for (const auto& one : folded_words(titles)) sounds_of_titles.insert(sound_of(one));
     for (const auto line : given_names) add(folded_words(line), true);
     for (const auto line : abbreviations) add(folded_words(line), false);
     std::ranges::sort(minor);
@@ -137,11 +148,17 @@ struct KnownWords {
   void add(const std::vector<std::string>& spellings, bool common) {
     for (const auto& one : spellings)
       by_sound[sound_of(one)] = {.sound = sound_of(spellings.front()), .common = common};
+    if (common) usual.insert(spellings.begin(), spellings.end());
   }
 };
 
-NameWord name_word(std::string text) {
+const KnownWords& known_words() {
   static const KnownWords known;
+  return known;
+}
+
+NameWord name_word(std::string text) {
+  const KnownWords& known = known_words();
   NameWord word{std::move(text)};
   // One digit among letters may stand for one: "0mar".
   const auto digits = std::ranges::count_if(word.text, [](char c) { return c >= '0' && c <= '9'; });
@@ -152,6 +169,7 @@ NameWord name_word(std::string text) {
   if (const auto usual = known.by_sound.find(word.sound); usual != known.by_sound.end()) {
     word.sound = usual->second.sound;
     word.common = usual->second.common;
+    word.usual = known.usual.contains(word.text);
   }
   return word;
 }
@@ -162,10 +180,24 @@ NameWords name_words(std::string_view name) {
   NameWords words;
   words.reserve(written.size());
   for (std::string& word : written) words.push_back(name_word(in_latin_letters(std::move(word))));
-  // "Ben Ali" is not "Ali".
+  return as_whole_name(std::move(words));
+}
+
+NameWords as_whole_name(NameWords words) {
   if (std::ranges::count(words, false, &NameWord::minor) < 2)
     for (NameWord& word : words) word.minor = false;
   return words;
+}
+
+bool is_title_and_common_name(const NameWords& words) {
+  const auto is_title = [](const NameWord& word) {
+    return known_words().sounds_of_titles.contains(word.sound);
+  };
+  const auto is_name = [&](const NameWord& word) {
+    return !is_title(word) && word.text != "al" && word.text != "el";
+  };
+  return std::ranges::any_of(words, is_title) && std::ranges::count_if(words, is_name) == 1 &&
+         std::ranges::find_if(words, is_name)->common;
 }
 
 NameWord joined_words(const NameWord& first, const NameWord& second) {

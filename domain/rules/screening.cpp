@@ -112,8 +112,25 @@ Result<NormalName> normal_name(std::string_view name) {
   return normal;
 }
 
+bool is_key_of_a_name(std::string_view key) {
+  constexpr auto parties = std::to_array<std::string_view>(
+      {"beneficiaire", "beneficiary", "client",       "company",  "creancier",  "creditor",
+       "customer",     "debtor",      "destinataire", "employee", "expediteur", "holder",
+       "nom",          "noms",        "originator",   "owner",    "payee",      "payer",
+       "payeur",       "receiver",    "recipient",    "sender",   "societe",    "titulaire"});
+  std::string letters;
+  for (const std::string& word : folded_words(key)) letters += word;
+  return letters.find("name") != letters.npos || letters.starts_with("nom") ||
+         std::ranges::any_of(parties, [&](std::string_view word) { return letters.ends_with(word); });
+}
+
 std::vector<std::string> texts_in(std::string_view json) {
+  return texts_under(json, [](std::string_view) { return true; });
+}
+
+std::vector<std::string> texts_under(std::string_view json, bool (*is_wanted)(std::string_view key)) {
   std::vector<std::string> texts;
+  std::string last_key;
   const auto unit = [&](std::size_t at) {  // reads the four digits of \uXXXX
     char32_t value = 0;
     for (const char c : json.substr(std::min(at, json.size()), 4))
@@ -143,7 +160,10 @@ std::vector<std::string> texts_in(std::string_view json) {
     }
     const auto next = json.find_first_not_of(" \t\r\n", i + 1);
     const bool key = next != std::string_view::npos && json[next] == ':';
-    if (!key && !text.empty()) texts.push_back(std::move(text));
+    if (key)
+      last_key = std::move(text);
+    else if (!text.empty() && is_wanted(last_key))
+      texts.push_back(std::move(text));
   }
   return texts;
 }

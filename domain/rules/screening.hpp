@@ -27,6 +27,10 @@ std::vector<std::string> words_of_name(std::string_view name);
 /// Returns every text value of a JSON object, at any depth, but no keys. Clients name their fields in many
 /// languages, so all texts are compared with the blocked list. REQUIRES: well-formed JSON.
 std::vector<std::string> texts_in(std::string_view json);
+/// Returns those of the texts whose key passes this test. An item of an array has the key of the array.
+std::vector<std::string> texts_under(std::string_view json, bool (*is_wanted)(std::string_view key));
+/// True for "name", "creditor" and "nomClient".
+bool is_key_of_a_name(std::string_view key);
 
 struct BlockedParty {
   std::string name;  // as written in the list

@@ -96,9 +96,9 @@ void Screener::add_names(const PaymentSide& side, std::vector<ScreenedName>& nam
     add_once(names, {side.customer->name, party, born});
     for (const auto& former : side.customer->former_names) add_once(names, {former, party, born});
   }
-  if (side.phone) add_once(names, {party, party, {}, true});
-  add_once(names, {side.number, party, {}, true});
-  add_once(names, {side.bank, bank, {}, true});
+  if (side.phone) add_once(names, {party, party, {}, TextKind::code});
+  add_once(names, {side.number, party, {}, TextKind::code});
+  add_once(names, {side.bank, bank, {}, TextKind::code});
   for (const std::string& bic : {side.bank, other_spelling(side.bank)})
     if (const auto known = rules_.banks.find(bic); known != rules_.banks.end())
       add_once(names, {known->second.name, bank});
@@ -121,18 +121,25 @@ std::vector<ScreenedName> Screener::names_of(const Settlement& s) const {
   for (const PaymentSide& side : sides) add_names(side, names);
   // The texts of a payroll's row are about its payee.
   const auto payee = std::ranges::find(sides, false, &PaymentSide::pays)->party();
+  const auto party = s.order.job ? payee : sides.front().party() + " > " + payee;
+  for (std::string& text : texts_under(s.order.metadata, is_key_of_a_name))
+    add_once(names, {std::move(text), party});
   for (std::string& text : free_texts_of(s.order))
-    add_once(names, {std::move(text), s.order.job ? payee : sides.front().party() + " > " + payee});
+    add_once(names, {std::move(text), party, {}, TextKind::free_text});
+  if (!s.order.job) return names;
+  const auto births = texts_under(s.order.metadata, [](std::string_view key) { return key == "birth_date"; });
+  for (ScreenedName& name : names)
+    if (!births.empty() && name.party == payee && name.kind == TextKind::name)
+      name.stated_birth = births.front();
   return names;
 }
 
 std::vector<ListHit> Screener::look_up(const ScreenedName& name) const {
   constexpr std::size_t clean_max = 100'000, kept_bytes_max = 64;
-  auto& clean = name.is_code ? clean_codes_ : clean_names_;
+  auto& clean = clean_.at(static_cast<std::size_t>(name.kind));
   if (known_lists_ != lists_ || clean.size() >= clean_max) {
     known_lists_ = lists_;
-    clean_names_.clear();
-    clean_codes_.clear();
+    clean_ = {};
   }
   if (clean.contains(name.text)) return {};
   auto hits = lists_.hits(name);

@@ -86,7 +86,7 @@ class Screener {
   const ReopenedRuns& reopened_;
   /// Texts that match nothing in these lists. The same parties pay again and again.
   mutable ScreeningLists known_lists_;
-  mutable boost::unordered_flat_set<std::string> clean_names_, clean_codes_;
+  mutable std::array<boost::unordered_flat_set<std::string>, 3> clean_;  // by TextKind
 };
 
 }  // namespace settled

@@ -55,6 +55,57 @@ BOOST_FIXTURE_TEST_CASE(another_birth_date_lets_a_near_name_pass_but_not_an_equa
   BOOST_TEST(lists.hits({"Uthman Talmoudi", "", date_from("1994-01-01")}).at(0).score == 85);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_birth_date_of_a_payroll_never_lowers_a_score, Listed) {
+  BOOST_TEST(lists.holds({.text = "Uthman Talmoudu", .stated_birth = "1994-01-01"}));
+  BOOST_TEST(lists.holds({.text = "Abu Zarqan", .stated_birth = "1971-03-24"}));
+}
+
+namespace {
+bool stops(ListEntry entry, const std::string& text, TextKind kind = TextKind::name) {
+  return ScreeningLists{{{"own", std::make_shared<const ScreeningList>(ListEntries{std::move(entry)})}}}
+      .holds({text, "", {}, kind});
+}
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(a_ship_matches_exactly_or_not_at_all) {
+  const ListEntry ship{.reference = "1", .name = "KORVATZ STAR", .note = "[IRAN] vessel; IMO 1"};
+  BOOST_TEST(stops(ship, "Korvatz Star", TextKind::free_text));
+  BOOST_TEST(!stops(ship, "Korvats Star"));
+  BOOST_TEST(!stops(ship, "Korvatz Star Bakery"));
+  BOOST_TEST(changes_between({{"1", ship.name}}, {ship}).lost.size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(a_free_text_is_stopped_only_if_it_contains_a_whole_name) {
+  const auto in_text = [](const std::string& listed, const std::string& text) {
+    return stops({"1", listed}, text, TextKind::free_text);
+  };
+  BOOST_TEST(in_text("TALMOUDI, Uthman", "Rent for Uthman Talmoudi, March"));
+  BOOST_TEST(in_text("Ibrahim Musa", "Rent for Musa Ibrahim"));
+  BOOST_TEST(in_text("Zenaga Relief Fund (ZRF)", "Gift to the Zenaga Relief Fund"));
+  BOOST_TEST(in_text("AL-KORVATZ", "Gift Al-Korvatz March"));
+  BOOST_TEST(in_text("Ould Zenaga Talmoudi", "Rent ZenagaTalmoudi"));
+  BOOST_TEST(!in_text("Ibrahim Musa", "Musa Diop and Ibrahim Fall"));
+  BOOST_TEST(in_text("Korvatz", "Invoice 12 Korvatz"));
+  BOOST_TEST(in_text("Kaolak Ltda", "Invoice of Kaolak Ltda"));
+  BOOST_TEST(!in_text("Kaolak Ltda", "Kaolak"));
+  BOOST_TEST(!in_text("TALMOUDI, Uthman", "Ousmane Talmoudi"));
+  BOOST_TEST(!in_text("Zenaga Import Export", "Zenaga Import"));
+}
+
+BOOST_AUTO_TEST_CASE(a_title_with_one_given_name_is_a_weak_alias_but_never_a_weak_main_name) {
+  BOOST_TEST(!stops({"1", "Uthman Talmoudi", {"Sheikh Idris"}}, "Sheikh Idris"));
+  BOOST_TEST(stops({"1", "Uthman Talmoudi", {"Sheikh Korvatz"}}, "Sheikh Korvatz"));
+  BOOST_TEST(stops({"1", "Sheikh Idris"}, "Sheikh Idris"));
+}
+
+BOOST_AUTO_TEST_CASE(a_name_of_common_words_is_stopped_if_it_is_exact_or_mistyped) {
+  const ListEntry entry{"1", "Yusuf Harun"};
+  for (const char* name : {"HARUN Yusuf", "Ets Yusuf Harun et Fils", "Yusuf Harunn", "Ysuuf Harun"})
+    BOOST_TEST(stops(entry, name), name);
+  for (const char* name : {"Youssouf Harouna", "Yusuf Haruna", "Yusuf Harun Zongo"})
+    BOOST_TEST(!stops(entry, name), name);
+}
+
 BOOST_FIXTURE_TEST_CASE(at_level_1_only_whole_words_match, Listed) {
   lists.near = false;
   BOOST_TEST(holds("talmoudi uthman"));

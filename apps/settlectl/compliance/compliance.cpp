@@ -123,6 +123,8 @@ void print_hit(const json& hit) {
   sides.add({in_own(heading("col_name")), text(hit, "name"), text(entry, "name")});
   if (hit.at("listed_name") != entry.at("name")) sides.add({"alias", "", text(hit, "listed_name")});
   sides.add({in_own(say_compliance("col_born")), text(hit, "birth_date"), all("born")});
+  if (const auto stated = text(hit, "stated_birth_date"); !stated.empty())
+    sides.add({in_own(say_compliance("col_stated_birth")), stated, ""});
   sides.add({"ID", text(hit, "party") + ' ' + text(hit, "account"), text(entry, "reference")});
   sides.print();
   print_line(text(entry, "note"));

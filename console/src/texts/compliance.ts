@@ -52,6 +52,7 @@ export const complianceTexts = {
   ],
   former_names: ["Former names", "Anciens noms"],
   birth_date: ["Birth date", "Date de naissance"],
+  stated_birth_date: ["Birth date in the payroll (not verified)", "Date de naissance selon la paie (non vérifiée)"],
   freeze_it: ["Freeze", "Geler"],
   is_frozen: ["Frozen", "Gelé"],
   freeze_way: ["Stops", "Bloque"],

@@ -18,6 +18,8 @@ void hit_shape(Shape out, const PartyHit& one, Lang lang) {
   out.text("name", one.name.text, {"Our name or text."});
   out.text("party", one.name.party, {"Whose it is. A free text has its payer and its payee."});
   out.text_or_null("birth_date", one.name.born ? to_string(*one.name.born) : "");
+  out.text_or_null("stated_birth_date", one.name.stated_birth,
+                   {"As the payroll has it. Nobody has checked it, so it never lowers the score."});
   out.text("list", one.hit.list);
   out.text("listed_name", one.hit.listed_name, {"The name or alias that matches."});
   out.number("score", one.hit.score, {"Up to 100. It holds from 80 on."});

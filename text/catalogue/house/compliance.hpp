@@ -26,8 +26,10 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
      "le fichier entier, tel que son éditeur le publie"},
     {"list_split", "several lists, each with a part of the names",
      "plusieurs listes, chacune avec une partie des noms"},
-    {"list_formats", "the UN's consolidated XML, OFAC's CSV files, or a sheet with a column of names",
-     "le XML consolidé de l'ONU, les fichiers CSV de l'OFAC, ou une feuille avec une colonne de noms"},
+    {"list_formats",
+     "the UN's consolidated XML, OFAC's CSV files, the EU's XML or CSV, or a sheet with a column of names",
+     "le XML consolidé de l'ONU, les fichiers CSV de l'OFAC, le XML ou le CSV de l'UE, ou une feuille avec "
+     "une colonne de noms"},
     {"list_ofac_files", "sdn.csv together with alt.csv and sdn_comments.csv of the same day",
      "sdn.csv avec alt.csv et sdn_comments.csv du même jour"},
     {"list_bad_row", "Line {line} of the list is cut, damaged or repeated, or has the wrong number of cells.",
@@ -42,8 +44,8 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
     {"list_bad_zip",
      "The ZIP file is empty, damaged or locked, or has more than {files} files or {size} MiB.",
      "Le fichier ZIP est vide, abîmé ou protégé, ou contient plus de {files} fichiers ou {size} Mio."},
-    {"list_other_xml", "This XML is not the UN's list: <{root}> has an element <{element}>.",
-     "Ce XML n'est pas la liste de l'ONU : <{root}> contient un élément <{element}>."},
+    {"list_other_xml", "This XML is not the UN's list, nor the EU's: <{root}> has an element <{element}>.",
+     "Ce XML n'est pas la liste de l'ONU, ni celle de l'UE : <{root}> contient un élément <{element}>."},
     {"list_ofac_cut", "A file of OFAC is cut, or was saved again: it lacks the end mark (the byte 0x1A).",
      "Un fichier de l'OFAC est coupé, ou a été réenregistré : sa marque de fin manque (l'octet 0x1A)."},
     {"list_not_in_sdn", "The entry {number} has an alias or a remark, but is not in sdn.csv.",
@@ -54,6 +56,40 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
      "Birth dates without a year of four digits are left out. The first is in line {line}: \"{value}\".",
      "Les dates de naissance sans année à quatre chiffres sont ignorées. La première est à la ligne {line} : "
      "« {value} »."},
+    {"col_stated_birth", "BORN (PAYROLL, NOT VERIFIED)", "NAISSANCE (PAIE, NON VÉRIFIÉE)"},
+    {"list_in_sheet", "Sheet \"{sheet}\": {words}", "Feuille « {sheet} » : {words}"},
+    {"list_bad_number",
+     "Cells without a phone number or a BIC that can be read are left out. The first is in line {line}: "
+     "\"{value}\".",
+     "Les cellules sans numéro de téléphone ni BIC lisible sont ignorées. La première est à la ligne {line} "
+     ": « {value} »."},
+    {"list_half_names",
+     "The names are single words, such as \"{name}\", and {column} is not read but has {word}. A name of one "
+     "word "
+     "stops only a party that has no other name.",
+     "Les noms n'ont qu'un mot, comme « {name} », et {column} n'est pas lue mais contient {word}. Un nom "
+     "d'un seul "
+     "mot n'arrête qu'une partie qui n'a pas d'autre nom."},
+    {"list_choose_names",
+     "all columns that are parts of the name, as the parameter name_column (settlectl: --column "
+     "\"name={all}\"). If the "
+     "names are whole, --column \"name={read}\"",
+     "toutes les colonnes qui font partie du nom, dans le paramètre name_column (settlectl : --column "
+     "'name={all}'). "
+     "Si les noms sont entiers, --column 'name={read}'"},
+    {"list_heading_left_out", "{heading} is taken for a heading, and is left out.",
+     "{heading} est pris pour un titre, et est ignoré."},
+    {"list_choose_columns",
+     "this column in the parameter {field}_column (settlectl: --column \"{field}={all}\"). If it lists "
+     "nobody, --column \"{field}={read}\"",
+     "cette colonne dans le paramètre {field}_column (settlectl : --column '{field}={all}'). Si elle "
+     "n'inscrit personne, --column '{field}={read}'"},
+    {"list_unread_column", "{column} is not read, but has {word}, which may be listed too.",
+     "{column} n'est pas lue, mais contient {word}, qui est peut-être inscrit aussi."},
+    {"list_old_eu", "This is version 1.0 of the EU's CSV file, which cannot be read.",
+     "Ce fichier est la version 1.0 du CSV de l'UE, qui ne peut pas être lue."},
+    {"list_eu_files", "xmlFullSanctionsList_1_1 or csvFullSanctionsList_1_1",
+     "xmlFullSanctionsList_1_1 ou csvFullSanctionsList_1_1"},
     {"list_column_left_out", "The column \"{title}\" is left out.", "La colonne « {title} » est ignorée."},
     {"words_list_ends", "No payment is screened against the list {list} any more.",
      "Plus aucun paiement n'est filtré avec la liste {list}."},

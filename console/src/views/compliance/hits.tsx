@@ -28,6 +28,7 @@ export function HitCard({ hit, subject, payment }: { hit: Hit; subject: Subject;
           rows={[
             [t("hit_ours"), <b>{hit.name}</b>],
             [t("birth_date"), hit.birth_date ?? "–"],
+            hit.stated_birth_date && [t("stated_birth_date"), hit.stated_birth_date],
             hit.party && [t("hit_party"), hit.account ? <Link href={to("accounts", hit.account)}>{hit.party}</Link> : hit.party],
             payment?.payer && [t("hit_payer"), payment.payer],
             payment?.payee && [t("hit_payee"), payment.payee],
