@@ -65,7 +65,9 @@ class Connector {
   virtual BalanceSource* balances() { return nullptr; }
   /// And for the holders of wallets.
   virtual HolderSource* holders() { return nullptr; }
-  /// And for what happens without an order of ours.
+  /// For an aggregator: the provider at which it would pay this number, or an empty text if it reaches none.
+  virtual std::optional<std::string> provider_of(PhoneNumber) const { return std::nullopt; }
+  /// Null: nothing happens on its rail without an order of ours.
   virtual RailFeed* feed() { return nullptr; }
   /// Null: its bank takes no files. It lives as long as the connector.
   virtual const FileChannel* files() const { return nullptr; }

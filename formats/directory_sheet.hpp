@@ -2,7 +2,7 @@
 // row.
 #pragma once
 #include "domain/beneficiaries/bank_directory.hpp"
-#include "formats/sheets/heading.hpp"
+#include "formats/sheets/find_table.hpp"
 
 namespace settled {
 

@@ -1453,7 +1453,9 @@ CREATE TABLE public.bulk_rows (
     refused boolean DEFAULT false NOT NULL,
     rerun_in uuid,
     party text,
-    bank text DEFAULT ''::text NOT NULL
+    bank text DEFAULT ''::text NOT NULL,
+    provider text DEFAULT ''::text NOT NULL,
+    birth_date text DEFAULT ''::text NOT NULL
 );
 
 COMMENT ON TABLE public.bulk_rows IS 'A row of a payroll as it was read and checked.';

@@ -115,6 +115,8 @@ BulkCells cells_of(const BulkRow& row, Currency currency) {
   cells.reference = row.reference;
   cells.purpose = row.purpose;
   cells.name = row.name;
+  cells.provider = row.provider;
+  cells.birth_date = row.birth_date;
   return cells;
 }
 

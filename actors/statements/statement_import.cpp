@@ -4,6 +4,7 @@
 #include "domain/statements/account_number.hpp"
 #include "formats/statements/statement_file.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
+#include "text/catalogue/banks/statements.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/history.hpp"
@@ -17,6 +18,25 @@ namespace {
 struct FileRefused : std::exception {
   explicit FileRefused(Refusal refusal) : why(std::move(refusal)) {}
   Refusal why;
+};
+
+/// A sheet may name no currency. Then only its account shows how many decimals an amount may have.
+class FractionWatch {
+ public:
+  void take(const BankEntry& entry) {
+    for (; entry.currency.empty() && !entry.amount.fits(decimals_); ++decimals_)
+      finest_ = {entry.amount, entry.line};
+  }
+  /// Adds an error to the statement whose entries were taken, if one has too many decimals.
+  void check(BankStatement& statement, Currency currency) {
+    if (std::exchange(decimals_, 0) > currency.exponent())
+      statement.add({StatementProblem::Severity::error, finest_.second, "",
+                     say_statement("entry_decimals", finest_.first.text(), currency.code())});
+  }
+
+ private:
+  int decimals_ = 0;
+  std::pair<BankAmount, std::size_t> finest_;  // with its line
 };
 
 class Import {
@@ -75,8 +95,8 @@ class Import {
     if (auto stays = known ? writer->replace(known->id) : std::nullopt)
       throw FileRefused({stays->code, "file", say_reconciliation("read_otherwise", known->id.text()),
                          std::move(stays->allowed)});
-    read(content, request, *writer, file);
-    if (file.errors > 0)
+    const bool has_sound_statement = read(content, request, *writer, file);
+    if (file.errors > 0 && (!has_sound_statement || !fetched_from.empty()))
       file.standing = FileStanding::faulty;
     else if (!fetched_from.empty())
       file.standing = FileStanding::evidence;
@@ -95,36 +115,46 @@ class Import {
       return request.account && one.statement.account.empty() && one.account != request.account;
     };
     const bool only_said = known.standing == FileStanding::evidence && request.mapping.empty();
+    const auto saved =
+        only_said ? std::vector<SheetMapping>() : choices_for(request, account(request.account)).saved;
+    const auto its_own = std::ranges::find_if(saved, [&](const SheetMapping& one) {
+      return one.titles.empty() || one.titles == known.reading.mapping.titles;
+    });
     return std::ranges::any_of(known.statements, is_elsewhere) ||
-           contradicts(only_said ? request.choices : choices_for(request, account(request.account)).sheet,
+           contradicts(its_own == saved.end() ? request.choices : overlaid(*its_own, request.choices),
                        known.reading);
   }
 
   StatementChoices choices_for(const ImportStatement& request, const Account* named) const {
     const Records records = settings_.records();
-    const auto mapping = [&](std::string_view name) {
-      return statement_mapping(records, name, settings_.clock());
+    const auto mappings = [&](std::string_view name) {
+      return statement_mappings(records, name, settings_.clock());
     };
-    auto found =
-        !request.mapping.empty() ? mapping(request.mapping) : mapping(named ? named->bank : request.of_bank);
-    if (!found && !request.mapping.empty())
+    auto saved = !request.mapping.empty() ? mappings(request.mapping)
+                                          : mappings(named ? named->bank : request.of_bank);
+    if (saved.empty() && !request.mapping.empty())
       throw FileRefused(
           {Errc::not_found, "mapping",
            say_decision("no_such_record", statement_mapping_type.name, excerpt(request.mapping)),
            say_decision("name_of_record", statement_mapping_type.name)});
-    if (!found && named) found = mapping(other_spelling(named->bank));
-    return {.sheet = overlaid(found.value_or(SheetMapping{}), request.choices),
+    if (saved.empty() && named) saved = mappings(other_spelling(named->bank));
+    return {.sheet = request.choices,
             .currency = named ? std::string(named->currency.code()) : "",
-            .knows_account = named != nullptr};
+            .knows_account = named != nullptr,
+            .knows_currency = true,
+            .saved = std::move(saved),
+            .must_use_saved = !request.mapping.empty()};
   }
 
-  void read(const FileBytes& content, const ImportStatement& request, StatementWriter& writer,
+  /// Returns true if one of its statements has no errors.
+  bool read(const FileBytes& content, const ImportStatement& request, StatementWriter& writer,
             ImportedFile& file) {
     const Account* named = account(request.account);
     auto candidates = ours_;
     std::erase_if(candidates, [&](const Account& one) {
       return !request.of_bank.empty() && !one_bank(one.bank, request.of_bank);
     });
+    FractionWatch fractions;
     const auto take_entry = [&](const BankEntry& entry) {
       if (!settings_.keep_going()) throw std::runtime_error("settled stops");
       // Its entry is gone, so it would look like money that our books lack.
@@ -132,10 +162,12 @@ class Import {
           !day.empty() && day <= archived_day_)
         throw FileRefused({Errc::archived, "", say_history("statement_of_archived", day),
                            say_history("days_after", archived_day_)});
+      fractions.take(entry);
       writer.add(entry);
     };
     std::optional<Refusal> no_account;
-    const auto take_statement = [&](const BankStatement& statement) {
+    bool has_sound_statement = false;
+    const auto take_statement = [&](BankStatement&& statement) {
       // The reader's own refusal says more about a file that is cut.
       if (no_account) throw FileRefused(*no_account);
       auto found = account_of(statement, candidates, named);
@@ -143,13 +175,16 @@ class Import {
         no_account = std::move(found.refusal());
         return;
       }
+      fractions.check(statement, (*found)->currency);
       file.errors += static_cast<std::int64_t>(statement.errors);
+      has_sound_statement = has_sound_statement || statement.errors == 0;
       writer.add(statement, **found);
     };
     auto result = read_statements(content, choices_for(request, named), {take_entry, take_statement});
     if (result.refusal) throw FileRefused(std::move(*result.refusal));
     if (no_account) throw FileRefused(std::move(*no_account));
     file.reading = std::move(result.reading);
+    return has_sound_statement;
   }
 
   /// Last, because an object cannot be taken back.

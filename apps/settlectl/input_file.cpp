@@ -62,7 +62,7 @@ FileBytes open_input(const std::string& path, std::size_t bytes_max) {
 }
 
 void add_reading_flags(CLI::App& command, ReadingFlags& flags, bool has_dates) {
-  command.add_option("--sheet", flags.sheet, "The sheet of a workbook, if several have payments");
+  command.add_option("--sheet", flags.sheet, "The sheet of a workbook, if several can be meant");
   command
       .add_option("--column", flags.columns,
                   "The column of a field, by its title or letter: amount=\"Net pay\"")
@@ -98,6 +98,8 @@ std::vector<Text> remarks_on(const FileLayout& layout) {
   std::vector<Text> remarks;
   if (const auto& titles = layout.columns_left_out; !titles.empty())
     remarks.push_back(say_file("columns_left_out", listed({titles.begin(), titles.end()})));
+  if (const auto& names = layout.sheets_left_out; !names.empty())
+    remarks.push_back(say_file("sheets_left_out", listed({names.begin(), names.end()})));
   std::string rows;
   for (const auto row : layout.rows_left_out) rows += (rows.empty() ? "" : ", ") + std::to_string(row);
   if (!rows.empty()) remarks.push_back(say_file("rows_left_out", rows));

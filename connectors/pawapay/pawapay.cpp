@@ -99,6 +99,9 @@ class PawaPay final : public Connector, public BalanceSource {
   std::string_view name() const override { return line_.name; }
   Capability capability() const override { return line_.capability; }
   BalanceSource* balances() override { return this; }
+  std::optional<std::string> provider_of(PhoneNumber phone) const override {
+    return pawapay_provider_of(phone, settings_.providers);
+  }
 
   void send(const SettlementPtr& s, int attempt, std::int64_t not_after, Done done) override {
     const auto provider = pawapay_provider_of(wallet_of(s->order), settings_.providers);

@@ -382,18 +382,21 @@ test("a sheet's question is answered with a button, and its reading is shown, co
   await own.goto(`${night.url}/console/statements`);
   await own.getByLabel("The bank's file").setInputFiles({ name: "niamey.csv", mimeType: "text/csv", buffer: Buffer.from(sheet) });
   await own.getByText('The amount "700" in row 3 may be money in or money out.').waitFor();
-  await own.getByRole("button", { name: "Debits have a minus" }).click();
+  await own.getByRole("button", { name: "All rows are money in" }).click();
   await own.getByRole("row", { name: /Retrait.*booked.*\s700/ }).waitFor();
   await own.locator("dd", { hasText: /^Agence$/ }).waitFor();
   await own.getByText("Correct the reading").click();
-  await own.getByLabel("Money that leaves").selectOption("positive");
+  await own.getByLabel("If no amount has a sign").selectOption("out");
   await own.getByRole("button", { name: "Read it again" }).click();
   await own.getByRole("row", { name: /Retrait.*booked.*[-−]700/ }).waitFor();
   await own.getByRole("button", { name: "Read the next sheets of NIAMNENI like this" }).click();
   await until("the mapping is kept", async () =>
     (await night.ask("GET", "/api/v1/records/statement_mapping")).records.some((one) => one.name === "NIAMNENI"),
   );
-  assert.match(JSON.stringify(await night.ask("GET", "/api/v1/records/statement_mapping/NIAMNENI")), /positive/);
+  assert.match(
+    JSON.stringify(await night.ask("GET", "/api/v1/records/statement_mapping/NIAMNENI")),
+    /"titles":"date,libelle,montant,agence"/,
+  );
 });
 
 test("no view has a serious barrier", async () => {

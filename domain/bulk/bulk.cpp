@@ -128,13 +128,19 @@ SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
   metadata.number("bulk_row", row.number);
   if (!row.reference.empty()) metadata.text("reference", row.reference);
   if (!row.name.empty()) metadata.text("name", row.name);
+  if (!row.birth_date.empty()) metadata.text("birth_date", row.birth_date);
   order.metadata = metadata.done();
   order.payee.phone = row.payee;
   if (row.operator_code == in_house) {
     order.flow = Flow::transfer;
   } else if (row.operator_code == at_a_bank) {
     order.flow = Flow::payout_slice;
-    order.payee.bank = row.bank;
+    if (const auto blank = row.bank.find(' '); blank == row.bank.npos) {
+      order.payee.bank = row.bank;
+    } else {
+      order.payout.address = PostalAddress{.country = row.bank.substr(0, blank)}.stored();
+      order.payout.clearing_number = row.bank.substr(blank + 1);
+    }
     order.payee.id = row.party;
     order.payee.name = row.name;
     order.obligation_id = row.reference;
@@ -142,7 +148,8 @@ SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
   } else {
     order.flow = Flow::disbursement;
     order.payee.id = row.party;
-    if (row.party) order.payee.bank = row.operator_code;  // in another scheme, the id may be another person
+    // In another scheme, the id may be another person. At another operator, the number is another wallet.
+    if (row.party || !row.provider.empty()) order.payee.bank = row.operator_code;
     if (row.party.type == IdType::IBAN) order.payee.name = row.name;
     order.obligation_id = row.reference;
   }

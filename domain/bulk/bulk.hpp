@@ -102,9 +102,11 @@ struct BulkRow {
   std::vector<BulkError> errors;
   /// True: the errors are the ledger's, which refused the row after a person had approved the file.
   bool refused = false;
-  BulkId rerun_in;        // the job that sends it again
-  PartyId party = {};     // in place of `payee`, if the file names the payee by another id
-  std::string bank = {};  // the BIC that the file gives; may be empty
+  BulkId rerun_in;              // the job that sends it again
+  PartyId party = {};           // in place of `payee`, if the file names the payee by another id
+  std::string bank = {};        // a BIC, or a country and a national code: "GH 040101". May be empty
+  std::string provider = {};    // of the wallet, if the file names it. Then only `operator_code` may pay
+  std::string birth_date = {};  // as the file states it, for the reviewer of a sanctions match
   /// In a re-run: the settlement that this row had last, in an earlier job. It is not stored with the row.
   SettlementId earlier_try = {};
   std::string holder_here = {};  // during the check: BulkPayee::name

@@ -4,6 +4,7 @@
 #include "domain/bank.hpp"
 #include "domain/beneficiaries/bank_account.hpp"
 #include "domain/bulk/row_payee.hpp"
+#include "domain/wallets/providers.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/card_numbers.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -46,18 +47,25 @@ std::string checked_text(std::string_view column, std::string text, std::size_t 
   return text;
 }
 
-void read_bank_account(const std::string& number, const BulkCells& cells, BulkRow& row) {
-  row.operator_code = at_a_bank;
-  if (auto account = account_to_pay(number, cells))
-    row.party = std::move(*account);
-  else
-    refuse(row, "bank_account", number, account.refusal());
-  if (const auto bic = bic_from(compact_number(cells.bank)))
-    row.bank = *bic;
-  else if (!cells.bank.empty())
-    refuse(row, "bic", cells.bank, bic.refusal());
-  if (cells.name.empty())
-    refuse(row, "name", "", {Errc::missing_field, "", say_file("cell_empty"), say_payout("name_for_bank")});
+/// The provider at which this operator would pay the number. Empty: it cannot be told. Nothing: the operator
+/// does not reach the number.
+std::optional<std::string_view> provider_paid(const ReachedOperator& reached, PhoneNumber phone,
+                                              bool is_wanted) {
+  const auto of_aggregator = reached.provider_of ? reached.provider_of(phone) : std::nullopt;
+  if (of_aggregator && of_aggregator->empty()) return std::nullopt;
+  if (!is_wanted) return "";
+  if (of_aggregator) return provider_named(*of_aggregator);
+  if (const auto own = provider_named(reached.one.code + ' ' + reached.one.title); !own.empty()) return own;
+  const NumberRange* range = range_of(phone);
+  return range ? provider_named(range->provider) : "";
+}
+
+/// The reviewer of a sanctions match reads it, so a date that is unclear stays as it is written.
+std::string stated_birth_date(const std::string& cell) {
+  const auto day = written_date(cell);
+  const auto known = day.day_first.empty() ? day.month_first : day.day_first;
+  const bool has_its_century = cell.find(known.substr(0, 4)) != cell.npos;
+  return known.empty() || day.has_two_meanings() || !has_its_century ? excerpt(cell) : known;
 }
 
 std::int64_t fee_on_top(const std::optional<FeeSchedule>& schedule, std::int64_t amount) {
@@ -71,6 +79,20 @@ BulkError cell_error(std::string_view column, std::string_view value, const Refu
           .code = why.code,
           .reason = why.detail,
           .suggestion = why.allowed};
+}
+
+void BulkCheck::read_bank_account(const std::string& number, const BulkCells& cells, BulkRow& row) const {
+  row.operator_code = at_a_bank;
+  if (auto account = account_to_pay(number, cells))
+    row.party = std::move(*account);
+  else
+    refuse(row, "bank_account", number, account.refusal());
+  if (auto bank = bank_to_pay(cells.bank, row.party, facts_.country, facts_.currency))
+    row.bank = std::move(*bank);
+  else
+    refuse(row, "bic", cells.bank, bank.refusal());
+  if (cells.name.empty())
+    refuse(row, "name", "", {Errc::missing_field, "", say_file("cell_empty"), say_payout("name_for_bank")});
 }
 
 void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
@@ -105,6 +127,8 @@ void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
   auto phone = phone_from(cell, facts_.plans, {facts_.country, facts_.currency.code()});
   if (phone) {
     row.payee = *phone;
+    row.provider = provider_named(cells.method);
+    if (row.provider.empty() && !operator_code(cells.provider)) row.provider = provider_named(cells.provider);
     return;
   }
   const auto readable_in = [&](const NumberPlan& plan) {
@@ -162,6 +186,7 @@ BulkRow BulkCheck::read(BulkCells cells) const {
   row.reference = checked_text("reference", std::move(cells.reference), 64, row);
   row.purpose = checked_text("purpose", without_card_numbers(std::move(cells.purpose)), 140, row);
   row.name = checked_text("name", std::move(cells.name), 140, row);
+  if (!cells.birth_date.empty()) row.birth_date = stated_birth_date(cells.birth_date);
   if (unreadable) row.errors.resize(errors);
   if (row.payee_number() == 0 && row.given_payee.empty())
     row.given_payee = excerpt(cells.payee.empty() ? cells.bank_account : cells.payee);
@@ -193,7 +218,8 @@ const Operator* BulkCheck::operator_of_number(BulkRow& row) const {
     refuse(row, "msisdn", row.payee.text(), *why);
     return nullptr;
   }
-  int best = -1;
+  int best = -1, best_of_others = -1;
+  std::string_view other_provider;
   const Operator* chosen = nullptr;
   std::string names;
   for (const ReachedOperator& reached : facts_.operators) {
@@ -201,11 +227,24 @@ const Operator* BulkCheck::operator_of_number(BulkRow& row) const {
     if (one.currency != facts_.currency) continue;
     names += (names.empty() ? "" : ", ") + one.code;
     const int how = fit(one, row.payee).value_or(-1);
-    if (how <= best) continue;
-    best = how;
-    chosen = &one;
+    const auto provider =
+        how <= best ? std::nullopt : provider_paid(reached, row.payee, !row.provider.empty());
+    if (provider == row.provider) {
+      best = how;
+      chosen = &one;
+    } else if (provider && how > best_of_others) {
+      best_of_others = how;
+      other_provider = *provider;
+    }
   }
-  if (!chosen)
+  if (!chosen && !row.provider.empty())
+    refuse(
+        row, "provider", row.provider,
+        {Errc::no_operator, "",
+         other_provider.empty() ? say_file("provider_not_reached", row.provider, row.payee.text())
+                                : say_file("other_provider", row.provider, row.payee.text(), other_provider),
+         say_file("number_of_provider", row.provider)});
+  else if (!chosen)
     refuse(row, "msisdn", row.payee.text(),
            {Errc::no_operator, "", say_bulk("bulk_not_reached", row.payee.text(), facts_.currency.code()),
             names.empty() ? say_account("number_with_wallet") : say_bulk("bulk_wallet_or_operator", names)});
@@ -245,7 +284,7 @@ void BulkCheck::place(BulkRow& row, const BulkPayee& payee) {
   if (row.payee && payee.wallet == PayeeWallet::payer) {
     refuse(row, "msisdn", row.payee.text(),
            {Errc::same_bank, "", say_account("same_wallet", row.payee.text()), say_account("two_numbers")});
-  } else if (row.payee && payee.wallet == PayeeWallet::here) {
+  } else if (row.payee && payee.wallet == PayeeWallet::here && row.provider.empty()) {
     row.operator_code = in_house;
     row.holder_here = payee.name;
     const bool is_own = payee.owner == facts_.payer_owner;

@@ -10,6 +10,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <unordered_map>
@@ -29,6 +30,8 @@ struct BulkCells {
   std::string method = {};           // "Virement", "Wave"
   bool has_accounts = false;         // the file has such a column
   std::int64_t account_also_in = 0;  // a row with this bank account and another name
+  std::string provider = {};         // of the wallet, from a column of its own or the title of the numbers
+  std::string birth_date = {};
 };
 
 /// An operator, and how many payments a second go over its connector, about.
@@ -36,6 +39,8 @@ struct ReachedOperator {
   Operator one;
   std::int64_t per_second = 1;
   bool any_party = false;  // see WalletRail
+  using ProviderOf = std::function<std::optional<std::string>(PhoneNumber)>;
+  ProviderOf provider_of = {};  // see Connector; may be empty
 };
 
 /// What the rows are compared with.
@@ -80,6 +85,7 @@ class BulkCheck {
     }
   };
   void read_payee(const BulkCells& cells, BulkRow& row) const;
+  void read_bank_account(const std::string& number, const BulkCells& cells, BulkRow& row) const;
   void read_amount(const BulkCells& cells, BulkRow& row) const;
   const Operator* operator_of_number(BulkRow& row) const;
   const Operator* scheme_of_party(BulkRow& row) const;

@@ -62,6 +62,7 @@ std::string json_of(const FileLayout& layout) {
       .text_or_null("sheet", layout.sheet)
       .raw("columns", json_of_names(layout.titles))
       .raw("columns_left_out", json_strings(layout.columns_left_out))
+      .raw("sheets_left_out", json_strings(layout.sheets_left_out))
       .raw("rows_left_out",
            json_array(layout.rows_left_out, [](std::int64_t row) { return std::to_string(row); }))
       .done();
@@ -74,6 +75,8 @@ FileLayout file_layout_from(std::string_view json) {
                     .titles = names_in(value, "columns")};
   for (const JsonValue& title : parts_of(value, "columns_left_out"))
     layout.columns_left_out.push_back(title.text);
+  for (const JsonValue& name : parts_of(value, "sheets_left_out"))
+    layout.sheets_left_out.push_back(name.text);
   for (const JsonValue& row : parts_of(value, "rows_left_out"))
     layout.rows_left_out.push_back(std::stoll(row.text));
   return layout;

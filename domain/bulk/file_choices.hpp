@@ -34,6 +34,7 @@ struct FileLayout {
   std::map<std::string, std::string> titles = {};  // for each field that has a column: its title in the file
   std::vector<std::string> columns_left_out = {};  // their titles
   std::vector<std::int64_t> rows_left_out = {};    // the first ones of those with a total or a remark
+  std::vector<std::string> sheets_left_out = {};
 };
 
 /// As a job stores them. A payroll has no dates.

@@ -15,7 +15,7 @@ using StatementFileId = Id<StatementFileTag>;
 
 enum class FileStanding : std::uint8_t {
   unconfirmed,  // its lines are matched, but prove nothing
-  faulty,       // it has errors, so its lines do not count
+  faulty,       // it has errors; only its statements without any count
   evidence,     // we fetched it from the bank, or two people accepted it
   withdrawn,
 };

@@ -97,8 +97,18 @@ const RecordType statement_mapping_type{.name = "statement_mapping",
                                         .check = check_mapping,
                                         .widens = [](const Record&, const Records&) { return true; }};
 
-std::optional<SheetMapping> statement_mapping(const Records& records, std::string_view name, Micros now) {
-  return recorded(records.in_force(statement_mapping_type.name, name, now), sheet_mapping_from);
+std::vector<SheetMapping> statement_mappings(const Records& records, std::string_view name, Micros now) {
+  std::vector<const Record*> versions;
+  for (const Record& one : records.history(statement_mapping_type.name, name))
+    if (one.state == RecordState::in_force && one.valid_from <= now) versions.push_back(&one);
+  std::ranges::stable_sort(versions, {}, &Record::valid_from);
+  std::vector<SheetMapping> all;
+  for (auto version = versions.rbegin(); version != versions.rend() && !(*version)->removed(); ++version) {
+    auto mapping = for_further_files(recorded(*version, sheet_mapping_from).value_or(SheetMapping{}));
+    if (std::ranges::count(all, mapping.titles, &SheetMapping::titles) == 0)
+      all.push_back(std::move(mapping));
+  }
+  return all;
 }
 
 const RecordType statement_acceptance_type{.name = "statement_acceptance",

@@ -36,7 +36,9 @@ HandMatch hand_match_from(const Record& record);
 
 /// How the sheets of one bank or wallet operator are read. The record has the name of its BIC or code.
 extern const RecordType statement_mapping_type;
-std::optional<SheetMapping> statement_mapping(const Records& records, std::string_view name, Micros now);
+/// Returns the versions of this record since it was last removed, the newest first. A bank has several
+/// layouts, so a version replaces only those of its own layout.
+std::vector<SheetMapping> statement_mappings(const Records& records, std::string_view name, Micros now);
 
 /// Two people say that a file is the bank's word. The record has the name of the file's id.
 extern const RecordType statement_acceptance_type;

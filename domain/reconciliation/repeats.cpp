@@ -73,9 +73,10 @@ bool is_cut_from(const BareLine& cut, const BareLine& whole) {
 bool have_other_ids(const BareLine& a, const BareLine& b) {
   const auto one = a.line.statement->format, other = b.line.statement->format;
   const bool both_ours = !a.line.ours.empty() && !b.line.ours.empty();
-  return (both_ours ? a.own != b.own || (in_one_format(one, other) && are_other_ids(a.end_to_end, b.end_to_end))
-                    : are_other_ids(a.end_to_end, b.end_to_end) ||
-                          (in_one_family(one, other) && are_other_ids(a.reference, b.reference))) ||
+  return (both_ours
+              ? a.own != b.own || (in_one_format(one, other) && are_other_ids(a.end_to_end, b.end_to_end))
+              : are_other_ids(a.end_to_end, b.end_to_end) ||
+                    (in_one_family(one, other) && are_other_ids(a.reference, b.reference))) ||
          (in_one_format(one, other) && !a.bank.empty() && !b.bank.empty() && a.bank != b.bank) ||
          (a.named.id && b.named.id && a.named.id != b.named.id) ||
          (a.named.phone && b.named.phone && a.named.phone != b.named.phone);

@@ -21,7 +21,9 @@ constexpr Words<2> debit_signs{"negative", "positive"};
 constexpr Words<2> fee_places{"inside", "beside"};
 constexpr Words<2> direction_words{"debit", "credit"};
 constexpr Words<3> status_words{"booked", "pending", "failed"};
-constexpr Words<4> row_kinds{"line", "balance", "total", "remark"};
+constexpr Words<2> ways_of_money{"out", "in"};
+constexpr Words<6> row_kinds{"debit", "credit", "line", "balance", "total", "remark"};
+constexpr Words<2> date_cell_words{"right", "swapped"};
 constexpr Words<3> decimal_words{"", "point", "comma"};
 constexpr Words<3> date_orders{"", "day_first", "month_first"};
 
@@ -89,6 +91,27 @@ std::string word_key(std::string_view cell) {
   return key.empty() ? "none" : key;
 }
 
+std::string layout_with(const std::vector<std::string>& titles) {
+  std::string layout;
+  for (const std::string& title : titles) {
+    for (const std::string& word : folded_words(title))
+      if (!month_named(word))
+        std::ranges::copy_if(word, std::back_inserter(layout), [](char c) { return c >= 'a' && c <= 'z'; });
+    layout += ',';
+  }
+  layout.erase(layout.find_last_not_of(',') + 1);
+  return layout.substr(0, choice_characters_max);
+}
+
+SheetMapping for_further_files(SheetMapping mapping) {
+  // Beside `all_rows`, `debits` is the older way to give that answer.
+  if (mapping.all_rows) mapping.debits.reset();
+  mapping.rows.clear();
+  mapping.all_rows.reset();
+  mapping.date_cells.reset();
+  return mapping;
+}
+
 std::span<const std::string_view> statement_fields() {
   static constexpr auto all = std::to_array<std::string_view>({"date",          "value_date",
                                                                "amount",        "debit",
@@ -101,14 +124,27 @@ std::span<const std::string_view> statement_fields() {
                                                                "time",          "wallet",
                                                                "payer",         "payer_account",
                                                                "payer_fee",     "payee",
-                                                               "payee_account", "payee_fee"});
+                                                               "payee_account", "payee_fee",
+                                                               "balance_before"});
   return all;
 }
 
 std::span<const std::string_view> mapping_choices() {
-  static constexpr auto all = std::to_array<std::string_view>(
-      {"sheet", "decimal", "dates", "debits", "fees", "statuses", "directions", "rows"});
+  static constexpr auto all =
+      std::to_array<std::string_view>({"sheet", "decimal", "dates", "debits", "fees", "statuses",
+                                       "directions", "rows", "all_rows", "date_cells"});
   return all;
+}
+
+std::span<const std::string_view> answers_that_change_sums(std::string_view name) {
+  if (name == "decimal") return std::span(decimal_words).subspan(1);
+  if (name == "debits") return debit_signs;
+  if (name == "fees") return fee_places;
+  if (name == "all_rows") return ways_of_money;
+  if (name == "directions" || name == "sides") return direction_words;
+  if (name == "statuses") return status_words;
+  if (name == "rows") return std::span(row_kinds).subspan(2, 3);
+  return {};
 }
 
 std::optional<Refusal> set_choice(SheetMapping& mapping, std::string_view name, std::string_view value) {
@@ -120,6 +156,8 @@ std::optional<Refusal> set_choice(SheetMapping& mapping, std::string_view name, 
   if (name == "dates") return set_word<DateOrder>(mapping.table.dates, date_orders, value);
   if (name == "debits") return set_word<DebitSign>(mapping.debits, debit_signs, value);
   if (name == "fees") return set_word<FeePlace>(mapping.fees, fee_places, value);
+  if (name == "all_rows") return set_word<Direction>(mapping.all_rows, ways_of_money, value);
+  if (name == "date_cells") return set_word<DateCells>(mapping.date_cells, date_cell_words, value);
   if (name == "statuses") return add_pairs(mapping.statuses, status_words, value, "TS=booked", word);
   if (name == "directions")
     return add_pairs(mapping.directions, direction_words, value, "Cash in=credit", word);
@@ -135,6 +173,8 @@ std::string choice_of(const SheetMapping& mapping, std::string_view name) {
   if (name == "dates") return word_of(date_orders, mapping.table.dates);
   if (name == "debits") return mapping.debits ? word_of(debit_signs, *mapping.debits) : "";
   if (name == "fees") return mapping.fees ? word_of(fee_places, *mapping.fees) : "";
+  if (name == "all_rows") return mapping.all_rows ? word_of(ways_of_money, *mapping.all_rows) : "";
+  if (name == "date_cells") return mapping.date_cells ? word_of(date_cell_words, *mapping.date_cells) : "";
   if (name == "statuses") return pairs_of(mapping.statuses, status_words);
   if (name == "directions") return pairs_of(mapping.directions, direction_words);
   if (name == "rows") return pairs_of(mapping.rows, row_kinds);
@@ -154,6 +194,8 @@ SheetMapping overlaid(SheetMapping earlier, const SheetMapping& later) {
   if (later.table.dates != DateOrder::unknown) earlier.table.dates = later.table.dates;
   if (later.debits) earlier.debits = later.debits;
   if (later.fees) earlier.fees = later.fees;
+  if (later.all_rows) earlier.all_rows = later.all_rows;
+  if (later.date_cells) earlier.date_cells = later.date_cells;
   return earlier;
 }
 
@@ -163,14 +205,14 @@ std::string json_of(const SheetMapping& mapping) {
   json.raw("columns", columns.done());
   for (const auto name : mapping_choices())
     if (const auto value = choice_of(mapping, name); !value.empty()) json.text(name, value);
-  return json.done();
+  return json.text_if_given("titles", mapping.titles).done();
 }
 
 SheetMapping sheet_mapping_from(const JsonValue& value, std::vector<Refusal>& problems) {
-  std::vector<std::string_view> known{"columns"};
+  std::vector<std::string_view> known{"columns", "titles"};
   known.insert(known.end(), mapping_choices().begin(), mapping_choices().end());
   JsonFields fields(value, "", known, problems);
-  SheetMapping mapping;
+  SheetMapping mapping{.titles = fields.text("titles", false, choice_characters_max)};
   for (const auto name : mapping_choices())
     if (const JsonValue* said = fields.find(name, false, JsonValue::Kind::text))
       if (auto wrong = set_choice(mapping, name, said->text)) fields.refuse(name, std::move(*wrong));

@@ -16,7 +16,10 @@ enum class DebitSign : std::uint8_t { negative, positive };
 /// Whether a row's amount has its fee in it, or the fee is taken besides.
 enum class FeePlace : std::uint8_t { inside, beside };
 enum class Direction : std::uint8_t { debit, credit };
-enum class RowKind : std::uint8_t { line, balance, total, remark };
+/// The first two are lines whose direction a person has given.
+enum class RowKind : std::uint8_t { debit, credit, line, balance, total, remark };
+/// Whether a spreadsheet has swapped day and month in the cells that it took for dates.
+enum class DateCells : std::uint8_t { right, swapped };
 std::string_view to_string(RowKind kind);
 
 struct SheetMapping {
@@ -26,8 +29,19 @@ struct SheetMapping {
   // By the word_key of a cell.
   std::map<std::string, EntryStatus, std::less<>> statuses = {};
   std::map<std::string, Direction, std::less<>> directions = {};
-  std::map<std::size_t, RowKind> rows = {};  // of one file, so no record has them
+  // These are about one file, so a saved mapping never answers them.
+  std::map<std::size_t, RowKind> rows = {};
+  std::optional<Direction> all_rows = {};  // of a sheet without signs
+  std::optional<DateCells> date_cells = {};
+  /// The layout to which it belongs, as layout_with gives it. A mapping that was written by hand, or saved by
+  /// an earlier release, has none.
+  std::string titles = {};
 };
+
+/// Returns what two sheets of one layout have in common: their titles without digits, in their order.
+std::string layout_with(const std::vector<std::string>& titles);
+/// Returns the mapping without its answers about one file.
+SheetMapping for_further_files(SheetMapping mapping);
 
 /// Without capitals, accents, blanks and signs. "none" for an empty cell.
 std::string word_key(std::string_view cell);
@@ -36,6 +50,10 @@ std::string word_key(std::string_view cell);
 std::span<const std::string_view> statement_fields();
 /// Its other choices, such as "debits" and "statuses".
 std::span<const std::string_view> mapping_choices();
+
+/// Returns the answers to a question if they change what a sheet adds up to. `name` is a choice, or "sides"
+/// for the direction of one row, which is answered in "rows".
+std::span<const std::string_view> answers_that_change_sums(std::string_view name);
 
 /// `name` is one of mapping_choices. A list, such as "TS=booked,TF=failed", adds to the earlier ones.
 std::optional<Refusal> set_choice(SheetMapping& mapping, std::string_view name, std::string_view value);

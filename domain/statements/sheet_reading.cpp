@@ -22,6 +22,7 @@ void append_reading_members(JsonObject& out, const SheetReading& reading) {
         .done();
   };
   out.raw("columns_left_out", json_strings(reading.columns_left_out));
+  out.raw("sheets_left_out", json_strings(reading.sheets_left_out));
   out.raw("rows_left_out", json_array(reading.rows_left_out, row_json));
   out.number("rows_left_out_count", static_cast<std::int64_t>(reading.rows_left_out_count));
   out.text_or_null("known_export", reading.known_export);
@@ -34,6 +35,8 @@ SheetReading sheet_reading_from(const JsonValue& object) {
   for (const JsonValue& column : items_of(object, "columns")) reading.columns[column.name] = column.text;
   for (const JsonValue& title : items_of(object, "columns_left_out"))
     reading.columns_left_out.push_back(title.text);
+  for (const JsonValue& name : items_of(object, "sheets_left_out"))
+    reading.sheets_left_out.push_back(name.text);
   SheetMapping listed;
   for (const JsonValue& row : items_of(object, "rows_left_out"))
     set_choice(listed, "rows", text_of(row, "row") + '=' + text_of(row, "kind"));

@@ -14,6 +14,7 @@ struct SheetReading {
   std::size_t rows_left_out_count = 0;
   std::string known_export = {};  // the name of the mapping of ours that fits its titles
   SheetMapping mapping = {};      // reads the sheet in the same way again
+  std::vector<std::string> sheets_left_out = {};
 };
 
 /// The members that the API and the database have, but for `columns`.

@@ -32,6 +32,8 @@ Result<ListFile> read_single_file(const FileBytes& file, const FileChoices& choi
   if (file.size() == 0) return ListBuilder("").finish();
   const auto kind = kind_of_file(file);
   if (!kind) return kind.refusal();
+  if (*kind != FileKind::workbook && is_of_eu(file))
+    return *kind == FileKind::xml ? read_eu_xml(file) : read_eu_csv(file);
   return *kind == FileKind::xml ? read_un_list(file) : read_list_sheet(file, choices);
 }
 }  // namespace

@@ -1,5 +1,5 @@
-// Reads a sanctions list: the UN's XML, OFAC's CSV files, or a sheet. Any fault refuses the whole list,
-// because half a list would let listed parties pass.
+// Reads a sanctions list: the UN's XML, OFAC's CSV files, the EU's XML or CSV, or a sheet. Any fault refuses
+// the whole list, because half a list would let listed parties pass.
 #pragma once
 
 #include "domain/bulk/file_bytes.hpp"
@@ -11,7 +11,7 @@
 namespace settled {
 
 struct ListFile {
-  std::string format;          // "un", "ofac" or "sheet"
+  std::string format;          // "un", "ofac", "eu" or "sheet"
   std::string published = {};  // YYYY-MM-DD, if the file says it
   ListEntries entries = {};
   std::vector<Text> warnings = {};

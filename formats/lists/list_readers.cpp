@@ -61,6 +61,16 @@ std::vector<std::string> parts_between(std::string_view text, std::string_view s
   return parts;
 }
 
+std::string international_number(std::string_view text) {
+  constexpr std::size_t digits_min = 8, digits_max = 15;
+  std::string digits(text);
+  if (const auto trunk_zero = digits.find("(0)"); trunk_zero != digits.npos) digits.erase(trunk_zero, 3);
+  if (digits.find_first_not_of("0123456789+-.() ") != digits.npos) return {};
+  std::erase_if(digits, [](char c) { return c < '0' || c > '9'; });
+  if (digits.starts_with("00")) digits.erase(0, 2);
+  return digits.size() < digits_min || digits.size() > digits_max || digits[0] == '0' ? "" : '+' + digits;
+}
+
 std::string years_in(std::string_view text, int margin) {
   std::vector<int> years;
   for (const auto& word : folded_words(text))

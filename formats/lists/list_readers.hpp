@@ -30,9 +30,15 @@ std::vector<std::string> parts_between(std::string_view text, std::string_view s
 std::string years_in(std::string_view text, int margin = 0);
 inline constexpr int about_years = 3;
 
+/// A phone number with its country code, as a payment has it: "+221770000001". Empty: the text is none.
+std::string international_number(std::string_view text);
+
 Result<ListFile> read_un_list(const FileBytes& content);
 bool is_of_ofac(const FileBytes& content);
 Result<ListFile> read_ofac_list(const std::vector<FileBytes>& files);
+bool is_of_eu(const FileBytes& content);
+Result<ListFile> read_eu_xml(const FileBytes& content);
+Result<ListFile> read_eu_csv(const FileBytes& content);
 Result<ListFile> read_list_sheet(const FileBytes& content, const FileChoices& choices);
 
 }  // namespace settled

@@ -1,9 +1,12 @@
-// A list of the house's own, or a national one, as a sheet.
-#include "domain/beneficiaries/bank_account.hpp"
-#include "domain/written/written_date.hpp"
+// An institution's own list, or a national one, as a sheet. All sheets of a workbook are one list.
+#include "domain/bank.hpp"
+#include "domain/written/written_phone.hpp"
+#include "formats/lists/list_cells.hpp"
 #include "formats/lists/list_readers.hpp"
-#include "formats/sheets/heading.hpp"
+#include "formats/sheets/find_table.hpp"
+#include "text/catalogue/files.hpp"
 #include "text/catalogue/house/compliance.hpp"
+#include "text/closest_name.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
@@ -11,85 +14,234 @@
 
 namespace settled {
 namespace {
-/// A date with two meanings has both, so that neither lowers a score. False: it is no date.
-bool read_births(const std::string& cell, std::vector<std::string>& born) {
-  for (const auto& one : parts_between(cell, ";|\n")) {
-    const auto years = years_in(one);
-    if (years.empty()) return false;
-    const auto day = written_date(one);
-    if (day.day_first.empty() && day.month_first.empty())
-      born.push_back(years);
-    else
-      born.insert(born.end(), {day.day_first, day.month_first});
+/// What a column that is not read has.
+struct LeftColumn {
+  CellExample beside_one_word, any_word, phone, bic;
+};
+
+/// True for "Zanfarawa" and "Ould Kirfane".
+bool is_a_bare_surname(const std::string& name) {
+  const auto blank = name.find(' ');
+  if (name.find_first_of(ten_digits) != name.npos || blank != name.rfind(' ')) return false;
+  return blank == name.npos ||
+         any_listed("ag al el ben bin ould mint wallet de van", folded_words(name.substr(0, blank)));
+}
+
+/// True for "Nom de combat", and not for "Nom du père".
+bool speaks_of_a_name(std::string_view title) {
+  const auto words = folded_words(title);
+  return (any_listed(person_name_titles, words) || any_listed("alias aliases surnom pseudonyme", words)) &&
+         !any_listed("pere mere parents epoux epouse father mother spouse type quality country list liste",
+                     words);
+}
+
+class ListSheetReader {
+ public:
+  ListSheetReader(const FoundTable& table, ListBuilder& builder)
+      : sheet_(table.sheet), heading_(table.heading), builder_(builder) {}
+
+  /// Returns why the sheet cannot be used, or what a person must say about it.
+  std::optional<Refusal> read() {
+    const auto rows = sheet_.rows();
+    const auto title_row = heading_.last_row;
+    for (auto row = rows->next(); row && !builder_.is_refused() && !question_; row = rows->next())
+      if (row->number > title_row) take_row(*row);
+    end_table();
+    return rows->refusal() ? rows->refusal() : question_;
   }
-  return true;
-}
 
-std::string list_cell(const SheetRow& row, const Heading& heading, std::string_view field,
-                      char between = ' ') {
-  std::string all;
-  for (const auto place : heading.places[list_form().place(field)])
-    if (const auto one =
-            place < row.cells.size() ? plain_cell(without_outer_blanks(row.cells[place].text)) : "";
-        !one.empty())
-      all.append(all.empty() ? 0 : 1, between).append(one);
-  return all;
-}
+  const std::vector<Text>& warnings() const { return warnings_; }
 
-/// The other ways in which a payment can have what the row lists.
-std::vector<std::string> other_forms_of(const ListEntry& entry) {
-  std::vector<std::string> forms(1);
-  for (const auto& word : folded_words(entry.name))
-    if (listed_in("alias aka dit dite", word))
-      forms.emplace_back();
-    else
-      forms.back() += word + ' ';
-  if (forms.size() == 1) forms.clear();
-  auto names = entry.aliases;
-  // Beside a surname, "other names" are the given ones.
-  if (entry.name.find(' ') == std::string::npos)
-    for (const auto& other : names) forms.push_back(other + ' ' + entry.name);
-  names.push_back(entry.name);
-  for (const auto& name : names) {
-    if (name.find_first_of(ten_digits) == name.npos) continue;
-    const auto number = compact_number(name);
-    if (const auto iban = iban_from(number)) forms.push_back(iban->text);
-    if (number.starts_with("00") && all_digits(number)) forms.push_back('+' + number.substr(2));
+ private:
+  const std::vector<std::size_t>& places(std::string_view field) const {
+    return heading_.places[list_form().place(field)];
   }
-  return forms;
-}
 
-void take_list_row(const SheetRow& row, const FoundTable& table, ListBuilder& builder) {
-  const Heading& heading = table.heading;
-  const auto last = std::find_if(row.cells.rbegin(), row.cells.rend(),
-                                 [](const SheetCell& cell) { return !trimmed(cell.text).empty(); });
-  const auto filled = static_cast<std::size_t>(row.cells.rend() - last);
-  if (!row.problem.empty() || filled > heading.titles.size() || hides_rows(row, table.sheet, heading) ||
-      (row.unfinished && row.cells.size() < heading.titles.size()))
-    return builder.refuse(say_compliance("list_bad_row", row.number), say_compliance("list_mend"));
-  if (filled == 0 || titles_in(row) == heading.titles) return;
-  ListEntry entry{.reference = list_cell(row, heading, "reference"),
-                  .name = list_cell(row, heading, "name"),
-                  .aliases = parts_between(list_cell(row, heading, "aliases", ';'), ";|\n"),
-                  .note = list_cell(row, heading, "reason")};
-  if (const auto born = list_cell(row, heading, "birth_date"); !read_births(born, entry.born))
-    builder.list.warnings.resize(1, say_compliance("list_bad_birth", row.number, excerpt(born)));
-  std::ranges::move(other_forms_of(entry), std::back_inserter(entry.aliases));
-  builder.add(std::move(entry), row.number);
-}
+  std::string cell(const SheetRow& row, std::string_view field, char between = ';') const {
+    std::string all;
+    for (const auto place : places(field))
+      if (const auto one = place < row.cells.size() ? plain_cell(row.cells[place].text) : ""; !one.empty())
+        all.append(all.empty() ? 0 : 1, between).append(one);
+    return all;
+  }
+
+  void take_row(const SheetRow& row) {
+    const auto last = std::find_if(row.cells.rbegin(), row.cells.rend(),
+                                   [](const SheetCell& one) { return !trimmed(one.text).empty(); });
+    const auto filled = static_cast<std::size_t>(row.cells.rend() - last);
+    if (is_empty(row)) return;
+    const bool follows_a_gap = last_full_row_ + 1 != row.number;
+    if (std::ranges::count(row.cells, "", &SheetCell::text) + 1 < std::ssize(row.cells) ||
+        heading_.titles.size() == 1)
+      last_full_row_ = row.number;
+    const auto titles = titles_in(row);
+    if (titles == heading_.titles || (follows_a_gap && begins_a_table(titles))) return;
+    if (!row.problem.empty() || filled > heading_.titles.size() || hides_rows(row, sheet_, heading_) ||
+        (row.unfinished && row.cells.size() < heading_.titles.size()))
+      return builder_.refuse(say_compliance("list_bad_row", row.number), say_compliance("list_mend"));
+    ListEntry entry = entry_of(row);
+    if (entry.name.empty() && filled == 1 && !heading_.is_read(0)) {
+      headings_.push_back({std::string(plain_cell(row.cells[0].text)), row.number});
+      return;
+    }
+    look_at_unread(row, entry.name);
+    if (entry.name.empty()) ask_about_names(say_compliance("list_no_name", row.number));
+    if (!question_) builder_.add(std::move(entry), row.number);
+  }
+
+  /// Companies may follow persons on one sheet, below an empty row or a heading, and under titles of their
+  /// own.
+  bool begins_a_table(const std::vector<std::string>& titles) {
+    auto next = heading_of(titles, list_form(), {});
+    if (entries_ == 0 || !is_complete(next, list_form())) return false;
+    end_table();
+    heading_ = std::move(next);
+    return true;
+  }
+
+  ListEntry entry_of(const SheetRow& row) {
+    ListEntry entry{.reference = cell(row, "reference"),
+                    .name = cell(row, "name", ' '),
+                    .aliases = aliases_in(cell(row, "aliases")),
+                    .note = cell(row, "reason")};
+    std::ranges::move(other_forms_of(entry), std::back_inserter(entry.aliases));
+    if (const auto born = cell(row, "birth_date"); !read_births(born, entry.born))
+      bad_birth_.keep_first(born, row.number);
+    const auto phones = cell(row, "phone"), bics = cell(row, "bic");
+    const auto names = entry.aliases.size();
+    if (!read_phones(phones, entry.aliases)) bad_number_.keep_first(phones, row.number);
+    if (!read_bics(bics, entry.aliases)) bad_number_.keep_first(bics, row.number);
+    if (any_listed("tel telephone phone contact mobile", folded_words(entry.note)))
+      read_phones(entry.note, entry.aliases);
+    if (entry.name.empty() && entry.aliases.size() > names) entry.name = entry.aliases.back();
+    return entry;
+  }
+
+  void look_at_unread(const SheetRow& row, const std::string& name) {
+    const bool is_one_word = is_a_bare_surname(name);
+    counts_in_first_column_ =
+        counts_in_first_column_ || row.cells[0].text.find_first_of(ten_digits) != std::string::npos;
+    ++entries_;
+    single_words_ += is_one_word;
+    if (is_one_word) single_word_.keep_first(name, row.number);
+    unread_.resize(heading_.titles.size());
+    for (std::size_t place = 0; place < std::min(row.cells.size(), unread_.size()); ++place) {
+      const auto text = plain_cell(row.cells[place].text);
+      if (text.empty() || heading_.is_read(place)) continue;
+      const bool has_digits = text.find_first_of(ten_digits) != text.npos;
+      if (is_one_word && !has_digits && text.size() > 2)
+        unread_[place].beside_one_word.keep_first(text, row.number);
+      if (!has_digits && text.size() > 3) unread_[place].any_word.keep_first(text, row.number);
+      if (has_digits && phone_from(text)) unread_[place].phone.keep_first(text, row.number);
+      if (bic_from(text) && any_listed("bank banque code", folded_words(heading_.titles[place])))
+        unread_[place].bic.keep_first(text, row.number);
+    }
+  }
+
+  /// Asks if the name goes on in a column that is not read. `why` may be empty.
+  void ask_about_names(const Text& why) {
+    std::vector<std::string> read, all;
+    Text cause = why;
+    for (std::size_t place = 0; place < unread_.size(); ++place) {
+      const bool is_name = std::ranges::count(places("name"), place) > 0;
+      if (is_name) read.push_back(choice_for(place, heading_));
+      if (!is_name && unread_[place].beside_one_word.row == 0) continue;
+      all.push_back(choice_for(place, heading_));
+      if (!is_name && cause.empty())
+        cause = say_compliance("list_half_names", excerpt(single_word_.cell), column_named(heading_, place),
+                               unread_[place].beside_one_word.named());
+    }
+    if (!question_ && all != read)
+      question_ = {Errc::file_refused, "name_column", cause,
+                   say_compliance("list_choose_names", listed({all.begin(), all.end()}),
+                                  listed({read.begin(), read.end()}))};
+  }
+
+  void ask_about_column(const std::string& field, std::size_t place, const CellExample& example) {
+    if (question_ || example.row == 0 || heading_.chosen.contains(field)) return;
+    std::string read;
+    for (const std::size_t other : places(field)) read += (read.empty() ? "" : ", ") + column_letters(other);
+    question_ = {Errc::file_refused, field + "_column",
+                 say_compliance("list_unread_column", column_named(heading_, place), example.named()),
+                 say_compliance("list_choose_columns", field,
+                                read + (read.empty() ? "" : ", ") + column_letters(place),
+                                read.empty() ? "none" : read)};
+  }
+
+  /// A row with only its first cell is a heading or a signature, if that column numbers the entries.
+  void account_for_headings() {
+    constexpr std::size_t named_max = 20;
+    for (std::size_t n = 0; n < std::min(headings_.size(), named_max); ++n)
+      if (counts_in_first_column_)
+        warnings_.push_back(say_compliance("list_heading_left_out", headings_[n].named()));
+      else
+        builder_.refuse(say_compliance("list_no_name", headings_[n].row), say_compliance("list_mend"));
+    headings_.clear();
+    counts_in_first_column_ = false;
+  }
+
+  void end_table() {
+    if (2 * single_words_ > entries_ && !heading_.chosen.contains("name")) ask_about_names({});
+    for (std::size_t place = 0; place < unread_.size(); ++place) {
+      if (speaks_of_a_name(heading_.titles[place]))
+        ask_about_column("aliases", place, unread_[place].any_word);
+      ask_about_column("phone", place, unread_[place].phone);
+      ask_about_column("bic", place, unread_[place].bic);
+    }
+    account_for_headings();
+    if (bad_birth_.row != 0)
+      warnings_.push_back(say_compliance("list_bad_birth", bad_birth_.row, excerpt(bad_birth_.cell)));
+    if (bad_number_.row != 0)
+      warnings_.push_back(say_compliance("list_bad_number", bad_number_.row, excerpt(bad_number_.cell)));
+    for (std::size_t place = 0; place < heading_.titles.size(); ++place)
+      if (!heading_.is_read(place) && !heading_.titles[place].empty())
+        warnings_.push_back(say_compliance("list_column_left_out", excerpt(heading_.titles[place])));
+    unread_.clear();
+    entries_ = single_words_ = 0;
+    single_word_ = bad_birth_ = bad_number_ = {};
+  }
+
+  const Sheet& sheet_;
+  Heading heading_;
+  ListBuilder& builder_;
+  std::vector<Text> warnings_;
+  std::optional<Refusal> question_;
+  std::size_t last_full_row_ = 0;  // not empty, and no heading of one cell
+  // Of the table that is being read.
+  std::vector<LeftColumn> unread_;
+  std::vector<CellExample> headings_;
+  bool counts_in_first_column_ = false;
+  std::size_t entries_ = 0, single_words_ = 0;
+  CellExample single_word_, bad_birth_, bad_number_;
+};
 }  // namespace
 
 TableForm list_form() {
   using enum TableColumn::Holds;
-  static constexpr auto columns = std::to_array<TableColumn>(
-      {{"name", name, true}, {"aliases", name}, {"birth_date", id}, {"reference", id}, {"reason", words}});
+  static constexpr auto columns = std::to_array<TableColumn>({{"name", name, true},
+                                                              {"aliases", name},
+                                                              {"birth_date", id},
+                                                              {"reference", id},
+                                                              {"reason", words},
+                                                              {"phone", name},
+                                                              {"bic", name}});
+  static constexpr std::string_view of_a_party =
+      "business company compagnie entite entity entreprise individual organisation organization party "
+      "person personne societe";
   static constexpr auto known_titles = std::to_array<Title>({
-      {"aliases", "alias aliases aka surnom surnoms pseudonyme pseudonymes", "", "name names 1 2 3 4 5"},
-      {"aliases", "other autres autre", "name names nom noms"},
-      {"birth_date", "birth birthdate born dob naissance ne nee", "", "date year annee e"},
-      {"name", "name names surname forename forenames nom noms prenom prenoms denomination", "",
-       "full first middle last given family complet famille sociale s"},
-      {"name", "raison", "sociale", "nom ou"},
+      {"aliases", "alias aliases aka nickname nicknames surnom surnoms pseudo pseudonyme pseudonymes", "",
+       "name names nom noms ou or es known 1 2 3 4 5"},
+      {"aliases", "other autres autre", "name names nom noms appellation appellations"},
+      {"aliases", "known", "also as"},
+      {"aliases", "k", "a"},
+      {"aliases", "guerre", "nom noms"},
+      birth_date_title,
+      {"name", person_name_titles, "", parts_of_a_name},
+      {"name", person_name_titles, of_a_party, parts_of_a_name},
+      {"name", "denomination raison", "denomination sociale", "nom noms prenom prenoms ou"},
+      {"phone", phone_titles, "", "contact contacts n no number numbers numero numeros 1 2 3"},
+      {"phone", "contact contacts"},
+      {"bic", "bic swift", "", "code"},
       {"reference", "reference ref id", "", "n no numero number"},
       {"reason", "reason motif raison note remarks comment commentaire observations"},
   });
@@ -97,20 +249,21 @@ TableForm list_form() {
 }
 
 Result<ListFile> read_list_sheet(const FileBytes& content, const FileChoices& choices) {
-  const auto table = find_table(content, list_form(), choices);
-  if (!table) return table.refusal();
+  const auto tables = find_tables(content, list_form(), choices);
+  if (!tables) return tables.refusal();
   ListBuilder builder("sheet");
-  const auto rows = table->sheet.rows();
-  for (auto row = rows->next(); row && !builder.is_refused(); row = rows->next())
-    if (row->number > table->heading.last_row) take_list_row(*row, *table, builder);
-  if (auto cut = rows->refusal()) return std::move(*cut);
-  auto left_out = table->heading.titles;
-  for (const auto& places : table->heading.places)
-    for (const auto place : places)
-      if (place < left_out.size()) left_out[place].clear();
-  for (const auto& title : left_out)
-    if (!title.empty())
-      builder.list.warnings.push_back(say_compliance("list_column_left_out", excerpt(title)));
+  for (const FoundTable& table : *tables) {
+    const auto in_sheet = [&](const Text& words) {
+      return tables->size() == 1 ? words : say_compliance("list_in_sheet", excerpt(table.sheet.name), words);
+    };
+    ListSheetReader reader(table, builder);
+    auto refusal = reader.read();
+    if (builder.is_refused()) refusal = builder.finish().refusal();
+    if (refusal) return Refusal{refusal->code, refusal->field, in_sheet(refusal->detail), refusal->allowed};
+    std::ranges::transform(reader.warnings(), std::back_inserter(builder.list.warnings), in_sheet);
+  }
+  if (const auto& names = tables->front().sheets_left_out; !names.empty())
+    builder.list.warnings.push_back(say_file("sheets_left_out", listed({names.begin(), names.end()})));
   return builder.finish();
 }
 

@@ -1,4 +1,5 @@
 // OFAC's sdn.csv, alt.csv and sdn_comments.csv. The addresses of add.csv are not used.
+#include "domain/bank.hpp"
 #include "domain/written/written_date.hpp"
 #include "formats/lists/list_readers.hpp"
 #include "formats/pieces.hpp"
@@ -65,6 +66,19 @@ std::size_t read_ofac_file(const FileBytes& file, OfacParties& parties, ListBuil
   return fields;
 }
 
+/// Returns the BIC of "SWIFT/BIC EXMPSNDA (Dakar)", or the number of "Telephone No. (221) 770000001". Empty:
+/// the remark has neither.
+std::string code_in_remark(std::string_view remark) {
+  if (remark.starts_with("SWIFT")) {
+    const auto words = parts_between(remark, " :");
+    return words.size() > 1 && bic_from(words[1]) ? words[1] : "";
+  }
+  if (!remark.starts_with("Phone") && !remark.starts_with("Telephone") && !remark.starts_with("Mobile"))
+    return {};
+  const auto number = remark.substr(std::min(remark.find_first_of("0123456789+("), remark.size()));
+  return international_number(number.substr(0, number.find_first_not_of("0123456789+-.() ")));
+}
+
 /// "DOB 10 Dec 1948; alt. DOB circa 1950; a.k.a. 'ABU X'."
 void read_ofac_remarks(const std::string& remarks, ListEntry& entry) {
   for (std::string_view remark : parts_between(remarks, ";")) {
@@ -78,6 +92,8 @@ void read_ofac_remarks(const std::string& remarks, ListEntry& entry) {
           day.empty() ? years_in(remark, remark.find("circa") == remark.npos ? 0 : about_years) : day);
     } else if (remark.find(".k.a. '") == 1 && remark.size() > 9 && remark.ends_with('\'')) {
       entry.weak_aliases.emplace_back(remark.substr(8, remark.size() - 9));
+    } else if (auto code = code_in_remark(remark); !code.empty()) {
+      entry.aliases.push_back(std::move(code));
     }
   }
   if (!remarks.empty()) entry.note = std::string(trimmed(entry.note)) + "; " + remarks;

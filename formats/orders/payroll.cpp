@@ -2,8 +2,10 @@
 
 #include "domain/beneficiaries/bank_account.hpp"
 #include "domain/bulk/row_payee.hpp"
+#include "domain/wallets/providers.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/orders/pain001.hpp"
+#include "formats/sheets/rival_amounts.hpp"
 #include "formats/sheets/table.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
@@ -29,7 +31,10 @@ enum Place : std::uint8_t {
   name,
   bank_account,
   its_bank,
-  paid_by
+  paid_by,
+  sort_code,
+  provider,
+  birth_date
 };
 constexpr auto payroll_columns = std::to_array<TableColumn>({
     {.field = "msisdn", .holds = Holds::payee, .required = true, .or_else = {"bank_account"}},
@@ -42,6 +47,9 @@ constexpr auto payroll_columns = std::to_array<TableColumn>({
     {.field = "bank_account", .holds = Holds::id, .decides = true},
     {.field = "bic"},
     {.field = "method"},
+    {.field = "clearing_number", .holds = Holds::id},
+    {.field = "provider"},
+    {.field = "birth_date", .holds = Holds::id},
 });
 
 // No list of the payee has "payer" or "sender", and none has "account" alone: that may be at a bank.
@@ -55,11 +63,6 @@ constexpr std::string_view of_number =
     "worker client customer to n no nr num numero number money wallet portefeuille compte account contact "
     "mtn "
     "orange moov wave";
-constexpr std::string_view of_name =
-    "payee party receiver recipient beneficiary beneficiaire destinataire employee employe salarie staff "
-    "agent "
-    "worker client customer full first last middle other given family complet famille account holder "
-    "titulaire";
 constexpr std::string_view of_bank_account =
     "payee recipient beneficiary beneficiaire employee employe salarie n no nr num numero number code "
     "account compte bank banque bancaire rib";
@@ -70,12 +73,15 @@ constexpr auto payroll_titles = std::to_array<Title>({
     {"bank_account", "account compte", "bank bancaire", of_bank_account, true},
     {"bank_account", "account compte", "n no nr num numero number", of_bank_account, true},
     {"bic", "bic swift", "", of_bank_account},
+    {"clearing_number", "sort sortcode clearing routing", "", of_bank_account},
+    {"clearing_number", "bank banque bancaire", "code", "", true},
+    {"provider", "network operator operateur provider reseau telco", "", "mobile momo money wallet"},
+    birth_date_title,
     {"bank_account", "coordonnees details", "bancaires bank", of_bank_account, true},
     {"method", "method methode mode moyen", "paiement pay payment reglement"},
     {"id_type", "type", "id identifier identifiant", of_payee},
     {"id_type", "idtype partyidtype"},
-    {"msisdn", "msisdn phone telephone tel mobile momo cell cellphone cellulaire portable gsm", "",
-     of_number},
+    {"msisdn", phone_titles, "", of_number},
     {"msisdn", "valeur value", "id identifiant", of_payee},
     {"msisdn", "identifier identifiant", "party payee receiver recipient"},
     {"msisdn", "party", "id"},
@@ -94,7 +100,8 @@ constexpr auto payroll_titles = std::to_array<Title>({
     {"currency", "currency devise monnaie ccy", "", "code"},
     {"purpose", "purpose description motif objet libelle narration narrative reason", "",
      "payment paiement for"},
-    {"name", "name names nom noms prenom prenoms surname firstname lastname fullname", "", of_name},
+    {"name", person_name_titles, "", parts_of_a_name},
+    {"name", person_name_titles, of_payee, parts_of_a_name},
     {"name", of_payee, "", "", true},
 });
 
@@ -107,9 +114,14 @@ BulkCells corrected(BulkCells cells, const RowEdit& edit) {
                                     {name, &cells.name},
                                     {bank_account, &cells.bank_account},
                                     {its_bank, &cells.bank},
-                                    {paid_by, &cells.method}})
+                                    {paid_by, &cells.method},
+                                    {sort_code, &cells.bank},
+                                    {provider, &cells.provider},
+                                    {birth_date, &cells.birth_date}})
     if (const auto typed = edit.find(std::string(payroll_columns.at(place).field)); typed != edit.end())
       *cell = typed->second;
+  // A new method replaces all that the row has said about its wallet.
+  if (edit.contains("method") && !edit.contains("provider")) cells.provider.clear();
   if (edit.contains("id_type")) cells.id_type = edit.at("id_type");
   if (edit.contains("amount"))
     cells.decimal = DecimalSign::unknown;  // the person need not write as the file does
@@ -148,12 +160,22 @@ std::optional<Refusal> question_about_unread(const TableReader& table, const She
         (number == "bank_account" || (looks_like_iban(cell) && iban_from(cell)) || rib_around(row, place)))
       return ask("bank_account");
     if (read.method.empty() && !table.is_chosen("method") && rules_out_a_wallet(cell)) return ask("method");
+    if (read.provider.empty() && read.bank_account.empty() && !table.is_chosen("provider") &&
+        !table.is_chosen("method") && is_provider_name(cell) && provider_named(read.method).empty())
+      return ask("provider");
   }
   return std::nullopt;
 }
+
+/// True for a phone number or a bank account.
+bool names_a_payee(std::string_view cell) {
+  constexpr std::ptrdiff_t digits_min = 8;
+  return std::ranges::count_if(cell, [](char c) { return c >= '0' && c <= '9'; }) >= digits_min &&
+         written_date(cell).day_first.empty() && written_date(cell).month_first.empty();
+}
 }  // namespace
 
-TableForm payroll_form() { return {payroll_columns, payroll_titles}; }
+TableForm payroll_form() { return {payroll_columns, payroll_titles, nullptr, names_a_payee}; }
 
 PayrollFile::PayrollFile(const FileBytes& content, std::string_view today, const FileChoices& choices)
     : today_(std::max(std::string(today),
@@ -179,7 +201,31 @@ void PayrollFile::open_table(const FileBytes& content, const FileChoices& choice
   edits_ = choices.edits;
   table_ = std::make_unique<TableReader>(content, payroll_form(), choices);
   refusal_ = table_->refusal();
+  if (refusal_) return;
+  rivals_ = std::make_unique<RivalAmounts>(table_->table().heading, payroll_form());
+  const auto titles = table_->table().heading.titles;
+  provider_above_ = is_provider_name(table_->layout().sheet) ? table_->layout().sheet : "";
+  provider_columns_.clear();
+  for (std::size_t place = 0; place < titles.size(); ++place)
+    if (table_->is_read(place)
+            ? std::ranges::count(table_->places(payee), place) > 0 && !provider_named(titles[place]).empty()
+            : is_provider_name(titles[place]))
+      provider_columns_.emplace_back(place, titles[place]);
 }
+
+/// Returns what names the provider of a row that has no cell for it: the title of its number or of a column
+/// that it has ticked, or else the heading above it or the name of its sheet.
+std::string PayrollFile::provider_around(const SheetRow& row) {
+  for (std::string& heading : table_->new_headings())
+    if (is_provider_name(heading)) provider_above_ = std::move(heading);
+  if (table_->is_chosen("provider")) return {};
+  for (const auto& [place, title] : provider_columns_)
+    if (const auto cell = place < row.cells.size() ? plain_cell(row.cells[place].text) : "";
+        !cell.empty() && !listed_in("- 0 false faux n no non False Faux N No Non FALSE FAUX NO NON", cell))
+      return title;
+  return provider_above_;
+}
+
 PayrollFile::~PayrollFile() = default;
 
 FileLayout PayrollFile::layout() const { return table_ ? table_->layout() : FileLayout{}; }
@@ -205,9 +251,10 @@ std::optional<BulkCells> PayrollFile::next_corrected() {
 std::optional<BulkCells> PayrollFile::next_row() {
   auto row = table_->next();
   if (!row) {
-    refusal_ = table_->refusal();
+    refusal_ = table_->refusal() ? table_->refusal() : rivals_->question(table_->table(), payroll_form());
     return std::nullopt;
   }
+  if (!row->problem) rivals_->take(row->written);
   BulkCells cells{.number = static_cast<std::int64_t>(row->number),
                   .payee = std::move(row->cells[payee]),
                   .amount = std::move(row->cells[amount]),
@@ -219,12 +266,17 @@ std::optional<BulkCells> PayrollFile::next_row() {
                   .decimal = row->decimal,
                   .bank_account = std::move(row->cells[bank_account]),
                   .bank = std::move(row->cells[its_bank]),
-                  .method = std::move(row->cells[paid_by])};
+                  .method = std::move(row->cells[paid_by]),
+                  .provider = row->cells[provider].empty() ? provider_around(row->written)
+                                                           : std::move(row->cells[provider]),
+                  .birth_date = std::move(row->cells[birth_date])};
   if (const auto& places = table_->places(bank_account); !places.empty()) {
     cells.has_accounts = true;
     if (auto rib = rib_around(row->written, places.front())) {
       cells.bank_account = std::move(rib->number);
       table_->use_columns(rib->first_column, rib_parts);
+    } else if (cells.bank.empty() && !row->cells[sort_code].empty() && !iban_from(cells.bank_account)) {
+      cells.bank = std::move(row->cells[sort_code]);
     }
   }
   if (may_be_wallets_ && !cells.bank_account.empty() && cells.bank.empty() &&

@@ -14,6 +14,7 @@
 namespace settled {
 
 class Pain001Stream;
+class RivalAmounts;
 class TableReader;
 
 /// The columns of a payroll, and what people call them.
@@ -40,13 +41,17 @@ class PayrollFile {
   std::optional<BulkCells> next_row();
   std::optional<BulkCells> next_transfer();
 
+  std::string provider_around(const SheetRow& row);
   void open_table(const FileBytes& content, const FileChoices& choices);
 
   std::string today_;
   bool may_be_wallets_ = false;            // the title of the accounts names no bank
   AccountHolders holders_;                 // of the whole file
   std::map<std::int64_t, RowEdit> edits_;  // of the rows that are still to come
+  std::string provider_above_;
+  std::vector<std::pair<std::size_t, std::string>> provider_columns_;  // whose titles name one: "N° Wave"
   std::unique_ptr<TableReader> table_;
+  std::unique_ptr<RivalAmounts> rivals_;
   std::unique_ptr<Pain001Stream> transfers_;
   std::optional<Refusal> refusal_;
 };

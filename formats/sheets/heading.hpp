@@ -1,4 +1,4 @@
-// Finds the table in a file: its sheet, its delimiter, the row with the titles, and the column of each field.
+// Reads a row as the titles of a table, and finds the column of each field.
 #pragma once
 #include "domain/bulk/file_choices.hpp"
 #include "formats/sheets/sheet.hpp"
@@ -10,9 +10,6 @@
 
 namespace settled {
 
-/// So many rows that are not empty may stand above the titles.
-inline constexpr std::size_t rows_above_titles_max = 100;
-
 struct Heading {
   std::size_t last_row = 0;              // the payments follow it
   std::vector<std::string> titles = {};  // of all columns, trimmed
@@ -22,6 +19,7 @@ struct Heading {
   std::map<std::string, std::string> chosen = {};  // by a person, or by a known layout
 
   std::size_t fields_found() const;
+  bool is_read(std::size_t column_of_sheet) const;
 };
 std::vector<std::string> titles_in(const SheetRow& row);
 /// Reads a row as titles. A field may get several columns, or none.
@@ -29,14 +27,16 @@ Heading heading_of(std::vector<std::string> titles, const TableForm& form, const
 /// True if each required field has a column.
 bool is_complete(const Heading& heading, const TableForm& form);
 
+/// Returns the sheet's column for this field, or for the first field that stands for it.
+std::optional<std::size_t> place_of(const TableColumn& column, const Heading& heading, const TableForm& form);
+/// Returns nothing also if the form has no such column.
+std::optional<std::size_t> place_of(TableColumn::Holds holds, const Heading& heading, const TableForm& form);
+/// Names a column in a message, by its title and its letter.
+Text column_named(const Heading& heading, std::size_t place);
+/// Returns what chooses this column in FileChoices: its title, or its letter if the title would not do.
+std::string choice_for(std::size_t place, const Heading& heading);
+
 /// A quote that was opened by mistake takes the next rows into its cell, with their delimiters.
 std::optional<Refusal> hides_rows(const SheetRow& row, const Sheet& sheet, const Heading& heading);
-
-struct FoundTable {
-  Sheet sheet;
-  Heading heading;  // only a name has several columns
-};
-/// Errors: file_refused. Its field is the choice that would help, such as "amount_column", or "file".
-Result<FoundTable> find_table(const FileBytes& content, const TableForm& form, const FileChoices& choices);
 
 }  // namespace settled

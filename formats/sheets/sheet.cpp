@@ -1,12 +1,16 @@
 #include "formats/sheets/sheet.hpp"
 
+#include "domain/written/written_amount.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/pieces.hpp"
 #include "formats/sheets/csv.hpp"
 #include "text/catalogue/bulk.hpp"
+#include "text/catalogue/files.hpp"
 #include "text/catalogue/order_files.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/encoding/unicode.hpp"
+#include "text/encoding/utf8.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 
@@ -52,6 +56,13 @@ char named_delimiter(const FileBytes& content) {
 }
 }  // namespace
 
+bool is_empty(const SheetRow& row) {
+  return row.problem.empty() &&
+         std::ranges::all_of(row.cells, [](const SheetCell& cell) { return plain_cell(cell.text).empty(); });
+}
+
+Text CellExample::named() const { return say_file("value_in_row", excerpt(cell), row); }
+
 std::vector<Sheet> text_sheets(const FileBytes& content) {
   const char named = named_delimiter(content);
   std::vector<Sheet> sheets;
@@ -69,6 +80,17 @@ std::string_view plain_cell(std::string_view cell) {
       cell.size() > 1 && cell[0] == '\'' &&
       (std::string_view("=+-@").find(cell[1]) != cell.npos || (cell[1] >= '0' && cell[1] <= '9'));
   return cell.substr(guarded ? 1 : 0);
+}
+
+std::optional<std::string> figure_in(const SheetCell& cell) {
+  auto text = plain_cell(cell.text);
+  if (text.find_first_of(ten_digits) == text.npos) return std::nullopt;
+  if (text.starts_with('-') || text.starts_with('(')) text.remove_prefix(1);
+  if (text.ends_with('%') || text.ends_with(')')) text.remove_suffix(1);
+  const auto amount = written_amount(without_outer_blanks(text));
+  if (!amount) return std::nullopt;
+  const bool has_point = cell.kind == SheetCell::Kind::number || amount->open == ',';
+  return amount->decided(has_point ? DecimalSign::point : DecimalSign::comma);
 }
 
 bool is_total_label(std::string_view cell) {

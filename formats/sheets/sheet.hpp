@@ -38,6 +38,20 @@ struct SheetRow {
   bool spans_lines = false;  // a quoted cell of a text file has a line end
 };
 
+/// True if the row can be read, and no cell has a text.
+bool is_empty(const SheetRow& row);
+
+/// The first cell that shows something, for a question about its column.
+struct CellExample {
+  std::string cell;
+  std::size_t row = 0;  // 0: there is none
+
+  void keep_first(std::string_view text, std::size_t number) {
+    if (row == 0) *this = {std::string(text), number};
+  }
+  Text named() const;
+};
+
 class SheetRows {
  public:
   SheetRows() = default;
@@ -63,6 +77,9 @@ std::vector<Sheet> text_sheets(const FileBytes& content);
 
 /// Without what keeps a spreadsheet from taking a text for a number or a formula: '+221… and ="0505…".
 std::string_view plain_cell(std::string_view cell);
+/// Returns the number in a cell without its sign, as digits with at most one point. It takes "150,000" for
+/// thousands, so it serves to compare columns, and never to pay. Nothing: the cell has no number.
+std::optional<std::string> figure_in(const SheetCell& cell);
 /// True for "Total", "Sous-total" and "Somme".
 bool is_total_label(std::string_view cell);
 

@@ -39,6 +39,7 @@ TableReader::TableReader(const FileBytes& content, TableForm form, FileChoices c
   heading_ = std::move(found->heading);
   rows_ = sheet_.rows();
   layout_.sheet = excerpt(sheet_.name);
+  layout_.sheets_left_out = std::move(found->sheets_left_out);
   noted_.resize(heading_.titles.size());
   const auto after_amount = heading_.places[amount_].front() + 1;
   words_follow_amount_ = after_amount == heading_.titles.size() || heading_.titles[after_amount].empty() ||
@@ -64,11 +65,6 @@ void TableReader::leave_out(std::size_t column) {
 std::string TableReader::name_of_column(std::size_t column) const {
   const bool titled = column < heading_.titles.size() && !heading_.titles[column].empty();
   return titled ? excerpt(heading_.titles[column]) : '(' + column_letters(column) + ')';
-}
-
-bool TableReader::is_read(std::size_t column_of_sheet) const {
-  return std::ranges::any_of(
-      heading_.places, [&](const auto& places) { return std::ranges::count(places, column_of_sheet) > 0; });
 }
 
 void TableReader::use_columns(std::size_t first, std::size_t count) {
@@ -100,7 +96,10 @@ std::optional<TableRow> TableReader::next() {
       refusal_ = rows_->refusal();
       break;
     }
-    if (written->number <= heading_.last_row) continue;
+    if (written->number <= heading_.last_row) {
+      take_heading(*written);
+      continue;
+    }
     TableRow row{.number = written->number, .written = std::move(*written)};
     row.cells.resize(form_.columns.size());
     for (std::size_t i = 0; i < row.cells.size(); ++i)
@@ -122,7 +121,11 @@ const std::string& TableReader::payee_of(const TableRow& row) const {
 bool TableReader::is_payment(TableRow& row) {
   refusal_ = hides_rows(row.written, sheet_, heading_);
   if (!refusal_) refusal_ = unseen_cell(row.written);
-  if (refusal_ || is_empty(row)) return false;
+  if (refusal_) return false;
+  if (is_empty(row)) {
+    take_heading(row.written);
+    return false;
+  }
   const auto amount = written_amount(row.cells[amount_]);
   if (amount) row.decimal = decimal_sign(row.written, *amount);
   const auto number = amount ? amount->decided(row.decimal) : std::nullopt;
@@ -130,6 +133,7 @@ bool TableReader::is_payment(TableRow& row) {
   if (total) check_total(row, amount);
   const bool only_words = !amount && (payee_of(row).empty() || is_prose(payee_of(row)));
   if (total || (only_words && (is_title_row(row.written) || is_remark(row)))) {
+    take_heading(row.written);
     if (layout_.rows_left_out.size() < rows_left_out_max)
       layout_.rows_left_out.push_back(static_cast<std::int64_t>(row.number));
     return false;
@@ -139,6 +143,21 @@ bool TableReader::is_payment(TableRow& row) {
   if (row.written.hidden && !row.problem)
     row.problem = Refusal{Errc::invalid_value, "", say_file("row_hidden"), say_file("show_or_delete")};
   return true;
+}
+
+/// Takes a row that is no payment. Of the titles, only that of the amount can give a scale.
+void TableReader::take_heading(const SheetRow& row) {
+  constexpr std::size_t headings_max = 200;
+  const bool has_titles = row.number == heading_.last_row;
+  for (std::size_t place = 0; place < row.cells.size(); ++place) {
+    const auto cell = plain_cell(row.cells[place].text);
+    if (cell.empty() || (has_titles && place != heading_.places[amount_].front())) continue;
+    if (says_scale(cell))
+      refuse(file_refusal(say_file("scaled_amounts", row.number, excerpt(cell)),
+                          say_file("write_whole_amounts")));
+    const bool is_a_title = place < heading_.titles.size() && cell == heading_.titles[place];
+    if (!is_a_title && headings_.size() < headings_max) headings_.emplace_back(cell);
+  }
 }
 
 std::optional<Refusal> TableReader::unseen_cell(const SheetRow& row) const {
@@ -168,8 +187,7 @@ bool TableReader::is_empty(const TableRow& row) const {
   // In a text file, a payment whose cells are all shifted may look empty.
   return row.written.problem.empty() &&
          (is_workbook() || row.written.cells.size() <= heading_.titles.size() ||
-          std::ranges::all_of(row.written.cells,
-                              [](const SheetCell& cell) { return plain_cell(cell.text).empty(); }));
+          settled::is_empty(row.written));
 }
 
 bool TableReader::is_total(const TableRow& row, const std::optional<std::string>& amount) const {

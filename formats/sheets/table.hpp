@@ -2,7 +2,7 @@
 // save it: below headings, between empty rows, above a total. docs/guides/payroll.md has the rules for users.
 #pragma once
 #include "formats/sheets/decimal_sum.hpp"
-#include "formats/sheets/heading.hpp"
+#include "formats/sheets/find_table.hpp"
 
 #include <functional>
 #include <map>
@@ -10,6 +10,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace settled {
@@ -35,6 +36,8 @@ class TableReader {
   const std::optional<Refusal>& refusal() const { return refusal_; }
   void refuse(Refusal why);
 
+  /// Returns the cells of the headings and remarks that have come since the last call.
+  std::vector<std::string> new_headings() { return std::exchange(headings_, {}); }
   /// Complete after the last row.
   const FileLayout& layout() const { return layout_; }
   /// The currency in the title of the amount; may be empty.
@@ -42,7 +45,8 @@ class TableReader {
   bool is_workbook() const { return sheet_.delimiter == 0; }
   /// The columns of the sheet that have this one of the form.
   const std::vector<std::size_t>& places(std::size_t column) const { return heading_.places[column]; }
-  bool is_read(std::size_t column_of_sheet) const;
+  bool is_read(std::size_t column_of_sheet) const { return heading_.is_read(column_of_sheet); }
+  FoundTable table() const { return {sheet_, heading_}; }
   /// A person has named the column of this field, or said that there is none.
   bool is_chosen(const std::string& field) const { return choices_.columns.contains(field); }
   /// Its title, or else its letters.
@@ -62,6 +66,7 @@ class TableReader {
     std::size_t rows = 0;
   };
   bool is_payment(TableRow& row);
+  void take_heading(const SheetRow& row);
   /// A cell that is read has no value, or is hidden although the payment depends on it.
   std::optional<Refusal> unseen_cell(const SheetRow& row) const;
   /// Its cell, or else that of the column which can stand for it.
@@ -83,6 +88,7 @@ class TableReader {
   Heading heading_;
   std::unique_ptr<SheetRows> rows_;
   FileLayout layout_;
+  std::vector<std::string> headings_;
   std::vector<bool> noted_;           // by column of the sheet: it is read, or named as left out
   bool words_follow_amount_ = false;  // so a missing cell cannot shift a number into the amount
   std::optional<char> thousands_;  // the sign that the column of amounts proves, or 0; nothing: not asked yet

@@ -67,6 +67,25 @@ bool any_listed(std::string_view list, const std::vector<std::string>& words) {
   return std::ranges::any_of(words, [&](const std::string& word) { return listed_in(list, word); });
 }
 
+bool says_scale(std::string_view cell) {
+  if (cell.size() > title_bytes_max) return false;
+  const auto words = folded_words(cell);
+  const auto names_a_unit = [](const std::string& word, const std::string& next) {
+    return (listed_in("en in", word) &&
+            listed_in("millier million millions thousand centimes cents pesewas kobo k", next)) ||
+           (word == "x" && next == "1000");
+  };
+  const bool has_1000 =
+      any_listed("1000", words) || (words.size() > 2 && words[1] == "1" && words[2] == "000");
+  if (has_1000 && listed_in("unit unite units unites x", words.front())) return true;
+  const auto zeros = cell.find("000");
+  const bool has_only_zeros =
+      zeros != cell.npos && zeros > 0 && cell.find_first_of("123456789") == cell.npos &&
+      std::ranges::count(cell, '0') == 3 && cell[zeros - 1] != '.' && cell[zeros - 1] != ',';
+  return any_listed("milliers thousands kcfa kfcfa kxof kxaf x1000", words) || has_only_zeros ||
+         std::ranges::adjacent_find(words, names_a_unit) != words.end();
+}
+
 std::size_t TableForm::place(std::string_view field) const {
   return static_cast<std::size_t>(std::ranges::find(columns, field, &TableColumn::field) - columns.begin());
 }

@@ -22,10 +22,23 @@ struct Title {
   bool weak = false;  // it counts only if no other column is this field: "Numéro"
 };
 
+// Words that the titles of several forms share.
+inline constexpr std::string_view person_name_titles =
+    "name names nom noms prenom prenoms postnom patronyme surname surnames forename forenames firstname "
+    "firstnames middlename lastname familyname givenname fullname othername othernames";
+inline constexpr std::string_view parts_of_a_name =
+    "full whole first second third middle last other given family complet famille account holder titulaire "
+    "usuel usuels 5 6 1 "
+    "2 3 4";
+inline constexpr std::string_view phone_titles =
+    "msisdn phone phones telephone telephones tel mobile momo cell cellphone cellulaire portable gsm";
+inline constexpr Title birth_date_title{"birth_date", "birth birthdate born dob naissance ne nee", "",
+                                        "date year annee e"};
+
 struct TableColumn {
   enum class Holds : std::uint8_t {
     words,  // never a number
-    name,   // words; several columns are joined
+    name,   // several columns count together
     id,     // may be a number
     payee,  // a row without it is a total or a remark
     amount,
@@ -47,6 +60,9 @@ struct TableForm {
   /// The columns of a layout that is known by these titles, as FileChoices has them; or null.
   const std::map<std::string, std::string>* (*known_columns)(const std::vector<std::string>& titles) =
       nullptr;
+  /// True for a cell that, beside an amount, makes a row a payment. A sheet with such a row is never left out
+  /// without a question. May be null.
+  bool (*marks_a_payment)(std::string_view cell) = nullptr;
 
   /// The place of a field in `columns`. REQUIRES: there is such a field.
   std::size_t place(std::string_view field) const;
@@ -61,6 +77,9 @@ struct ReadTitle {
   bool remark = false;    // "Note", "Fonction": words that no reader needs
 };
 ReadTitle read_title(std::string_view title, const TableForm& form);
+
+/// True for "en milliers de FCFA", "GHS '000" and "in pesewas": the amounts are not in whole units.
+bool says_scale(std::string_view cell);
 
 /// A list has words with blanks between them.
 bool listed_in(std::string_view list, std::string_view word);

@@ -9,9 +9,11 @@
 #include "formats/zip_file.hpp"
 #include "text/catalogue/banks/statements.hpp"
 #include "text/catalogue/files.hpp"
+#include "text/catalogue/sheets.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace settled {
 namespace {
@@ -82,10 +84,9 @@ SheetReading read_zip(const ZipFile& zip, const std::vector<ZipFile::Part>& part
   }
   return first;
 }
-}  // namespace
 
-StatementFile read_statements(const FileBytes& content, const StatementChoices& choices,
-                              const StatementSink& sink, const StatementLimits& limits) {
+StatementFile read_file(const FileBytes& content, const StatementChoices& choices, const StatementSink& sink,
+                        const StatementLimits& limits) {
   if (content.size() > limits.file_bytes_max)
     return {file_refusal(say_statement("statement_file_large", limits.file_bytes_max >> 20U),
                          say_statement("statement_period"))};
@@ -100,6 +101,41 @@ StatementFile read_statements(const FileBytes& content, const StatementChoices& 
   auto reading = zip && !parts.empty() ? read_zip(*zip, parts, choices, builder)
                                        : read_one_file(content, choices, builder);
   return {builder.refusal(), std::move(reading)};
+}
+
+/// Adds to a question what the file would add up to with each answer, to be compared with the bank's portal.
+void add_outcomes(Refusal& question, const FileBytes& content, const StatementChoices& choices,
+                  const StatementLimits& limits) {
+  const auto slash = std::min(question.field.find('/'), question.field.size());
+  const auto asked = question.field.substr(0, slash), name = asked == "sides" ? "rows" : asked;
+  const auto about = slash == question.field.size() ? "" : question.field.substr(slash + 1) + '=';
+  Text detail = question.detail;
+  std::set<std::pair<BankAmount, BankAmount>> outcomes;
+  for (const std::string_view answer : answers_that_change_sums(asked)) {
+    const auto value = about + std::string(answer);
+    StatementChoices answered = choices;
+    BankAmount credits, debits;
+    const StatementSink sums{[](BankEntry&&) {},
+                             [&](BankStatement&& statement) {
+                               credits += statement.credits;
+                               debits += statement.debits;
+                             }};
+    if (set_choice(answered.sheet, name, value) || read_file(content, answered, sums, limits).refusal)
+      continue;
+    outcomes.emplace(credits, debits);
+    detail = say_sheet("with_answer", std::move(detail), name, value, credits.text(), debits.text());
+  }
+  if (outcomes.size() > 1) question.detail = std::move(detail);
+}
+}  // namespace
+
+StatementFile read_statements(const FileBytes& content, const StatementChoices& choices,
+                              const StatementSink& sink, const StatementLimits& limits) {
+  constexpr std::size_t read_again_bytes_max = 8U << 20U;  // A refusal must come quickly.
+  auto file = read_file(content, choices, sink, limits);
+  if (file.refusal && content.size() <= read_again_bytes_max)
+    add_outcomes(*file.refusal, content, choices, limits);
+  return file;
 }
 
 }  // namespace settled

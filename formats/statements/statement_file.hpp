@@ -22,7 +22,11 @@ struct StatementLimits {
 struct StatementChoices {
   SheetMapping sheet = {};
   std::string account = {}, currency = {};
-  bool knows_account = false;  // so a sheet needs to name none
+  bool knows_account = false;   // so a sheet needs to name none
+  bool knows_currency = false;  // from the account that a statement turns out to have
+  /// The mappings that were saved for its bank. `sheet` is laid over the first one that fits its titles.
+  std::vector<SheetMapping> saved = {};
+  bool must_use_saved = false;  // If none fits, the first one is used all the same.
 };
 
 /// Gets the entries of a statement in the order of the file, and then the statement. It gets that also if the

@@ -31,6 +31,13 @@ std::shared_ptr<HolderSource> holder_source(PartContext& context, const std::str
   return nullptr;
 }
 
+ReachedOperator::ProviderOf providers_of(PartContext& context, const WalletRail& wallets) {
+  for (const RailPtr& rail : context.connectors.registry.running())
+    if (rail->connector && rail->config.name == wallets.connector)
+      return std::bind_front(&Connector::provider_of, rail->connector);
+  return {};
+}
+
 BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string& owner) {
   const auto published = context.records.get();
   const Records& all = *published;
@@ -51,7 +58,8 @@ BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string&
       const auto one =
           std::find_if(known.begin(), known.end(), [&](const Operator& o) { return o.code == code; });
       if (one != known.end())
-        facts.operators.push_back({*one, payments_per_second(context, rail), rail.any_party});
+        facts.operators.push_back(
+            {*one, payments_per_second(context, rail), rail.any_party, providers_of(context, rail)});
     }
   return facts;
 }

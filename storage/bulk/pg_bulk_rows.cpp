@@ -204,6 +204,8 @@ const std::array row_columns{
     column::optional_id<R, &R::rerun_in>("rerun_in"),
     column::party<R, &R::party>("party"),
     column::of<R, &R::bank>("bank"),
+    column::of<R, &R::provider>("provider"),
+    column::of<R, &R::birth_date>("birth_date"),
 };
 
 const std::span<const PgColumn<J>> of_jobs(job_columns);

@@ -162,7 +162,7 @@ class PgFileWriter final : public StatementWriter {
     constexpr std::int64_t lines_that_change_plans = 20'000;
     if (next_line_ - first_line_ > lines_that_change_plans)
       work_->run("analyze bank_statement_lines (id, statement_id, minor)");
-    if (file.standing != FileStanding::faulty) count_statements_of(*work_, file_);
+    count_statements_of(*work_, file_, WithErrors::stay_apart);
     failpoint("in_statement_import");
     work_->commit();
   }

@@ -10,8 +10,10 @@ std::unique_ptr<StatementWriter> begin_statement_file(std::unique_ptr<StatementW
 inline constexpr std::size_t statement_piece_bytes = 1U << 20U;
 
 // pg_repeats.cpp
+/// What becomes of statements with errors. They count once two people have accepted their file.
+enum class WithErrors : std::uint8_t { stay_apart, count };
 /// From now on the lines of the file count, but for those that another statement has.
-void count_statements_of(StatementWork& work, StatementFileId file);
+void count_statements_of(StatementWork& work, StatementFileId file, WithErrors with_errors);
 /// Those that count, and may have lines of this one: an array of ids, or empty.
 std::string statements_overlapping(StatementWork& work, std::int64_t statement);
 /// Of a line and its repeats, the one that is evidence speaks. So what a client has sent never becomes

@@ -163,10 +163,11 @@ std::string statements_overlapping(StatementWork& work, std::int64_t statement) 
   return work.one(overlapping_statements, statement)[0].c_str();
 }
 
-void count_statements_of(StatementWork& work, StatementFileId file) {
-  for (const auto& row : work.run("select id from bank_statements where file_id = $1 and stage = 'apart' and "
-                                  "first_day > all(select last_at::date from archive_end) order by id",
-                                  to_string(file.uuid))) {
+void count_statements_of(StatementWork& work, StatementFileId file, WithErrors with_errors) {
+  for (const auto& row :
+       work.run("select id from bank_statements where file_id = $1 and stage = 'apart' and "
+                "(errors = 0 or $2) and first_day > all(select last_at::date from archive_end) order by id",
+                to_string(file.uuid), with_errors == WithErrors::count)) {
     const auto id = number_in(row[0]);
     const auto others = statements_overlapping(work, id);
     work.run("update bank_statements set stage = 'new', repeated = $2 where id = $1", id,

@@ -138,7 +138,7 @@ void follow_decisions_on_files(StatementWork& work) {
     work.run("update bank_statements_raw set standing = 'evidence' where id = $1", id);
     count_lines_again(
         work, work.one("select array(select id from bank_statements where file_id = $1)", id)[0].c_str());
-    count_statements_of(work, {uuid_in(file[0])});
+    count_statements_of(work, {uuid_in(file[0])}, WithErrors::count);
     if (repeats_a_line_aside(work, id)) set_lines_aside_anew(work, statements_near(work, id));
   }
 }

@@ -70,6 +70,26 @@ BOOST_FIXTURE_TEST_CASE(each_error_of_a_row_is_named_with_its_column_value_and_r
   BOOST_TEST(job().wrong == 4);
 }
 
+BOOST_AUTO_TEST_CASE(a_row_is_paid_at_the_provider_that_it_names_or_is_wrong) {
+  const Operator aggregator{
+      .code = "PAWA-SN", .title = "pawaPay", .currency = xof, .country = "221", .prefixes = {"7"}};
+  Checked checked{BulkCheck(
+      {.currency = xof, .country = "", .limits = {}, .operators = {{mtn}, {orange}, {aggregator}}})};
+  const auto with = [&](const std::string& phone, const std::string& method,
+                        PayeeWallet wallet = PayeeWallet::none) {
+    auto row = cells(2, phone, "5");
+    row.method = method;
+    return checked.add(std::move(row), wallet);
+  };
+  BOOST_TEST(with("+221770000001", "Wave").errors.at(0).reason.in(Lang::en) ==
+             "The row names Wave, but +221770000001 would be paid at Orange Money.");
+  BOOST_TEST(problems_of(with("+221760000001", "Orange Money")) == "provider no_operator");
+  BOOST_TEST(problems_of(with("+221770000001", "Wave", PayeeWallet::here)) == "provider no_operator");
+  BOOST_TEST(with("+221770000001", "OM").operator_code == "PAWA-SN");
+  BOOST_TEST(with("+221770000001", "Mobile money", PayeeWallet::here).operator_code == in_house);
+  BOOST_TEST(order_of({.currency = xof}, with("+2250500000001", "Orange Money")).payee.bank == "ORANGE-CI");
+}
+
 BOOST_FIXTURE_TEST_CASE(a_number_without_a_country_code_gets_that_of_the_file, Checked) {
   BOOST_TEST(add(cells(2, "77 123 45 67", "1")).payee.text() == "+221771234567");
   BOOST_TEST(add(cells(3, "00225 05 01 02 03 04", "1")).payee.text() == "+2250501020304");

@@ -75,7 +75,10 @@ BOOST_AUTO_TEST_CASE(where_nothing_shows_one_or_two_it_is_a_doubt) {
 
 BOOST_AUTO_TEST_CASE(our_reference_does_not_make_two_advised_reversals_one) {
   const auto reversal = [](std::string end_to_end) {
-    return Lines{{.amount = -20'000, .ours = "SALE0123456789AB", .end_to_end = std::move(end_to_end), .is_reversal = true}};
+    return Lines{{.amount = -20'000,
+                  .ours = "SALE0123456789AB",
+                  .end_to_end = std::move(end_to_end),
+                  .is_reversal = true}};
   };
   BOOST_TEST(pairs_of(advice, reversal("R-1"), advice, reversal("R-2")) == "");
   BOOST_TEST(pairs_of(advice, reversal(""), advice, reversal("")) == "11?1");

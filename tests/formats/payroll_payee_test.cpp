@@ -67,6 +67,27 @@ BOOST_AUTO_TEST_CASE(another_number_to_pay_in_a_column_that_is_not_read_is_a_que
   BOOST_TEST(with("N° CNSS", "0011223344501").text() == "+221770000001 5");
 }
 
+BOOST_AUTO_TEST_CASE(a_sort_code_names_the_bank_unless_it_has_lost_a_zero) {
+  const auto with = [](const std::string& title, const std::string& code) {
+    return read_payroll("Name;" + title + ";Account Number;Amount\nAdjoa;" + code + ";1011000000001;5\n", {},
+                        "GHS");
+  };
+  BOOST_TEST(with("Sort Code", "04-01-01").rows.at(0).bank == "GH 040101");
+  BOOST_TEST(with("BIC", "GH 040101").rows.at(0).bank == "GH 040101");
+  BOOST_TEST(with("Sort Code", "40101").text() == "row 2 is wrong");
+}
+
+BOOST_AUTO_TEST_CASE(a_provider_is_read_from_the_method_its_own_column_or_the_title_of_the_numbers) {
+  for (const std::string file :
+       {"Téléphone;Montant;Mode de paiement\n+221770000001;5;Virement Wave\n",
+        "Téléphone;Montant;Opérateur\n+221770000001;5;WAVE\n",
+        "Téléphone;Montant;Orange Money;Wave\n+221770000001;5;;X\n",
+        "Paiements Wave\nTéléphone;Montant\n+221770000001;5\n", "Numéro Wave;Montant\n+221770000001;5\n"})
+    BOOST_TEST(read_payroll(file).rows.at(0).provider == "Wave", file);
+  BOOST_TEST(read_payroll("Téléphone;Montant;Divers\n+221770000001;5;Wave\n").refusal.field ==
+             "provider_column");
+}
+
 BOOST_AUTO_TEST_CASE(a_rib_without_its_key_is_wrong) {
   BOOST_TEST(
       read_payroll(

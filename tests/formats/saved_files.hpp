@@ -1,6 +1,7 @@
 // Makes files as other programs save them, and reads a payroll as the check does.
 #pragma once
 #include "formats/orders/payroll.hpp"
+#include "formats/zip_file.hpp"
 #include "text/encoding/utf8.hpp"
 
 #include <string>
@@ -16,6 +17,35 @@ inline std::string in_utf16(const std::string& text, bool big_endian) {
     bytes += big_endian ? std::string{high, low} : std::string{low, high};
   }
   return bytes;
+}
+
+struct TextSheet {
+  std::string name;
+  std::vector<std::vector<std::string>> rows;
+};
+
+/// A workbook with several sheets, whose cells are all texts.
+inline std::string workbook_with(const std::vector<TextSheet>& sheets) {
+  std::vector<std::pair<std::string, std::string>> parts;
+  std::string names, relations;
+  for (const TextSheet& sheet : sheets) {
+    const auto id = std::to_string(parts.size());
+    names += "<sheet name='" + sheet.name + "' r:id='" + id + "'/>";
+    relations.append("<Relationship Id='" + id).append("' Type='x/worksheet' Target='" + id + "'/>");
+    std::string rows;
+    for (const auto& row : sheet.rows) {
+      rows += "<row>";
+      for (const std::string& cell : row) rows += "<c t='inlineStr'><is><t>" + cell + "</t></is></c>";
+      rows += "</row>";
+    }
+    parts.emplace_back("xl/" + id, "<worksheet><sheetData>" + rows + "</sheetData></worksheet>");
+  }
+  parts.emplace_back("_rels/.rels",
+                     "<R><Relationship Id='w' Type='x/officeDocument' Target='xl/book.xml'/></R>");
+  parts.emplace_back("[Content_Types].xml", "<Types/>");
+  parts.emplace_back("xl/_rels/book.xml.rels", "<R>" + relations + "</R>");
+  parts.emplace_back("xl/book.xml", "<workbook xmlns:r='r'><sheets>" + names + "</sheets></workbook>");
+  return zipped(parts);
 }
 
 struct ReadPayroll {

@@ -45,12 +45,14 @@ BOOST_AUTO_TEST_CASE(a_word_never_overrules_a_sign) {
 
 BOOST_AUTO_TEST_CASE(amounts_without_a_direction_are_not_taken_for_credits) {
   const std::string bare = "Date,Amount\n2026-03-16,5\n", typed = "Date,Type,Amount\n2026-03-16,Cash out,5\n";
-  BOOST_TEST(reading_of(bare) == "asks debits");
+  BOOST_TEST(reading_of(bare) == "asks all_rows");
+  BOOST_TEST(reading_of(bare, answered({{"all_rows", "in"}})) == "5");
+  BOOST_TEST(reading_of(bare, answered({{"all_rows", "out"}})) == "-5");
   BOOST_TEST(reading_of(bare, answered({{"debits", "negative"}})) == "5");
   BOOST_TEST(reading_of(bare, answered({{"debits", "positive"}})) == "-5");
   BOOST_TEST(reading_of(bare + "2026-03-16,-7\n", answered({{"debits", "positive"}})) == "asks debits");
   const std::string with_balances = "Date,Amount,Balance\n2026-03-16,5,95\n2026-03-16,7,88\n";
-  BOOST_TEST(reading_of(with_balances) == "asks debits");
+  BOOST_TEST(reading_of(with_balances) == "100 to 88: -5 -7");
   BOOST_TEST(reading_of("Opening balance,100\n" + with_balances) == "100 to 88: -5 -7");
   BOOST_TEST(reading_of(typed) == "asks directions/cashout");
   BOOST_TEST(reading_of(typed, answered({{"directions", "Cash out=debit"}})) == "-5");

@@ -74,6 +74,35 @@ BOOST_AUTO_TEST_CASE(two_columns_that_compete_are_both_named_and_the_client_choo
   }
 }
 
+BOOST_AUTO_TEST_CASE(an_unread_column_that_follows_from_the_amount_is_a_question_with_both_sums) {
+  const auto with = [](const std::string& more, const std::string& first, const std::string& second) {
+    return "Téléphone;Salaire;" + more + "\n+2250505000001;80000;" + first + "\n+2250505000002;60000;" +
+           second + '\n';
+  };
+  const auto less_advance = with("Avance;Zz", "5000;75000", ";60000");
+  BOOST_TEST(read_payroll(less_advance).says("Column B adds up to 140000, and column D to 135000."));
+  BOOST_TEST(read_payroll(less_advance, {.columns = {{"amount", "D"}}}).text() ==
+             "+2250505000001 75000, +2250505000002 60000");
+  for (const auto& file : {with("Prime;Impôt;Zz", "9000;1500;87500", "0;700;59300"),
+                           with("Jours;Zz", "3;240000", "2;120000"), with("Jours;Zz", "15;40000", "10;20000"),
+                           with("Zz", "80000", "45000"), with("Reste à payer", "71300", "41900")})
+    BOOST_TEST(read_payroll(file).refusal.field == "amount_column", file);
+  BOOST_TEST(read_payroll(with("Ancienneté;Poste", "12;Chef", "3;Aide")).refusal.field == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_columns_from_which_the_net_is_computed_are_no_question) {
+  BOOST_TEST(read_payroll("Téléphone;Base;Prime;Total brut;Retenues;Net à "
+                          "payer\n+2250505000001;80000;9000;89000;4000;85000\n")
+                 .text() == "+2250505000001 85000");
+}
+
+BOOST_AUTO_TEST_CASE(amounts_in_thousands_refuse_a_payroll_wherever_the_sheet_says_so) {
+  for (const auto& file : {"Paie (en milliers de FCFA)\n" + table, "Salaries, XOF '000\n" + table,
+                           "Unité : 1 000 FCFA\n" + table, table + "Montants en KFCFA;;\n"})
+    BOOST_TEST(read_payroll(file).says("may not be in whole units"), file);
+  BOOST_TEST(read_payroll("SARL au capital de 1 000 000 FCFA\n" + table).text() == both);
+}
+
 BOOST_AUTO_TEST_CASE(titles_may_have_two_rows) {
   BOOST_TEST(read_payroll("Téléphone;Salaire;\n;Brut;Net\n+2250505000001;9;7\n").text() ==
              "+2250505000001 7");

@@ -39,8 +39,26 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "Plusieurs feuilles contiennent des paiements : {names}."},
     {"no_such_sheet", "The workbook has no sheet \"{name}\". Its sheets are: {names}.",
      "Le classeur n'a pas de feuille « {name} ». Ses feuilles sont : {names}."},
-    {"choose_sheet", "the name of the sheet to pay, as the parameter sheet (settlectl: --sheet NAME)",
-     "le nom de la feuille à payer, dans le paramètre sheet (settlectl : --sheet NOM)"},
+    {"choose_sheet",
+     "the name of the sheet to read, as the parameter sheet (settlectl: --sheet NAME). If another sheet "
+     "counts too, save it as a file of its own",
+     "le nom de la feuille à lire, dans le paramètre sheet (settlectl : --sheet NOM). Si une autre feuille "
+     "compte aussi, enregistrez-la dans un fichier à part"},
+    {"sheet_without_table", "The sheet \"{name}\" has rows that cannot be read. {why}",
+     "La feuille « {name} » a des lignes qui ne peuvent pas être lues. {why}"},
+    {"or_other_sheets",
+     "a row of titles at the top of that sheet, if its first row is an entry. Otherwise {remedy}. If that "
+     "sheet does not count, the other ones as the parameter sheet (settlectl: --sheet "
+     "\"{names}\")",
+     "une ligne de titres en haut de cette feuille, si sa première ligne est une entrée. Sinon, {remedy}. Si "
+     "cette feuille ne compte pas, les autres dans le paramètre sheet (settlectl : --sheet "
+     "'{names}')"},
+    {"sheets_left_out", "Sheets that are left out: {names}.", "Feuilles ignorées : {names}."},
+    {"scaled_amounts", "Row {row} has \"{words}\", so the amounts may not be in whole units of the currency.",
+     "La ligne {row} contient « {words} » : les montants ne sont peut-être pas en unités entières de la "
+     "devise."},
+    {"write_whole_amounts", "a file without these words, in which each amount is written as it is paid",
+     "un fichier sans ces mots, où chaque montant est écrit tel qu'il est payé"},
     {"body_size", "the body is larger than {most} bytes: it has {size}",
      "le corps dépasse {most} octets : il en a {size}"},
     {"file_empty", "The file is empty.", "Le fichier est vide."},
@@ -62,6 +80,18 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
     {"titled_column", "\"{title}\" (column {letter})", "« {title} » (colonne {letter})"},
     {"columns_compete", "{one} and {other} can both be the {field}.",
      "{one} et {other} peuvent tous deux être le champ {field}."},
+    {"amount_follows",
+     "{other} is not read, but its figures or its title say that it may be the real amount, in place of "
+     "{amount}.",
+     "{other} n'est pas lue, mais ses chiffres ou son titre indiquent que c'est peut-être le vrai montant, à "
+     "la place de {amount}."},
+    {"column_sums", "{question} Column {one} adds up to {sum}, and column {other} to {other_sum}.",
+     "{question} La colonne {one} totalise {sum}, et la colonne {other} {other_sum}."},
+    {"choose_of_two",
+     "the letter of the right column, as the parameter {field}_column (settlectl: --column {field}={one} or "
+     "--column {field}={other})",
+     "la lettre de la bonne colonne, dans le paramètre {field}_column (settlectl : --column {field}={one} ou "
+     "--column {field}={other})"},
     {"column_misspelt", "The column \"{title}\" may be meant as {field}.",
      "La colonne « {title} » désigne peut-être {field}."},
     {"choose_column",
@@ -177,9 +207,11 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "« {title} » peut être un compte bancaire ou un portefeuille, et la ligne {row} n'indique aucune "
      "banque."},
     {"choose_account_column",
-     "a BIC in each row; or this title as the parameter bank_account_column or msisdn_column (settlectl: "
+     "a BIC or a sort code in each row; or this title as the parameter bank_account_column or msisdn_column "
+     "(settlectl: "
      "--column bank_account=TITLE)",
-     "un BIC dans chaque ligne ; ou ce titre dans le paramètre bank_account_column ou msisdn_column "
+     "un BIC ou un code bancaire dans chaque ligne ; ou ce titre dans le paramètre bank_account_column ou "
+     "msisdn_column "
      "(settlectl : --column bank_account=TITRE)"},
     {"may_name_payee", "{column} is not read, but has {word}, which may say how that row is paid.",
      "{column} n'est pas lue, mais contient {word}, ce qui peut indiquer comment cette ligne est payée."},
@@ -188,6 +220,26 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "about the payee, {field}=none",
      "cette colonne dans le paramètre {field}_column (settlectl : --column {field}={letter}). Si elle ne dit "
      "rien du bénéficiaire, {field}=none"},
+    {"other_provider", "The row names {named}, but {phone} would be paid at {provider}.",
+     "La ligne indique {named}, mais {phone} serait payé chez {provider}."},
+    {"provider_not_reached", "The row names {named}, and no connector can pay {phone} there.",
+     "La ligne indique {named}, et aucun connecteur ne peut y payer {phone}."},
+    {"number_of_provider",
+     "a number with a wallet that can be paid, or a bank account. To pay this number at whichever provider "
+     "it has, "
+     "write \"Mobile money\" in place of {named}",
+     "un numéro dont le portefeuille peut être payé, ou un compte bancaire. Pour payer ce numéro chez son "
+     "opérateur "
+     "quel qu'il soit, écrivez « Mobile money » à la place de {named}"},
+    {"code_without_country", "\"{value}\" is a bank's national code, and nothing says of which country.",
+     "« {value} » est le code national d'une banque, et rien n'indique de quel pays."},
+    {"country_of_code",
+     "the bank's BIC, or the country code of the whole file (the field country, or --country 221)",
+     "le BIC de la banque, ou l'indicatif de tout le fichier (le champ country, ou --country 221)"},
+    {"code_lost_zero",
+     "\"{value}\" is one digit short of a sort code. A spreadsheet may have dropped its first 0.",
+     "Il manque un chiffre à « {value} » pour être un code bancaire. Un tableur a peut-être supprimé son "
+     "premier 0."},
     {"no_bank_account", "\"{value}\" is not the number of a bank account.",
      "« {value} » n'est pas un numéro de compte bancaire."},
     {"whole_account", "the whole IBAN, RIB or account number, with at least 5 digits",

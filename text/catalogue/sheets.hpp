@@ -34,11 +34,43 @@ inline constexpr auto sheet_catalogue = std::to_array<Phrase>({
      "si elle n'en a pas (settlectl : --debits negative). Si une colonne indique débit ou crédit, nommez-la "
      "(--column direction=TITRE)"},
     {"choose_bare",
-     "the column that tells money in from money out (settlectl: --column direction=TITLE). Only if all rows "
-     "go one way: debits=negative for money in, debits=positive for money out (--debits negative)",
-     "la colonne qui distingue les entrées des sorties (settlectl : --column direction=TITRE). Seulement si "
-     "toutes les lignes vont dans un sens : debits=negative pour des entrées, debits=positive pour des "
-     "sorties (--debits negative)"},
+     "all_rows=in if all rows are money in, or all_rows=out if all are money out (settlectl: --all-rows in, "
+     "or "
+     "--all-rows out). If they go both ways, the column that says which way (--column direction=TITLE)",
+     "all_rows=in si toutes les lignes sont des entrées, ou all_rows=out si toutes sont des sorties "
+     "(settlectl : "
+     "--all-rows in, ou --all-rows out). Si elles vont dans les deux sens, la colonne qui l'indique "
+     "(--column direction=TITRE)"},
+    {"side_open",
+     "The amount \"{value}\" in row {row} may be money in or money out. The sheet has no balance before it, "
+     "and the other rows do not show which.",
+     "Le montant « {value} » de la ligne {row} peut être une entrée ou une sortie. La feuille n'a pas de "
+     "solde avant lui, et les autres lignes ne permettent pas de choisir."},
+    {"choose_side",
+     "credit for money in or debit for money out, in the parameter rows (settlectl: --rows {row}=credit, or "
+     "--rows {row}=debit)",
+     "credit pour une entrée ou debit pour une sortie, dans le paramètre rows (settlectl : --rows "
+     "{row}=credit, ou --rows {row}=debit)"},
+    {"with_answer",
+     "{question} With {choice} {answer}, money in adds up to {credits} and money out to {debits}.",
+     "{question} Avec {choice} {answer}, les entrées totalisent {credits} et les sorties {debits}."},
+    {"dates_half_swapped",
+     "Some dates are texts, such as {text}, and others are not. A spreadsheet may have swapped day and month "
+     "in those: "
+     "row {row} has {date}, and may mean {other}.",
+     "Certaines dates sont des textes, comme {text}, et d'autres non. Un tableur y a peut-être inversé le "
+     "jour et le "
+     "mois : la ligne {row} contient {date}, et signifie peut-être {other}."},
+    {"choose_date_cells",
+     "the bank's original file; or date_cells=swapped for the second meaning, date_cells=right for the first "
+     "(settlectl: --date-cells swapped)",
+     "le fichier d'origine de la banque ; ou date_cells=swapped pour le second sens, date_cells=right pour "
+     "le premier (settlectl : --date-cells swapped)"},
+    {"choose_fee_columns",
+     "all columns of fees, as the parameter fee_column (settlectl: --column \"fee={all}\"). If this one is "
+     "no fee, --column \"fee={others}\"",
+     "toutes les colonnes de frais, dans le paramètre fee_column (settlectl : --column 'fee={all}'). Si "
+     "celle-ci n'en est pas une, --column 'fee={others}'"},
     {"direction_open", "\"{value}\" in row {row} does not say whether the amount is a debit or a credit.",
      "« {value} » à la ligne {row} n'indique pas si le montant est un débit ou un crédit."},
     {"choose_directions",
@@ -137,6 +169,25 @@ inline constexpr auto sheet_catalogue = std::to_array<Phrase>({
      "The balance is {stated}, but the rows above lead to {reached}. A row is missing or wrong.",
      "Le solde est de {stated}, mais les lignes précédentes mènent à {reached}. Une ligne manque ou est "
      "fausse."},
+    {"chain_has_gap",
+     "The balance after this row is {balance}, and no other row goes on from it. A row is missing or wrong.",
+     "Le solde après cette ligne est de {balance}, et aucune autre ligne n'en repart. Une ligne manque ou "
+     "est fausse."},
+    {"row_amount_differs",
+     "The balances of this row differ by {change}, which its amount and fees do not explain. The difference "
+     "counts.",
+     "Les soldes de cette ligne diffèrent de {change}, ce que son montant et ses frais n'expliquent pas. "
+     "C'est la différence qui compte."},
+    {"row_contradicts",
+     "The balances of this row differ by {change}, which contradicts its amount. If they are not this row's "
+     "balances, give --column balance_before=none.",
+     "Les soldes de cette ligne diffèrent de {change}, ce qui contredit son montant. Si ce ne sont pas les "
+     "soldes de cette ligne, indiquez --column balance_before=none."},
+    {"side_inferred",
+     "No balance stands before this row. It is read as {amount}, because the later rows go that way. If that "
+     "is wrong, give --rows {row}={side}.",
+     "Aucun solde ne précède cette ligne. Elle est lue comme {amount}, car les lignes suivantes vont dans ce "
+     "sens. Si c'est faux, indiquez --rows {row}={side}."},
     {"sheet_without_account", "The sheet names no account. Give it with --account.",
      "La feuille n'indique aucun compte. Indiquez-le avec --account."},
     {"sheet_without_currency", "The sheet does not say which currency it is in. Give it with --currency.",

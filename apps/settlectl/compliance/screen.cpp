@@ -20,9 +20,10 @@ namespace {
 struct ScreenFlags {
   std::string names;
   std::vector<std::string> lists;
+  ReadingFlags reading;
 };
 
-ScreeningLists lists_in_files(const std::vector<std::string>& paths) {
+ScreeningLists lists_in_files(const std::vector<std::string>& paths, const FileChoices& choices) {
   ScreeningLists all;
   std::vector<FileBytes> files;
   BlockedList blocked;
@@ -30,13 +31,13 @@ ScreeningLists lists_in_files(const std::vector<std::string>& paths) {
     auto file = open_input(path);
     BlockedList one;
     if (file.read(0, 4'096).find(';') != std::string::npos && one.load(file.read(0, file.size())).empty() &&
-        one.size() > 0 && (file.read(0, 1) == "#" || !read_lists({file})))
+        one.size() > 0 && (file.read(0, 1) == "#" || !read_lists({file}, choices)))
       blocked.add_new(one);
     else
       files.push_back(std::move(file));
   }
   all.file = std::make_shared<const BlockedFile>(std::move(blocked));
-  auto read = read_lists(files);
+  auto read = read_lists(files, choices);
   if (!read) refuse_file(CLI::detail::join(paths, ", "), read.refusal());
   for (ListFile& list : *read) {
     for (const Text& warning : list.warnings) print_err(warning);
@@ -56,7 +57,7 @@ ScreenedName name_in_line(std::string_view line) {
 
 int screen_names(const Context& context, const ScreenFlags& o) {
   PieceStream lines(text_pieces(open_input(o.names)));
-  const auto lists = lists_in_files(o.lists);
+  const auto lists = lists_in_files(o.lists, choices_of(o.reading, list_form()));
   ScreeningLists legacy = lists;
   legacy.near = false;
   std::size_t count = 0, held = 0;
@@ -105,9 +106,12 @@ void add_screen(CLI::App& app, Line& line) {
                line, o, screen_names);
   screen->add_option("NAMES", o->names, "A file with a name in each line. A tab and YYYY-MM-DD may follow")
       ->required();
-  screen->add_option("--list", o->lists, "The UN's XML, OFAC's CSV files, a sheet, or a blocked list")
+  screen
+      ->add_option("--list", o->lists,
+                   "The UN's XML, OFAC's CSV files, the EU's list, a sheet, or a blocked list")
       ->type_name("FILE")
       ->required();
+  add_reading_flags(*screen, o->reading, false);
 }
 
 }  // namespace settled::ctl

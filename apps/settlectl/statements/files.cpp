@@ -78,7 +78,8 @@ void print_first_lines(ApiClient& client, const json& file) {
 }
 
 int show_file(const Context& context, ApiClient& client, const json& file) {
-  const int code = text(file, "standing") == "faulty" ? exit_failed : exit_ok;
+  const bool is_partly_faulty = text(file, "standing") == "unconfirmed" && file.value("errors", 0) > 0;
+  const int code = text(file, "standing") == "faulty" || is_partly_faulty ? exit_failed : exit_ok;
   if (context.json) {
     std::puts(dumped(file).c_str());
     return code;
@@ -94,12 +95,13 @@ int show_file(const Context& context, ApiClient& client, const json& file) {
     print_first_lines(client, file);
     if (text(file, "standing") == "unconfirmed" || code != exit_ok) print(say_proof("correct_reading"));
   }
+  if (is_partly_faulty) print(say_proof("file_is_partly_faulty"));
   print(standing_in_words(file));
   print_reports(file.value("reports", json::array()));
   return code;
 }
 
-/// Keeps every choice of this reading, so that the next file of this bank needs no flags.
+/// Keeps the choices of this reading, so that the next file of this bank with these titles needs no flags.
 void save_mapping(const Context& context, ApiClient& client, const FileFlags& o, const json& file) {
   if (file.at("columns").empty()) throw Stop(exit_usage, say_proof("no_columns_to_save"));
   json value = file.at("mapping");

@@ -16,13 +16,17 @@ namespace settled::ctl {
 void add_sheet_flags(CLI::App& command, SheetFlags& flags) {
   add_reading_flags(command, flags.table, true);
   const auto add = [&](const std::string& name, const char* form, const char* help) {
-    command.add_option("--" + name, flags.choices[name], help)->type_name(form)->allow_extra_args(false);
+    auto flag = "--" + name;
+    std::ranges::replace(flag, '_', '-');
+    command.add_option(flag, flags.choices[name], help)->type_name(form)->allow_extra_args(false);
   };
   add("debits", "negative|positive", "How the sheet writes money that leaves");
+  add("all_rows", "in|out", "For a sheet without signs: all its rows are money in, or money out");
+  add("date_cells", "right|swapped", "Whether a spreadsheet has swapped day and month in some dates");
   add("fees", "inside|beside", "Whether an amount has its fee in it");
   add("statuses", "WORD=booked|pending|failed", "What a status means: TS=booked,TF=failed");
   add("directions", "WORD=debit|credit", "What a word of direction means: \"Cash out=debit\"");
-  add("rows", "ROW=line|balance|total", "What a row of this file is: 7=line");
+  add("rows", "ROW=line|debit|credit|balance|total", "What a row of this file is: 7=line");
 }
 
 SheetMapping mapping_of(const SheetFlags& flags) {
@@ -47,6 +51,8 @@ void print_reading(const SheetReading& reading) {
   if (!choices.empty()) print_line(say_sheet("choices_made", choices));
   if (const auto& titles = reading.columns_left_out; !titles.empty())
     print_line(say_file("columns_left_out", listed({titles.begin(), titles.end()})));
+  if (const auto& names = reading.sheets_left_out; !names.empty())
+    print_line(say_file("sheets_left_out", listed({names.begin(), names.end()})));
   if (reading.rows_left_out_count > 0)
     print_line(say_sheet("rows_no_lines", reading.rows_left_out_count, rows_left_out_text(reading)));
 }

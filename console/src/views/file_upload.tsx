@@ -29,6 +29,7 @@ const choices: [string, TextId][] = [
   ["amount_column", "file_amount_column"],
   ["bank_account_column", "file_account_column"],
   ["method_column", "file_method_column"],
+  ["provider_column", "file_provider_column"],
 ];
 
 /** The codes of West and Central Africa have three digits. */

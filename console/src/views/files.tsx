@@ -118,6 +118,7 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
             job.layout.sheet && [t("file_sheet"), job.layout.sheet],
             job.layout.columns.amount && [t("file_amount_column"), job.layout.columns.amount],
             job.layout.columns_left_out.length > 0 && [t("file_columns_left_out"), job.layout.columns_left_out.join(", ")],
+            job.layout.sheets_left_out.length > 0 && [t("file_sheets_left_out"), job.layout.sheets_left_out.join(", ")],
             job.layout.rows_left_out.length > 0 && [t("file_rows_left_out"), job.layout.rows_left_out.join(", ")],
             [t("file_rows"), count(job.rows)],
             job.wrong > 0 && [t("file_wrong"), <span class="act">{count(job.wrong)}</span>],

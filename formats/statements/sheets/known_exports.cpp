@@ -20,9 +20,15 @@ std::vector<ShippedMapping> shipped_mappings() {
        {"Id", "Date", "Status", "Amount"},
        {"From / Fee", "To message", "From handler name"},
        R"({"debits": "negative", "columns": {
-         "bank_reference": "Id", "direction": "none", "currency": "Currency after Amount", "text": "To message",
-         "payer": "From name", "payer_account": "From", "payer_fee": "From / Fee",
-         "payee": "To name", "payee_account": "To", "payee_fee": "To / Fee"}})"},
+         "bank_reference": "Id", "direction": "none", "text": "To message",
+         "payer": "From name", "payer_account": "From", "payer_fee": "From / Fee, From / Taxes",
+         "payee": "To name", "payee_account": "To", "payee_fee": "To / Fee, To / Taxes"}})"},
+      {"MTN MoMo Ghana",
+       {"TRANSACTION DATE", "FROM NO.", "TO NO.", "BAL BEFORE", "BAL AFTER", "F_ID"},
+       {},
+       R"({"columns": {
+         "bank_reference": "F_ID", "payer": "FROM NAME", "payer_account": "FROM NO.", "payee": "TO NAME",
+         "payee_account": "TO NO."}})"},
       {"Orange Money",
        {"Date", "Heure", "Référence", "Service", "Statut", "N° de Compte", "Wallet", "Débit", "Crédit"},
        {},

@@ -1,11 +1,13 @@
 #include "formats/statements/sheets/sheet_cells.hpp"
 
+#include "formats/sheets/rival_amounts.hpp"
 #include "formats/statements/field_values.hpp"
 #include "formats/statements/sheets/sheet_unread.hpp"
 #include "formats/statements/sheets/sheet_words.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/sheets.hpp"
 #include "text/encoding/plain_text.hpp"
+#include "text/encoding/unicode.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
@@ -48,11 +50,29 @@ std::optional<SignedAmount> signed_amount(std::string_view cell) {
   return std::nullopt;
 }
 
-bool is_blank_amount(std::string_view cell) { return cell.empty() || cell == "-" || cell == "\u2013"; }
+bool is_blank_amount(std::string_view cell) {
+  while (cell.starts_with('-') || cell.starts_with("\u2013") || cell.starts_with("\u2014"))
+    cell.remove_prefix(cell.starts_with('-') ? 1 : 3);
+  return cell.empty();
+}
+/// The reader of workbooks writes a cell of the type date like this.
+bool is_iso_date(std::string_view cell) { return cell.size() >= 10 && cell[4] == '-' && cell[7] == '-'; }
+/// Returns the date with its day and its month changed round. REQUIRES: is_iso_date.
+std::string swapped_date(std::string_view cell) {
+  return std::string(cell.substr(0, 5)).append(cell.substr(8, 2)).append("-").append(cell.substr(5, 2));
+}
+bool can_be_swapped(std::string_view cell) { return cell.substr(8, 2) <= "12"; }
 bool is_not_zero(std::string_view cell) { return cell.find_first_of("123456789") != cell.npos; }
 }  // namespace
 
 struct StatementCells::Survey {
+  /// A spreadsheet in another language turns each date that fits its own order into a cell of the type date,
+  /// and leaves the others as text.
+  struct DateColumn {
+    CellExample swappable, text;
+    bool is_sound = false;  // It has a date that such a spreadsheet would not have left so.
+  };
+  std::array<DateColumn, 2> date_columns;
   CellExample point, comma, open_amount;  // that prove this decimal sign; that needs to know it
   CellExample day_first, month_first, open_date;
   bool is_dated = false;             // the row that is looked at
@@ -79,22 +99,63 @@ StatementCells::StatementCells(FoundTable table, SheetMapping mapping)
       left_out_[place] = false;
       survey.is_read[place] = &of_field != &places(Column::text) && &of_field != &places(Column::direction);
     }
+  RivalAmounts rivals(heading, statement_form());
   const auto rows = table_.sheet.rows();
   while (const auto row = rows->next()) {
     if (row->number <= heading.last_row) continue;
     look_at_dates(*row, survey);
     look_at_amounts(*row, survey);
-    if (survey.is_dated) look_at_words(*row, survey);
+    if (!survey.is_dated) continue;
+    look_at_words(*row, survey);
+    if (!has(Column::balance)) rivals.take(*row);
+    if (!two_columns_ && !has_signs_ && !lacks_sides_)
+      lacks_sides_ = has_money(*row) && !written_direction(*row);
   }
   decide(survey);
+  ask_about_date_cells(survey);
   ask_about_unread(survey);
+  if (!refusal_) refusal_ = rivals.question(table_, statement_form());
+  if (!refusal_) take_proof();
+}
+
+void StatementCells::take_proof() {
+  proof_ = proof_of(*this);
+  const auto has_a_side = [](const auto& said) { return said.second < RowKind::line; };
+  gives_sides_ = lacks_sides() && (!proof_.side_of_word.empty() || mapping_.all_rows ||
+                                   std::ranges::any_of(mapping_.rows, has_a_side));
+  if (proof_.by_difference) return;
+  for (const auto place :
+       std::exchange(table_.heading.places[static_cast<std::size_t>(Column::balance_before)], {}))
+    left_out_[place] = true;
+}
+
+WrittenDate StatementCells::date_in(std::string_view cell) const {
+  const bool swaps = mapping_.date_cells == DateCells::swapped && is_iso_date(cell) && can_be_swapped(cell);
+  return swaps ? written_date(swapped_date(cell)) : written_date(cell);
+}
+
+void StatementCells::ask_about_date_cells(const Survey& survey) {
+  if (refusal_ || mapping_.date_cells || table_.sheet.delimiter != 0) return;
+  for (const auto& [swappable, text, is_sound] : survey.date_columns)
+    if (!is_sound && swappable.row != 0 && text.row != 0)
+      refusal_ = {Errc::file_refused, "date_cells",
+                  say_sheet("dates_half_swapped", text.named(), swappable.row, swappable.cell.substr(0, 10),
+                            swapped_date(swappable.cell)),
+                  say_sheet("choose_date_cells")};
 }
 
 void StatementCells::look_at_dates(const SheetRow& row, Survey& survey) {
   survey.is_dated = false;
   for (const Column column : {Column::date, Column::value_date}) {
     if (!has(column)) continue;
-    const auto written = written_date(cell(row, column));
+    const auto text = cell(row, column);
+    const auto written = date_in(text);
+    Survey::DateColumn& dates = survey.date_columns.at(column == Column::date ? 0 : 1);
+    dates.is_sound =
+        dates.is_sound || written.has_two_meanings() || (is_iso_date(text) && !can_be_swapped(text));
+    if (is_iso_date(text) && text.substr(5, 2) != text.substr(8, 2))
+      dates.swappable.keep_first(text, row.number);
+    if (written.proves() != DateOrder::unknown) dates.text.keep_first(text, row.number);
     survey.is_dated = survey.is_dated || !written.day_first.empty() || !written.month_first.empty();
     if (written.day_first > last_day_[0]) last_day_[0] = written.day_first;
     if (written.month_first > last_day_[1]) last_day_[1] = written.month_first;
@@ -107,20 +168,22 @@ void StatementCells::look_at_dates(const SheetRow& row, Survey& survey) {
 
 void StatementCells::look_at_amounts(const SheetRow& row, Survey& survey) {
   using enum StatementColumn;
-  for (const Column column : {Column::amount, debit, credit, fee, payer_fee, payee_fee, balance}) {
-    const auto written = cell(row, column);
-    const auto found = written.empty() ? std::nullopt : signed_amount(written);
-    if (!found) continue;
-    const WrittenAmount& digits = found->digits;
-    // Totals and balances do not vote.
-    if (!has_signs_ && column == Column::amount && found->sign != 0 && survey.is_dated)
-      has_signs_ = label_of(row).says < RowLabel::Says::total;
-    if (unit_.empty()) unit_ = digits.unit;
-    if (row.cells[places(column).front()].kind == SheetCell::Kind::number) continue;
-    if (digits.decimal == '.' || digits.groups == ',') survey.point.keep_first(written, row.number);
-    if (digits.decimal == ',' || digits.groups == '.') survey.comma.keep_first(written, row.number);
-    if (digits.open != 0) survey.open_amount.keep_first(written, row.number);
-  }
+  for (const Column column :
+       {Column::amount, debit, credit, fee, payer_fee, payee_fee, balance, balance_before})
+    for (const std::size_t place : places(column)) {
+      const auto written = place < row.cells.size() ? plain_cell(row.cells[place].text) : "";
+      const auto found = written.empty() ? std::nullopt : signed_amount(written);
+      if (!found) continue;
+      const WrittenAmount& digits = found->digits;
+      // Totals and balances do not vote.
+      if (!has_signs_ && column == Column::amount && found->sign != 0 && survey.is_dated)
+        has_signs_ = label_of(row).says < RowLabel::Says::total;
+      if (unit_.empty()) unit_ = digits.unit;
+      if (row.cells[place].kind == SheetCell::Kind::number) continue;
+      if (digits.decimal == '.' || digits.groups == ',') survey.point.keep_first(written, row.number);
+      if (digits.decimal == ',' || digits.groups == '.') survey.comma.keep_first(written, row.number);
+      if (digits.open != 0) survey.open_amount.keep_first(written, row.number);
+    }
 }
 
 void StatementCells::look_at_words(const SheetRow& row, Survey& survey) {
@@ -189,7 +252,23 @@ void StatementCells::ask_about_unread(const Survey& survey) {
       ask("direction", column.like_a_direction());
     if (is_open("currency") && !has(Column::currency)) ask("currency", column.like_a_currency());
     ask("credit", column.like_an_amount());
+    if (const CellExample* fee = column.like_a_fee(title); fee && is_open("fee") && is_open("payer_fee"))
+      ask_about_fee(place, *fee);
   }
+}
+
+/// With balances, a fee that is left out shows as an error. A total of fees has the value added tax in it.
+void StatementCells::ask_about_fee(std::size_t place, const CellExample& example) {
+  const bool is_in_total =
+      has(Column::fee) && any_listed("ht tva vat", folded_words(table_.heading.titles[place]));
+  if (refusal_ || has(Column::balance) || is_in_total) return;
+  std::string read;
+  for (const std::size_t other : places(Column::fee))
+    read += (read.empty() ? "" : ", ") + column_letters(other);
+  refusal_ = {Errc::file_refused, "fee_column",
+              say_sheet("may_be_field", column_named(table_.heading, place), "fee", example.named()),
+              say_sheet("choose_fee_columns", read + (read.empty() ? "" : ", ") + column_letters(place),
+                        read.empty() ? "none" : read)};
 }
 
 std::vector<std::string> StatementCells::columns_left_out() const {
@@ -231,7 +310,7 @@ std::string StatementCells::text(const SheetRow& row, Column column) const {
 
 std::string StatementCells::day(std::string_view cell) const {
   if (cell.empty()) return {};
-  auto written = written_date(cell);
+  auto written = date_in(cell);
   if (dates_ == DateOrder::unknown && written.has_two_meanings()) return {};
   return dates_ == DateOrder::month_first ? written.month_first : written.day_first;
 }
@@ -261,8 +340,38 @@ bool StatementCells::has_money(const SheetRow& row) const {
          (two_columns_ && !is_blank_amount(cell(row, Column::credit)));
 }
 
+BankAmount StatementCells::fees(const SheetRow& row, bool is_debit) const {
+  BankAmount sum;
+  for (const std::size_t place : places(has(Column::fee) ? Column::fee
+                                        : is_debit       ? Column::payer_fee
+                                                         : Column::payee_fee))
+    if (place < row.cells.size() && !row.cells[place].text.empty())
+      sum += amount(row.cells[place]).value_or(BankAmount()).magnitude();
+  return sum;
+}
+
+std::optional<BankAmount> StatementCells::difference(const SheetRow& row) const {
+  if (!proof_.by_difference || status(row).value_or(EntryStatus::booked) != EntryStatus::booked)
+    return std::nullopt;
+  const auto before = amount(row, Column::balance_before), after = amount(row, Column::balance);
+  return before && after ? std::optional(*after - *before) : std::nullopt;
+}
+
+/// A word that the balances have proved for other rows holds for this one too, such as the first.
 std::optional<Direction> StatementCells::direction(const SheetRow& row) const {
-  if (!has(Column::direction)) return Direction::debit;
+  if (!gives_sides_) return has(Column::direction) ? written_direction(row) : Direction::debit;
+  if (const auto said = mapping_.rows.find(row.number);
+      said != mapping_.rows.end() && said->second < RowKind::line)
+    return said->second == RowKind::debit ? Direction::debit : Direction::credit;
+  if (const auto written = written_direction(row)) return written;
+  if (const auto proved = proof_.side_of(row.number)) return proved;
+  if (label_of(row).is_balance() && !amount(row, Column::balance)) return std::nullopt;
+  const auto of_word = proof_.side_of_word.find(word_key(cell(row, Column::direction)));
+  return of_word == proof_.side_of_word.end() ? mapping_.all_rows : of_word->second;
+}
+
+std::optional<Direction> StatementCells::written_direction(const SheetRow& row) const {
+  if (!has(Column::direction)) return std::nullopt;
   const auto key = word_key(cell(row, Column::direction));
   const auto said = mapping_.directions.find(key);
   return said == mapping_.directions.end() ? direction_named(key) : said->second;

@@ -2,8 +2,9 @@
 // decided by all the others.
 #pragma once
 #include "domain/statements/sheet_mapping.hpp"
-#include "formats/sheets/heading.hpp"
+#include "formats/sheets/find_table.hpp"
 #include "formats/statements/sheets/sheet_form.hpp"
+#include "formats/statements/sheets/sheet_proof.hpp"
 
 namespace settled {
 
@@ -44,6 +45,11 @@ class StatementCells {
   bool has_two_columns() const { return two_columns_; }
   /// Whether a line has a negative amount in the single column.
   bool has_signs() const { return has_signs_; }
+  /// Whether a line has neither a sign nor a known word of direction, in a sheet with one column of amounts.
+  bool lacks_sides() const { return lacks_sides_ && !has_signs_ && !two_columns_; }
+  /// Whether the balances or a person give such lines their direction.
+  bool gives_sides() const { return gives_sides_; }
+  const SheetProof& proof() const { return proof_; }
   /// Whether a row says that it is booked.
   bool names_success() const { return names_success_; }
   /// The currency beside the first amount that has one, as written.
@@ -60,6 +66,11 @@ class StatementCells {
   std::optional<BankAmount> amount(const SheetCell& cell) const;
   std::optional<BankAmount> amount(const SheetRow& row, Column column) const;
 
+  /// The sum of the row's columns of fees.
+  BankAmount fees(const SheetRow& row, bool is_debit) const;
+  /// The balance after a booked row less the one before it, if the sheet has both.
+  std::optional<BankAmount> difference(const SheetRow& row) const;
+
   bool has_money(const SheetRow& row) const;
   /// The refusal's field is the title of the cell that is no amount.
   Result<RowMoney> money(const SheetRow& row) const;
@@ -69,11 +80,16 @@ class StatementCells {
  private:
   struct Survey;
   void look_at_dates(const SheetRow& row, Survey& survey);
+  WrittenDate date_in(std::string_view cell) const;
   void look_at_amounts(const SheetRow& row, Survey& survey);
   void look_at_words(const SheetRow& row, Survey& survey);
   void decide(const Survey& survey);
+  void ask_about_date_cells(const Survey& survey);
   void ask_about_unread(const Survey& survey);
+  void ask_about_fee(std::size_t place, const CellExample& example);
+  void take_proof();
   std::optional<BankAmount> amount(const SheetCell& cell, std::string& unit) const;
+  std::optional<Direction> written_direction(const SheetRow& row) const;
   std::optional<Direction> direction(const SheetRow& row) const;
 
   FoundTable table_;
@@ -81,7 +97,8 @@ class StatementCells {
   const bool two_columns_;  // debit and credit
   DecimalSign decimal_;
   DateOrder dates_;
-  bool has_signs_ = false, names_success_ = false;
+  bool has_signs_ = false, names_success_ = false, lacks_sides_ = false, gives_sides_ = false;
+  SheetProof proof_;
   std::string unit_;
   std::array<std::string, 2> last_day_;  // with the day first, and with the month first
   std::vector<bool> left_out_;           // by column of the sheet

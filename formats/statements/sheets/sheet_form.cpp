@@ -15,7 +15,7 @@ constexpr auto statement_columns = std::to_array<TableColumn>({
     {.field = "debit", .decides = true},
     {.field = "credit", .decides = true},
     {.field = "direction", .decides = true},
-    {.field = "fee", .decides = true},
+    {.field = "fee", .holds = Holds::name, .decides = true},
     {.field = "balance", .decides = true},
     {.field = "currency", .holds = Holds::currency, .decides = true},
     {.field = "account", .decides = true},
@@ -29,14 +29,16 @@ constexpr auto statement_columns = std::to_array<TableColumn>({
     {.field = "wallet"},
     {.field = "payer"},
     {.field = "payer_account"},
-    {.field = "payer_fee"},
+    {.field = "payer_fee", .holds = Holds::name},
     {.field = "payee"},
     {.field = "payee_account"},
-    {.field = "payee_fee"},
+    {.field = "payee_fee", .holds = Holds::name},
+    {.field = "balance_before"},
 });
-static_assert(statement_columns.size() == static_cast<std::size_t>(StatementColumn::payee_fee) + 1);
+static_assert(statement_columns.size() == static_cast<std::size_t>(StatementColumn::balance_before) + 1);
 
 constexpr std::string_view of_a_movement = "amount amt money montant mouvement mouvements mvt mvts paid";
+constexpr std::string_view of_a_fee = "amount amt duty e ht montant on service sur transaction transfer";
 constexpr std::string_view of_the_other =
     "beneficiaire beneficiary contrepartie correspondant counterparty payee tiers";
 constexpr auto statement_titles = std::to_array<Title>({
@@ -46,18 +48,22 @@ constexpr auto statement_titles = std::to_array<Title>({
      "trans transaction transfer txn"},
     {"date", "completed completion", "date time"},
     {"time", "heure time", "", "operation transaction"},
-    {"balance", "balance solde", "",
+    {"balance_before", "bal balance solde",
+     "ancien avant before initial old opening precedent previous prior", "operation transaction"},
+    {"balance", "bal balance solde", "",
      "after apres book closing comptable courant cumule final ledger new nouveau operation progressif "
      "running"},
     {"direction", "cd dc direction drcr sens sign signe", "", "operation"},
     {"direction", "d debit dr", "c cr credit", "ind indicateur indicator mark type"},
-    {.field = "direction", .says = "type", .with = "operation transaction", .weak = true},
+    {.field = "direction", .says = "type", .with = "operation trans transaction txn", .weak = true},
     {"debit", "debit debits dr out retrait retraits sortie sorties withdrawal withdrawals withdrawn", "",
      of_a_movement},
     {"credit", "cr credit credits deposit deposits depot depots entree entrees lodgement lodgements", "",
      of_a_movement},
     {"credit", "money paid", "in"},
-    {"fee", "charge charges commission fee fees frais", "", "amount amt montant transaction"},
+    // A column that has the taxes in it replaces those of the parts.
+    {"fee", fee_titles, "total totaux ttc", of_a_fee},
+    {"fee", fee_titles, "", of_a_fee, true},
     {"amount", "amount amt montant", "", "net operation signe signed transaction transfer txn"},
     {"currency", "ccy currency dev devise monnaie"},
     {"counterparty_account", "account compte iban msisdn number numero phone telephone", of_the_other},
@@ -81,8 +87,13 @@ const std::map<std::string, std::string>* columns_of_export(const std::vector<st
   const KnownExport* known = export_with_titles(titles);
   return known ? &known->mapping.table.columns : nullptr;
 }
+
+bool is_a_date(std::string_view cell) {
+  const auto day = written_date(cell);
+  return !day.day_first.empty() || !day.month_first.empty();
+}
 }  // namespace
 
-TableForm statement_form() { return {statement_columns, statement_titles, columns_of_export}; }
+TableForm statement_form() { return {statement_columns, statement_titles, columns_of_export, is_a_date}; }
 
 }  // namespace settled

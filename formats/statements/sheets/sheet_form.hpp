@@ -33,7 +33,11 @@ enum class StatementColumn : std::uint8_t {
   payee,
   payee_account,
   payee_fee,
+  balance_before,
 };
+
+inline constexpr std::string_view fee_titles =
+    "charge charges commission commissions elevy fee fees frais levy stamp taf tax taxe taxes timbre tva vat";
 
 /// A table needs one of the two dates, and either an amount or debit and credit.
 TableForm statement_form();

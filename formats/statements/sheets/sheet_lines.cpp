@@ -8,6 +8,8 @@
 
 namespace settled {
 namespace {
+constexpr std::size_t sample_lines_max = 1'000;
+
 struct SampleLine {
   RowMoney money;
   std::optional<BankAmount> balance;
@@ -15,14 +17,9 @@ struct SampleLine {
   std::string day;
 };
 
-BankAmount fee_in_row(const SheetRow& row, const StatementCells& cells, bool is_debit) {
-  using enum StatementColumn;
-  const auto own = cells.has(fee) ? fee : is_debit ? payer_fee : payee_fee;
-  return cells.amount(row, own).value_or(BankAmount()).magnitude();
-}
-
 BankAmount with_fee(BankAmount change, BankAmount fee, SheetHabits habits) {
-  return habits.fees == FeePlace::beside ? change - fee : change;
+  return (change.is_negative() ? habits.fees_out : habits.fees_in) == FeePlace::beside ? change - fee
+                                                                                       : change;
 }
 
 struct SheetSample {
@@ -31,10 +28,9 @@ struct SheetSample {
 };
 
 SheetSample sample_of(const StatementCells& cells) {
-  constexpr std::size_t lines_max = 1'000;
   SheetSample sample;
   const auto rows = cells.table().sheet.rows();
-  for (auto row = rows->next(); row && sample.lines.size() < lines_max; row = rows->next()) {
+  for (auto row = rows->next(); row && sample.lines.size() < sample_lines_max; row = rows->next()) {
     if (row->number <= cells.table().heading.last_row) continue;
     auto money = cells.money(*row);
     auto day = cells.day(cells.cell(*row, cells.day_column()));
@@ -49,8 +45,8 @@ SheetSample sample_of(const StatementCells& cells) {
                         : says == RowLabel::Says::total ? has_own_balance && !day.empty()
                                                         : !money->is_zero() && (balance || !day.empty());
     if (counts)
-      sample.lines.push_back({std::move(*money), balance, fee_in_row(*row, cells, false),
-                              fee_in_row(*row, cells, true), std::move(day)});
+      sample.lines.push_back(
+          {std::move(*money), balance, cells.fees(*row, false), cells.fees(*row, true), std::move(day)});
   }
   return sample;
 }
@@ -66,8 +62,9 @@ SheetHabits likeliest_habits(const StatementCells& cells, const SheetSample& sam
   const bool negative = cells.has_two_columns() ? more_negative > 0
                                                 : cells.has_signs() || !cells.has(StatementColumn::direction);
   return {.newest_first = first_day == last_day ? sample.begins_with_closing : first_day > last_day,
-          .fees = cells.mapping().fees.value_or(FeePlace::inside),
-          .debits = cells.mapping().debits.value_or(negative ? DebitSign::negative : DebitSign::positive)};
+          .debits = cells.gives_sides() ? DebitSign::positive
+                                        : cells.mapping().debits.value_or(negative ? DebitSign::negative
+                                                                                   : DebitSign::positive)};
 }
 
 Refusal question_about(std::string field, Text why, Text remedy) {
@@ -77,6 +74,7 @@ Refusal question_about(std::string field, Text why, Text remedy) {
 /// Why the sign of this line is a guess. Null: it is none.
 using SignDoubt = Text (*)(const std::string& value, std::size_t row);
 SignDoubt doubt_about_sign(const RowMoney& money, const StatementCells& cells, DebitSign debits) {
+  if (cells.gives_sides()) return nullptr;
   const bool is_said = cells.mapping().debits.has_value();
   const SignDoubt mixed = [](const std::string& value, std::size_t row) {
     return say_sheet("signs_mixed", value, row);
@@ -93,26 +91,77 @@ SignDoubt doubt_about_sign(const RowMoney& money, const StatementCells& cells, D
       money.debit != BankAmount() && money.debit.is_negative() != (debits == DebitSign::negative);
   return !is_said && (is_contrary || (money.has_side && money.credit.is_negative())) ? mixed : nullptr;
 }
+
+BankAmount change_of(const SampleLine& line, SheetHabits habits) {
+  const auto change = line.money.change(habits.debits);
+  return with_fee(change, change.is_negative() ? line.fee_out : line.fee_in, habits);
+}
+
+/// The likelier ones come first.
+std::vector<SheetHabits> possible_habits(const StatementCells& cells, SheetHabits likeliest) {
+  using enum FeePlace;
+  const auto other_sign = likeliest.debits == DebitSign::negative ? DebitSign::positive : DebitSign::negative;
+  const auto& said = cells.mapping().fees;
+  std::vector<SheetHabits> all;
+  for (const DebitSign debits :
+       {likeliest.debits,
+        cells.gives_sides() ? likeliest.debits : cells.mapping().debits.value_or(other_sign)})
+    for (const bool newest_first : {likeliest.newest_first, !likeliest.newest_first})
+      for (const auto& [in, out] :
+           {std::pair(inside, inside), {beside, beside}, {inside, beside}, {beside, inside}})
+        all.push_back({newest_first, said.value_or(in), said.value_or(out), debits});
+  return all;
+}
+
+/// Some exports have the newest payment first, but each fee below its payment. Returns the habits with which
+/// the balances form one chain in some order, if all such habits give the same sum.
+std::optional<SheetHabits> habits_in_any_order(const SheetSample& sample,
+                                               const std::vector<SheetHabits>& possible) {
+  std::optional<std::pair<SheetHabits, BankAmount>> found;
+  for (SheetHabits habits : possible) {
+    BalanceChain chain(habits.newest_first);
+    BankAmount sum;
+    for (const SampleLine& line : sample.lines) {
+      if (!line.balance) return std::nullopt;
+      sum += change_of(line, habits);
+      chain.link(*line.balance - change_of(line, habits), *line.balance, 0);
+    }
+    // The end of the sample may fall between a payment and its fee.
+    if (chain.pieces() > (sample.lines.size() < sample_lines_max ? 1U : 2U)) continue;
+    if (found && found->second != sum) return std::nullopt;
+    habits.in_any_order = true;
+    if (!found) found = {habits, sum};
+  }
+  return found ? std::optional(found->first) : std::nullopt;
+}
+
+/// Asks for the direction of a line that has none.
+Refusal question_about_side(const SheetRow& row, const StatementCells& cells) {
+  const auto word = excerpt(cells.cell(row, StatementColumn::direction));
+  const auto key = word_key(cells.cell(row, StatementColumn::direction));
+  if (cells.has(StatementColumn::direction) && !cells.proof().side_of_word.contains(key))
+    return question_about("directions/" + word_key(word), say_sheet("direction_open", word, row.number),
+                          say_sheet("choose_directions", word.empty() ? "none" : word));
+  return question_about("sides/" + std::to_string(row.number),
+                        say_sheet("side_open", excerpt(cells.cell(row, StatementColumn::amount)), row.number),
+                        say_sheet("choose_side", row.number));
+}
 }  // namespace
 
 SheetHabits habits_of(const StatementCells& cells) {
   const SheetSample sample = sample_of(cells);
+  SheetHabits likeliest = likeliest_habits(cells, sample);
+  likeliest.in_any_order = cells.proof().by_difference;
+  if (likeliest.in_any_order) return likeliest;
   const auto misses = [&sample](SheetHabits habits) {
     RunningBalance running(habits.newest_first);
     return std::ranges::count_if(sample.lines, [&](const SampleLine& line) {
-      const auto change = line.money.change(habits.debits);
-      const auto fee = change.is_negative() ? line.fee_out : line.fee_in;
-      return running.take(with_fee(change, fee, habits), line.balance).has_value();
+      return running.take(change_of(line, habits), line.balance).has_value();
     });
   };
-  const SheetHabits likeliest = likeliest_habits(cells, sample);
-  const auto other_sign = likeliest.debits == DebitSign::negative ? DebitSign::positive : DebitSign::negative;
-  std::vector<SheetHabits> possible;
-  for (const DebitSign debits : {likeliest.debits, cells.mapping().debits.value_or(other_sign)})
-    for (const bool newest_first : {likeliest.newest_first, !likeliest.newest_first})
-      for (const FeePlace fees : {likeliest.fees, cells.mapping().fees.value_or(FeePlace::beside)})
-        possible.push_back({newest_first, fees, debits});
-  return std::ranges::min(possible, {}, misses);
+  const auto possible = possible_habits(cells, likeliest);
+  const SheetHabits best = std::ranges::min(possible, {}, misses);
+  return misses(best) == 0 ? best : habits_in_any_order(sample, possible).value_or(best);
 }
 
 Result<BankEntry> entry_of(const SheetRow& row, const RowMoney& money, const StatementCells& cells,
@@ -124,11 +173,12 @@ Result<BankEntry> entry_of(const SheetRow& row, const RowMoney& money, const Sta
     return question_about("statuses/" + word_key(said),
                           say_sheet("status_open", excerpt(said), row.number, cells.title(status)),
                           say_sheet("choose_statuses", excerpt(said)));
-  const BankAmount change = money.change(habits.debits);
+  const auto difference = cells.difference(row);
+  const BankAmount change = difference.value_or(money.change(habits.debits));
   const bool is_debit = change.is_negative();
-  const BankAmount charges = fee_in_row(row, cells, is_debit);
+  const BankAmount charges = cells.fees(row, is_debit);
   BankEntry entry{.line = row.number,
-                  .amount = with_fee(change, charges, habits),
+                  .amount = difference.value_or(with_fee(change, charges, habits)),
                   .status = known.value_or(EntryStatus::booked),
                   .value_date = cells.day(cells.cell(row, value_date)),
                   .booking_date = cells.day(cells.cell(row, date)),
@@ -150,6 +200,7 @@ void note_guesses(const SheetRow& row, const RowMoney& money, const BankEntry& e
   using About = SheetGuesses::About;
   const SheetMapping& mapping = cells.mapping();
   const auto written = [&](StatementColumn column) { return excerpt(cells.cell(row, column)); };
+  if (cells.difference(row)) return;
   guesses.weigh(money.debit);
   if (const SignDoubt why = doubt_about_sign(money, cells, habits.debits)) {
     if (money.credit.is_negative()) guesses.weigh(money.credit);
@@ -159,17 +210,13 @@ void note_guesses(const SheetRow& row, const RowMoney& money, const BankEntry& e
         !cells.has_two_columns() && !cells.has(StatementColumn::direction) && !cells.has_signs();
     guesses.add(is_bare ? About::row : About::debits, [&] {
       return question_about(
-          "debits", why(written(is_credit ? StatementColumn::credit : cells.money_column()), row.number),
+          is_bare ? "all_rows" : "debits",
+          why(written(is_credit ? StatementColumn::credit : cells.money_column()), row.number),
           is_bare ? say_sheet("choose_bare") : say_sheet("choose_debits"));
     });
   }
   const bool is_signed = habits.debits == DebitSign::negative && (cells.has_signs() || mapping.debits);
-  if (!money.has_side && !is_signed)
-    guesses.add(About::row, [&] {
-      const auto word = written(StatementColumn::direction);
-      return question_about("directions/" + word_key(word), say_sheet("direction_open", word, row.number),
-                            say_sheet("choose_directions", word.empty() ? "none" : word));
-    });
+  if (!money.has_side && !is_signed) guesses.add(About::row, [&] { return question_about_side(row, cells); });
   if (entry.charges && !mapping.fees)
     guesses.add(About::fees, [&] {
       return question_about("fees", say_sheet("fee_open", row.number), say_sheet("choose_fees"));

@@ -3,6 +3,7 @@
 #include "formats/file_kind.hpp"
 #include "formats/statements/field_values.hpp"
 #include "formats/statements/sheets/known_exports.hpp"
+#include "formats/statements/sheets/saved_mappings.hpp"
 #include "formats/statements/sheets/sheet_lines.hpp"
 #include "text/catalogue/banks/statements.hpp"
 #include "text/catalogue/files.hpp"
@@ -34,20 +35,6 @@ bool may_be_one_currency(std::string_view a, std::string_view b) {
   return std::ranges::find_first_of(one, other) != one.end();
 }
 
-/// "Solde initial : 5 000" in one cell, or in two.
-struct Labelled {
-  std::string_view label;
-  SheetCell value;
-};
-Labelled labelled_at(const SheetRow& row, std::size_t place) {
-  const auto cell = plain_cell(row.cells[place].text);
-  const auto colon = std::min(cell.rfind(':'), cell.size());
-  Labelled found{cell.substr(0, colon),
-                 {std::string(plain_cell(cell.substr(std::min(colon + 1, cell.size()))))}};
-  while (plain_cell(found.value.text).empty() && ++place < row.cells.size()) found.value = row.cells[place];
-  return found;
-}
-
 class SheetReader {
  public:
   SheetReader(const StatementCells& cells, const StatementChoices& choices, StatementBuilder& builder,
@@ -63,6 +50,7 @@ class SheetReader {
     const auto rows = cells_.table().sheet.rows();
     const auto title_row = cells_.table().heading.last_row;
     begin_statement(title_row);
+    refuse_scale(cells_.title(cells_.money_column()), title_row);
     for (auto row = rows->next(); row && !builder_.refusal(); row = rows->next())
       if (row->number < title_row)
         read_above_table(*row);
@@ -127,16 +115,18 @@ class SheetReader {
       if (account.empty()) account = account_above_;
       if (title.field == "currency" && is_currency_word(text)) take_unit(text, {row.number});
       if (title.field == "amount") take_unit(title.unit, {row.number});
-      if (any_listed("milliers thousands", folded_words(label)) &&
-          !cells_.mapping().rows.contains(row.number))
-        builder_.refuse({Errc::file_refused, "rows/" + std::to_string(row.number),
-                         say_sheet("amounts_scaled", row.number, excerpt(label)),
-                         say_sheet("whole_amounts", row.number)});
+      refuse_scale(plain_cell(row.cells[place].text), row.number);
       // "Solde au …" above the table may be that of the day of printing.
       const auto says = label_in(label);
       if (const auto amount = cells_.amount(value); amount && says >= RowLabel::Says::opening)
         take_balance(says, label, *amount, row.number, "");
     }
+  }
+
+  void refuse_scale(std::string_view cell, std::size_t row) {
+    if (says_scale(cell) && !cells_.mapping().rows.contains(row))
+      builder_.refuse({Errc::file_refused, "rows/" + std::to_string(row),
+                       say_sheet("amounts_scaled", row, excerpt(cell)), say_sheet("whole_amounts", row)});
   }
 
   RowFacts facts_of(const SheetRow& row) const {
@@ -176,6 +166,8 @@ class SheetReader {
     if (facts.money.is_zero()) return read_row_without_money(row, facts, is_said);
     if (!is_whole(row)) return;
     follow_account(row, facts);
+    if (!is_said && cells_.difference(row) && facts.label.says < RowLabel::Says::total)
+      return take(row, facts, {RowKind::line});
     take(row, facts,
          is_said ? RowVerdict{said->second, RowVerdict::Proof::given, judge_.as_balance(facts)}
                  : judge_.judge(facts));
@@ -227,7 +219,8 @@ class SheetReader {
     if (!facts.day.empty() && !facts.label.is_total()) {
       if (!is_whole(row)) return;
       follow_account(row, facts);
-      if (cells_.has_money(row) || cells_.status(row) == EntryStatus::information)
+      if (cells_.has_money(row) || cells_.status(row) == EntryStatus::information ||
+          cells_.difference(row).value_or(BankAmount()) != BankAmount())
         return take_line(row, facts);
       builder_.warning({row.number, cells_.title(cells_.money_column())}, say_sheet("row_without_amount"));
     }
@@ -240,6 +233,7 @@ class SheetReader {
       page_.last_row = row.number;
       return;
     }
+    for (const SheetCell& cell : row.cells) refuse_scale(plain_cell(cell.text), row.number);
     if (cells_.has_money(row) || filled > 2) expect_same_table(row);
     if (!facts.label.is_total() && !page_.about_heading)
       page_.about_heading = question_about_heading(row, filled);
@@ -395,21 +389,44 @@ class SheetReader {
   }
 
   void follow_balance(const SheetRow& row, const RowFacts& facts, BankAmount change) {
-    const auto written = cells_.cell(row, Column::balance);
-    const auto place = [&] { return FilePlace{row.number, cells_.title(Column::balance)}; };
-    if (!facts.balance && has_a_digit(written))
-      builder_.error(place(), say_sheet("cell_no_amount", excerpt(written)));
-    RunningBalance& column = judge_.balances().column;
-    const bool is_first = !column.opening();
-    const auto right = column.take(change, facts.balance);
-    if (right)
-      builder_.error(place(), say_sheet("row_balance_differs", excerpt(written),
-                                        amount_with_currency(*right, builder_.statement().currency)));
-    if (facts.balance && is_first) guesses_.first_balance();
-    if (facts.balance && !is_first) guesses_.next_balance(!right);
+    if (const auto written = cells_.cell(row, Column::balance); !facts.balance && has_a_digit(written))
+      builder_.error(at_balance(row.number), say_sheet("cell_no_amount", excerpt(written)));
+    if (!habits_.in_any_order)
+      follow_column(row, facts.balance, change);
+    else if (facts.balance)
+      judge_.balances().chain.link(*facts.balance - change, *facts.balance, row.number);
+    report_doubts(row, change);
     if (facts.day.empty()) return;
     if (page_.first_day.empty() || facts.day < page_.first_day) page_.first_day = facts.day;
     page_.last_day = std::max(page_.last_day, facts.day);
+  }
+
+  void report_doubts(const SheetRow& row, BankAmount change) {
+    const auto fit = cells_.difference(row) ? fit_of(change, row, cells_) : DifferenceFit::exact;
+    if (fit == DifferenceFit::near)
+      builder_.warning(at_balance(row.number), say_sheet("row_amount_differs", shown(change)));
+    if (fit == DifferenceFit::none)
+      builder_.error(at_balance(row.number), say_sheet("row_contradicts", shown(change)));
+    if (row.number == cells_.proof().inferred_row && !cells_.mapping().rows.contains(row.number))
+      builder_.warning({row.number}, say_sheet("side_inferred", shown(change), row.number,
+                                               change.is_negative() ? "credit" : "debit"));
+  }
+
+  void follow_column(const SheetRow& row, std::optional<BankAmount> balance, BankAmount change) {
+    RunningBalance& column = judge_.balances().column;
+    const bool is_first = !column.opening();
+    const auto right = column.take(change, balance);
+    if (right)
+      builder_.error(
+          at_balance(row.number),
+          say_sheet("row_balance_differs", excerpt(cells_.cell(row, Column::balance)), shown(*right)));
+    if (balance && is_first) guesses_.first_balance();
+    if (balance && !is_first) guesses_.next_balance(!right);
+  }
+
+  FilePlace at_balance(std::size_t row) const { return {row, cells_.title(Column::balance)}; }
+  std::string shown(BankAmount amount) const {
+    return amount_with_currency(amount, builder_.statement().currency);
   }
 
   void end_entry() {
@@ -421,7 +438,9 @@ class SheetReader {
     const SheetBalances& balances = judge_.balances();
     if (const auto& question = page_.about_last_line)
       guesses_.add(SheetGuesses::About::row, [&] { return *question; });
-    const bool opening = balances.opening_agrees(), closing = balances.closing_agrees();
+    const bool is_chained = habits_.in_any_order && !balances.chain.gap();
+    const bool opening = is_chained || balances.opening_agrees(),
+               closing = is_chained || balances.closing_agrees();
     guesses_.end_statement(habits_.newest_first ? closing : opening,
                            habits_.newest_first ? opening : closing);
     if (auto question = is_last ? guesses_.question() : std::nullopt) builder_.refuse(std::move(*question));
@@ -433,20 +452,23 @@ class SheetReader {
     end_entry();
     end_guesses(is_last);
     const SheetBalances& balances = judge_.balances();
+    if (const auto gap = balances.chain.gap())
+      builder_.error(at_balance(gap->row), say_sheet("chain_has_gap", shown(gap->balance)));
     BankStatement& statement = builder_.statement();
     const auto or_running = [](const std::optional<BankBalance>& stated, std::optional<BankAmount> running,
                                const std::string& day) {
       return stated || !running ? stated : BankBalance{*running, day};
     };
-    statement.opening = or_running(balances.opening, balances.column.opening(), page_.first_day);
-    if (auto closing = or_running(balances.closing, balances.column.closing(), page_.last_day)) {
+    statement.opening = or_running(balances.opening, balances.first(), page_.first_day);
+    if (auto closing = or_running(balances.closing, balances.last(), page_.last_day)) {
       if (closing->date.empty() && page_.last_day.empty()) closing->date = cells_.last_day();
       builder_.take_closing(std::move(*closing), {balances.closing ? page_.closing_row : page_.last_row});
     }
     const FilePlace whole{statement.line};
     if (statement.account.empty() && !choices_.knows_account)
       builder_.warning(whole, say_sheet("sheet_without_account"));
-    if (statement.currency.empty()) builder_.warning(whole, say_sheet("sheet_without_currency"));
+    if (statement.currency.empty() && !choices_.knows_currency)
+      builder_.warning(whole, say_sheet("sheet_without_currency"));
     if (!statement.balances_agree().has_value()) builder_.warning(whole, say_sheet("sheet_without_balances"));
     builder_.end();
   }
@@ -464,53 +486,55 @@ class SheetReader {
   std::optional<BankEntry> entry_;  // the next row may have more of its text
 };
 
-/// By its title, unless another column has the same one.
-std::string choice_for(const std::vector<std::size_t>& places, const Heading& heading) {
-  std::string choice;
-  for (const std::size_t place : places) {
-    const std::string& title = heading.titles[place];
-    const auto is_alike = [&](const std::string& other) {
-      return folded_words(other) == folded_words(title);
-    };
-    const bool is_plain = std::ranges::count_if(heading.titles, is_alike) == 1 && title.size() <= 100 &&
-                          hidden_in(title).empty() && title != "none" && title.find(", ") == title.npos;
-    choice.append(choice.empty() ? "" : ", ").append(is_plain ? title : column_letters(place));
-  }
-  return choice;
-}
-
 SheetReading columns_of(const StatementCells& cells) {
-  SheetReading reading{.columns_left_out = cells.columns_left_out(), .mapping = cells.mapping()};
+  SheetReading reading{.columns_left_out = cells.columns_left_out(),
+                       .mapping = cells.mapping(),
+                       .sheets_left_out = cells.table().sheets_left_out};
   const Heading& heading = cells.table().heading;
+  reading.mapping.titles = layout_with(heading.titles);
   auto& chosen = reading.mapping.table.columns = heading.chosen;
   const TableForm form = statement_form();
   for (std::size_t i = 0; i < form.columns.size(); ++i) {
     const std::string field(form.columns[i].field);
     if (heading.places[i].empty()) continue;
     reading.columns[field] = cells.title(static_cast<Column>(i));
-    chosen.try_emplace(field, choice_for(heading.places[i], heading));
+    std::string choice;
+    for (const std::size_t place : heading.places[i])
+      choice += (choice.empty() ? "" : ", ") + choice_for(place, heading);
+    chosen.try_emplace(field, std::move(choice));
   }
   return reading;
+}
+
+/// In a sheet without any sign, the answer `debits` only says which way this one file goes. Marked as such,
+/// it is not kept for further files.
+void mark_as_answer_of_one_file(const StatementCells& cells, SheetMapping& mapping) {
+  if (!cells.has_two_columns() && !cells.has(Column::direction) && !cells.has_signs() && !mapping.all_rows)
+    mapping.all_rows = mapping.debits == DebitSign::negative ? Direction::credit : Direction::debit;
 }
 }  // namespace
 
 SheetReading read_statement_sheet(const FileBytes& content, const StatementChoices& choices,
                                   StatementBuilder& builder) {
-  auto table = find_table(content, statement_form(), choices.sheet.table);
+  StatementChoices said = choices;
+  said.sheet = with_saved_mapping(content, choices);
+  auto table = find_table(content, statement_form(), said.sheet.table);
   if (!table) {
     builder.refuse(table.refusal());
     return {};
   }
   const KnownExport* known = export_with_titles(table->heading.titles);
-  SheetMapping mapping = known ? overlaid(known->mapping, choices.sheet) : choices.sheet;
+  SheetMapping mapping = known ? overlaid(known->mapping, said.sheet) : said.sheet;
   mapping.table.columns = table->heading.chosen;
   const StatementCells cells(std::move(*table), std::move(mapping));
   SheetReading reading = columns_of(cells);
   if (known) reading.known_export = known->name;
+  if (said.sheet.debits && (choices.sheet.debits || said.sheet.titles.empty()))
+    mark_as_answer_of_one_file(cells, reading.mapping);
   if (const auto& open = cells.refusal())
     builder.refuse(*open);
   else
-    SheetReader(cells, choices, builder, reading).read();
+    SheetReader(cells, said, builder, reading).read();
   return reading;
 }
 

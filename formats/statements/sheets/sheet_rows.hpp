@@ -32,8 +32,9 @@ struct RowVerdict {
 /// How a sheet is laid out, as its first rows show.
 struct SheetHabits {
   bool newest_first = false;
-  FeePlace fees = FeePlace::inside;
+  FeePlace fees_in = FeePlace::inside, fees_out = FeePlace::inside;  // of credits, and of debits
   DebitSign debits = DebitSign::negative;
+  bool in_any_order = false;  // Only the chain of the balances gives the order of the rows.
 };
 
 class RowJudge {

@@ -1,10 +1,10 @@
 #include "formats/statements/sheets/sheet_unread.hpp"
 
 #include "domain/written/written_amount.hpp"
+#include "formats/sheets/titles.hpp"
+#include "formats/statements/sheets/sheet_form.hpp"
 #include "formats/statements/sheets/sheet_words.hpp"
-#include "text/catalogue/files.hpp"
 #include "text/encoding/unicode.hpp"
-#include "text/encoding/utf8.hpp"
 
 #include <algorithm>
 
@@ -14,8 +14,6 @@ const CellExample* example_if(bool condition, const CellExample& example) {
   return condition && example.row != 0 ? &example : nullptr;
 }
 }  // namespace
-
-Text CellExample::named() const { return say_file("value_in_row", excerpt(cell), row); }
 
 void UnreadColumn::take_words(std::string_view cell, std::size_t row) {
   constexpr std::size_t looked_at_max = 200;  // a column of statuses has few different ones
@@ -57,6 +55,12 @@ const CellExample* UnreadColumn::like_a_currency() const { return example_if(onl
 
 const CellExample* UnreadColumn::like_an_amount() const {
   return example_if(!beside_money_, in_place_of_money_);
+}
+
+const CellExample* UnreadColumn::like_a_fee(std::string_view title) const {
+  const auto words = folded_words(title);
+  return example_if(any_listed(fee_titles, words) && !any_listed("id no number numero rate taux type", words),
+                    in_place_of_money_);
 }
 
 }  // namespace settled

@@ -1,23 +1,13 @@
 // A column that no field has may still say that a row has failed, goes the other way, is in another currency,
 // or has its amount there. Its cells show that, whatever its title is.
 #pragma once
-#include "domain/refusal.hpp"
+#include "formats/sheets/sheet.hpp"
 
 #include <optional>
 #include <set>
 #include <string>
 
 namespace settled {
-
-struct CellExample {
-  std::string cell;
-  std::size_t row = 0;  // 0: there is none
-
-  void keep_first(std::string_view text, std::size_t number) {
-    if (row == 0) *this = {std::string(text), number};
-  }
-  Text named() const;
-};
 
 class UnreadColumn {
  public:
@@ -36,6 +26,7 @@ class UnreadColumn {
   const CellExample* like_a_direction() const;
   const CellExample* like_a_currency() const;
   const CellExample* like_an_amount() const;
+  const CellExample* like_a_fee(std::string_view title) const;
 
  private:
   std::set<std::string, std::less<>> seen_;

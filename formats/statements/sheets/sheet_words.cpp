@@ -131,6 +131,15 @@ bool says_status(std::string_view title) {
 
 bool is_main_wallet(std::string_view cell) { return listed_in("main none normal principal", word_key(cell)); }
 
+Labelled labelled_at(const SheetRow& row, std::size_t place) {
+  const auto cell = plain_cell(row.cells[place].text);
+  const auto colon = std::min(cell.rfind(':'), cell.size());
+  Labelled found{cell.substr(0, colon),
+                 {std::string(plain_cell(cell.substr(std::min(colon + 1, cell.size()))))}};
+  while (plain_cell(found.value.text).empty() && ++place < row.cells.size()) found.value = row.cells[place];
+  return found;
+}
+
 RowLabel::Says label_in(std::string_view cell) {
   cell = cell.substr(0, cell.rfind(':'));
   if (!may_be_label(cell)) return LabelSays::nothing;

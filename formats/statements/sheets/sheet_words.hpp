@@ -15,6 +15,13 @@ bool says_status(std::string_view title);
 /// The wallet of an account that needs no name of its own: "Normal".
 bool is_main_wallet(std::string_view cell);
 
+/// "Solde initial : 5 000" in one cell, or in two.
+struct Labelled {
+  std::string_view label;
+  SheetCell value;
+};
+Labelled labelled_at(const SheetRow& row, std::size_t place);
+
 /// A cell that may say that its row is a balance or a total.
 struct RowLabel {
   enum class Says : std::uint8_t {

@@ -68,11 +68,12 @@ void write_result_titles(CsvWriter& csv, bool with_banks, Lang lang) {
   csv.end_row();
 }
 
-/// The result has the job's currency, one type of payee and no hidden row, so it would hide these errors.
+/// The result has the job's currency, one type of payee, no provider and no hidden row, so it would hide
+/// these errors.
 bool would_pass_again(const BulkRow& row) {
   return std::ranges::any_of(row.errors, [&row](const BulkError& error) {
-    return error.column == "currency" || error.column == "id_type" || error.code == Errc::currency_mismatch ||
-           (error.column.empty() && row.amount == 0);
+    return error.column == "currency" || error.column == "id_type" || error.column == "provider" ||
+           error.code == Errc::currency_mismatch || (error.column.empty() && row.amount == 0);
   });
 }
 

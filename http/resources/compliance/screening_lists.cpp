@@ -67,7 +67,8 @@ Task list_screening_lists(Call& call) {
 
 const std::vector<std::string_view>& list_settings() {
   static const std::vector<std::string_view> all{
-      "sheet", "name_column", "aliases_column", "birth_date_column", "reference_column", "reason_column"};
+      "sheet",         "name_column",  "aliases_column", "birth_date_column", "reference_column",
+      "reason_column", "phone_column", "bic_column"};
   return all;
 }
 
@@ -103,7 +104,7 @@ Resource screening_list_resource() {
   return {
       .schemas = R"json({
 "ListUpload": {"type": "object", "required": ["file"], "description": "Each parameter may be a field of the form.", "additionalProperties": true, "properties": {
-  "file": {"type": "string", "format": "binary", "description": "The UN's XML, or a sheet. OFAC's CSV files go into several fields of this name, or into one ZIP file."}}}
+  "file": {"type": "string", "format": "binary", "description": "The UN's XML, the EU's XML or CSV, or a sheet. OFAC's CSV files go into several fields of this name, or into one ZIP file."}}}
 })json",
       .shapes = {described<list_version_shape>, described<screening_list_shape>},
       .routes = {

@@ -38,7 +38,8 @@ void day_shape(Shape out, const std::pair<const Currency, Overview::OfCurrency>&
              .as = "AmountText"});
   out.only_if(!one.second.money_out.empty())
       .text("money_out", one.second.money_out,
-            {.says = "Only for a participant: its payments, refunds and reversed sales, without its settlements.",
+            {.says =
+                 "Only for a participant: its payments, refunds and reversed sales, without its settlements.",
              .as = "AmountText"});
   out.list("hours", one.second.hours, [&](const auto& hour) {
     out.named("OverviewHour");

@@ -164,11 +164,12 @@ constexpr std::string_view statement_file_schemas = R"json({
   "file": {"type": "string", "format": "binary", "description": "MT940, MT942, MT950, camt.052, camt.053, camt.054, .xlsx or CSV; or a ZIP file of them."}}},
 "StatementFile": {"type": "object", "required": ["id", "file_name", "sha256", "size", "standing", "imported_by", "imported_at", "statement_count", "lines", "repeated", "errors", "warnings", "statements"], "properties": {
   "id": {"type": "string", "examples": ["bst_01m7z0wybfez7rnh5fkc1w62v9"]}, "file_name": {"type": "string"}, "sha256": {"type": "string"}, "size": {"type": "integer"},
-  "standing": {"enum": ["unconfirmed", "faulty", "evidence", "withdrawn"], "description": "Only evidence ends a doubt or funds an account. The lines of a faulty file do not count until it is accepted."},
+  "standing": {"enum": ["unconfirmed", "faulty", "evidence", "withdrawn"], "description": "Only evidence ends a doubt or funds an account. A statement with errors does not count until its file is accepted. An upload is faulty if all its statements have errors."},
   "fetched_from": {"type": ["string", "null"], "description": "A connector."}, "imported_by": {"type": "string"}, "imported_at": {"$ref": "#/components/schemas/Time"},
   "object": {"type": ["string", "null"], "description": "Its address in S3."},
   "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "Of a sheet: the title from which each field was read."},
   "columns_left_out": {"type": "array", "items": {"type": "string"}}, "rows_left_out_count": {"type": "integer"},
+  "sheets_left_out": {"type": "array", "items": {"type": "string"}},
   "rows_left_out": {"type": "array", "description": "The first 50 below the titles.", "items": {"type": "object", "required": ["row", "kind"], "properties": {
     "row": {"type": "integer"}, "kind": {"enum": ["balance", "total", "remark"]}}}},
   "known_export": {"type": ["string", "null"], "description": "The operator whose export has these titles."},
@@ -181,7 +182,8 @@ constexpr std::string_view statement_file_schemas = R"json({
   "reports": {"type": "array", "items": {"$ref": "#/components/schemas/ReconciliationReport"}, "description": "After a change: the state of its accounts."}}},
 "SheetMapping": {"type": ["object", "null"], "required": ["columns"], "description": "Every choice with which a sheet was read. Without `rows`, it can be kept as a statement_mapping.", "properties": {
   "columns": {"type": "object", "additionalProperties": {"type": "string"}}, "sheet": {"type": "string"}, "decimal": {"type": "string"}, "dates": {"type": "string"},
-  "debits": {"type": "string"}, "fees": {"type": "string"}, "statuses": {"type": "string"}, "directions": {"type": "string"}, "rows": {"type": "string"}}},
+  "debits": {"type": "string"}, "fees": {"type": "string"}, "statuses": {"type": "string"}, "directions": {"type": "string"}, "rows": {"type": "string"},
+  "all_rows": {"type": "string"}, "date_cells": {"type": "string"}, "titles": {"type": "string", "description": "The layout to which a saved mapping applies."}}},
 "BankStatement": {"type": "object", "required": ["our_account", "format", "line", "credits", "debits", "entry_count", "problems"], "properties": {
   "our_account": {"type": "string"}, "repeated": {"type": "integer"}, "format": {"type": "string", "examples": ["mt940", "camt.053"]}, "line": {"type": "integer", "description": "Of the file."},
   "account": {"$ref": "#/components/schemas/BankText"}, "currency": {"$ref": "#/components/schemas/BankText"}, "reference": {"$ref": "#/components/schemas/BankText"},

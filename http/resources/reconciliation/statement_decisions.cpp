@@ -17,6 +17,8 @@ void add_reading(JsonObject& facts, const SheetReading& reading) {
     if (const auto value = choice_of(reading.mapping, name); !value.empty()) facts.text(name, value);
   if (const auto& titles = reading.columns_left_out; !titles.empty())
     facts.text("columns_left_out", listed({titles.begin(), titles.end()}));
+  if (const auto& names = reading.sheets_left_out; !names.empty())
+    facts.text("sheets_left_out", listed({names.begin(), names.end()}));
   if (reading.rows_left_out_count > 0)
     facts.text("rows_left_out",
                std::to_string(reading.rows_left_out_count) + ": " + rows_left_out_text(reading));
@@ -44,6 +46,7 @@ std::string facts_of_file(const ImportedFile& file) {
     if (statement.counts) words.append(" (").append(std::to_string(statement.counts->debits)).append(")");
     if (const auto& closing = statement.closing)
       words.append(", closes with ").append(money(closing->amount)).append(" on ").append(closing->date);
+    if (statement.errors > 0) words.append(", errors: ").append(std::to_string(statement.errors));
     facts.text("statement_" + std::to_string(n + 1), words);
   }
   return facts.done();

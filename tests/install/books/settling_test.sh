@@ -33,3 +33,7 @@ test_a_payroll_is_a_private_draft_and_neighbours_stay_apart() {
 test_a_settlement_bank_needs_level_2_whose_hold_hinders_no_inquiry() {
   cases nettings Levels
 }
+
+test_sheets_of_banks_and_employers_reach_the_books_as_they_were_meant() {
+  cases sheets Sheets
+}

@@ -181,6 +181,17 @@ class Compliance(Case):
         said = self.officer.ctl("screen", "names.txt", "--list", "list.csv", "--json")
         self.assertEqual([one["held"] for one in json.loads("[" + said.replace("} {", "},{") + "]")], [True, False, False])
 
+    def test_a_payroll_is_screened_by_its_names_and_the_reviewer_reads_its_birth_date(self):
+        self.load("payroll", "Anatole Vorbitski,1960", "Bonuz,").ok(200)
+        near, other = self.house.wallet(), self.house.wallet()
+        rows = f"Name;Phone;Amount;Purpose;Date of birth\nAnatole Vorbitsky;{near['msisdn']};5;Mars;17/05/1994\nAwa Sy;{other['msisdn']};5;Bonus;\n"
+        job = self.awa.call("POST", "bulk?account=" + self.shop.wallet["id"], rows, Content_Type="text/csv").ok()
+        self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]).ok()
+        eventually(lambda: self.house.balance(other) == 5)
+        payment = min(self.awa.get(f"bulk/{job['id']}/rows")["data"], key=lambda row: row["row"])["transfer_id"]
+        (hit,) = self.officer.post("screenings", settlement=payment).ok()["hits"]
+        self.assertEqual((hit["holds"], hit["stated_birth_date"], self.house.balance(near)), (True, "1994-05-17", 0))
+
     def test_screen_says_when_a_match_counts_only_under_strict_controls(self):
         Path("list.csv").write_text("name\nUthman Talmoudi\n")
         Path("names.txt").write_text("Ousmane Talmoudi\nUthman Talmoudi\n")

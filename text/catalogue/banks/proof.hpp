@@ -70,11 +70,18 @@ inline constexpr auto proof_catalogue = std::to_array<Phrase>({
      "Ses lignes sont rapprochées. Elles ne lèvent des doutes et ne créditent des comptes qu'une fois le "
      "fichier "
      "accepté par deux personnes :\n  settlectl statement accept {id} --reason …"},
+    {"file_is_partly_faulty",
+     "The statements with errors do not count, unless two people accept the file. The other statements "
+     "count.",
+     "Les relevés en erreur ne comptent pas, sauf si deux personnes acceptent le fichier. Les autres relevés "
+     "comptent."},
     {"file_is_faulty",
-     "The file has errors, so its lines do not count. Get it again from the bank, or have two people accept "
+     "The file has errors, so the lines of the statements that have them do not count. Get it again from the "
+     "bank, or have two people accept "
      "it:\n"
      "  settlectl statement accept {id} --reason …",
-     "Le fichier contient des erreurs : ses lignes ne comptent pas. Redemandez-le à la banque, ou faites-le "
+     "Le fichier contient des erreurs : les lignes des relevés concernés ne comptent pas. Redemandez-le à la "
+     "banque, ou faites-le "
      "accepter "
      "par deux personnes :\n  settlectl statement accept {id} --reason …"},
     {"no_files", "No statement yet. settlectl statement import FILE brings one.",

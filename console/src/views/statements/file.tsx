@@ -117,11 +117,12 @@ export function FileOfBank({ id }: { id: string }) {
     );
   const close = () => setOpen(null);
   const undecided = may("reconciliation:write") && (file.standing === "unconfirmed" || file.standing === "faulty");
+  const partlyFaulty = file.standing === "unconfirmed" && file.errors > 0;
   return (
     <>
       <Answer
-        tone={file.standing === "faulty" ? "act" : undefined}
-        note={`${place.value.filters.has("known") ? t("statement_known") : ""} ${t(`standing_means_${file.standing}`)}`}
+        tone={file.standing === "faulty" || partlyFaulty ? "act" : undefined}
+        note={`${place.value.filters.has("known") ? t("statement_known") : ""} ${t(`standing_means_${file.standing}`)} ${partlyFaulty ? t("standing_means_faulty") : ""}`}
       >
         {file.file_name || id}: {t(`standing_${file.standing}`)}
       </Answer>

@@ -12,7 +12,9 @@ type Mapping = NonNullable<StatementFile["mapping"]>;
 
 function saidIn({ columns, ...choices }: Mapping, account: string): Said {
   const titles = Object.entries(columns).map(([field, title]) => [`${field}_column`, title]);
-  return { account, ...choices, ...Object.fromEntries(titles) };
+  const said: Said = { account, ...choices, ...Object.fromEntries(titles) };
+  // The layout is no answer, and `debits` would contradict a changed `all_rows`.
+  return Object.fromEntries(Object.entries(said).filter(([name]) => name !== "titles" && !(name === "debits" && said.all_rows)));
 }
 
 function Correction({ file, mapping }: { file: StatementFile; mapping: Mapping }) {
@@ -93,6 +95,7 @@ export function SheetReading({ file, undecided }: { file: StatementFile; undecid
               .join(" · "),
           ],
           file.columns_left_out.length > 0 && [t("sheet_columns_left_out"), file.columns_left_out.join(", ")],
+          file.sheets_left_out.length > 0 && [t("file_sheets_left_out"), file.sheets_left_out.join(", ")],
           rows.length > 0 && [t("sheet_rows_left_out"), `${count(file.rows_left_out_count)}: ${listed}`],
         ]}
       />

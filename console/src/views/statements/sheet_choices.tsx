@@ -12,13 +12,17 @@ const lists = ["sheet", "statuses", "directions", "rows"];
 /** What each choice can be. In a list, what a word or a row can mean. */
 const answers: Record<string, string[]> = {
   debits: ["negative", "positive"],
+  all_rows: ["in", "out"],
   fees: ["inside", "beside"],
+  date_cells: ["right", "swapped"],
   dates: ["day_first", "month_first"],
   decimal: ["point", "comma"],
   statuses: ["booked", "pending", "failed"],
   directions: ["debit", "credit"],
   rows: ["line", "balance", "total"],
 };
+/** The direction of one row is asked for as "sides", and answered among the rows. */
+const questions: Record<string, string[]> = { ...answers, sides: ["credit", "debit"] };
 
 interface Refused {
   file: File;
@@ -41,7 +45,7 @@ export function useImport() {
     } catch (error) {
       const { message, pointer = "", allowed } = error as Refusal;
       const [name = "", about = ""] = pointer.split("/");
-      const asks = name in answers || name === "sheet" || name.endsWith("_column") ? name : "";
+      const asks = name in questions || name === "sheet" || name.endsWith("_column") ? name : "";
       const remedy = !asks && allowed && !message.includes(allowed) ? t("file_needed", { allowed }) : "";
       setRefused({ file, words: `${message || t("statement_no_answer")} ${remedy}`, asks, about });
     }
@@ -60,9 +64,10 @@ interface Props {
 /** The refusal, with a button for each answer to it. */
 export function Question({ said, change, refused, send }: Props) {
   const answer = ({ file, asks, about }: Refused, meaning: string) => {
-    const value = about ? [said[asks], `${about}=${meaning}`].filter(Boolean).join(",") : meaning;
-    change({ ...said, [asks]: value });
-    void send(file, { ...said, [asks]: value });
+    const name = asks === "sides" ? "rows" : asks;
+    const value = about ? [said[name], `${about}=${meaning}`].filter(Boolean).join(",") : meaning;
+    change({ ...said, [name]: value });
+    void send(file, { ...said, [name]: value });
   };
   return (
     <>
@@ -71,7 +76,7 @@ export function Question({ said, change, refused, send }: Props) {
       </p>
       {refused?.asks && (
         <div class="actions">
-          {answers[refused.asks]?.map((meaning) => (
+          {questions[refused.asks]?.map((meaning) => (
             <button key={meaning} type="button" onClick={() => answer(refused, meaning)}>
               {known(`sheet_means_${meaning}`, meaning)}
             </button>
