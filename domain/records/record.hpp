@@ -65,8 +65,13 @@ class Records {
   std::vector<std::string_view> names(std::string_view kind) const;
 
  private:
-  using Name = std::pair<std::string, std::string>;  // kind and name
-  std::map<Name, std::vector<Record>, std::less<>> all_;
+  using Name = std::pair<std::string_view, std::string_view>;  // kind and name
+  /// Each payment looks several records up, so a look-up copies no text.
+  struct ByName {
+    using is_transparent = void;
+    bool operator()(Name a, Name b) const { return a < b; }
+  };
+  std::map<std::pair<std::string, std::string>, std::vector<Record>, ByName> all_;
 };
 
 /// A change that a type has to check. The checks add what is wrong to `problems`. The field of a problem is a
