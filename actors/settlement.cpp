@@ -109,7 +109,9 @@ void note_send(SettlementState& state, const RailAnswer& answer) {
   // A fault of our own account or certificate is not held against the payment.
   const bool turned_away = answer.outcome == Outcome::not_sent && !state.held_back && !answer.about_us;
   if (!turned_away) state.refused_since = 0;
-  if (turned_away && answer.reached > Reached::nowhere && !answer.busy()) ++state.refusals;
+  state.sent_in_outage = answer.in_outage;
+  if (turned_away && answer.reached > Reached::nowhere && !answer.busy() && !answer.in_outage)
+    ++state.refusals;
 }
 
 /// Records the step that follows from an answer of the rail. `asked_at` is a time of the steady clock.
@@ -126,7 +128,10 @@ void take_attempt(SettlementSelf self, const Attempt& attempt, Micros asked_at) 
     self->send(s.intake, AskedOnce{s.settlement->id});
   }
   if (step.path.empty()) return next_step(self);
-  if (!step.proof.empty()) ++s.absences;
+  if (!step.proof.empty()) {
+    ++s.absences;
+    s.absences_in_outages += std::exchange(s.sent_in_outage, false) ? 1 : 0;
+  }
   // The ledger already has the same answer, so it is not written again. If the settlement has ended in the
   // meantime, it is written all the same, because the ledger compares the answer with that end.
   if (!final_status(s.settlement->status) && nothing_new(s, step))
@@ -307,8 +312,9 @@ void wait_for_bank(SettlementSelf self) {
   if (hold.held()) return stand_in_line(self, false);
   if (state.refused_for >= most)
     return give_up(self, say_order("turned_away", connector, state.refused_for / 1'000'000));
-  const bool lost = state.absences >= settings.absences_max;
-  const bool refused = state.refusals >= settings.refusals_max || attempts_spent(state, state.absences);
+  const int absences = state.absences - state.absences_in_outages;
+  const bool lost = absences >= settings.absences_max;
+  const bool refused = state.refusals >= settings.refusals_max || attempts_spent(state, absences);
   // A bank may execute a send later than it has promised. So the money stays held until the time-out.
   if ((lost || refused) && state.absences > 0 && !timed_out(state))
     return self->delayed_send(self, settings.resend.max, NextStep{++state.pauses});

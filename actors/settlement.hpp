@@ -14,7 +14,8 @@
 //              payment stays in doubt until the bank gives a verdict, or two people decide.
 // Gives up     an order that the bank did not take before the cut-off, turned away for `transaction_timeout`
 //              or `refusals_max` times, or lost `absences_max` times. If a payment may ever have left, the
-//              bank must first confirm once more that it has no such payment.
+//              bank must first confirm once more that it has no such payment. Sends during an outage of the
+//              bank are not counted.
 //              Also a collection that its customer has not approved for `approval_max`. It holds no money. If
 //              the customer approves it later, the ledger sends the money back.
 // Held         While people hold the connector, the order waits, and no time counts against it.
@@ -101,21 +102,23 @@ struct SettlementState {
   std::shared_ptr<const SettlementContext> context;
   IntakeActor intake;
   SettlementPtr settlement;
-  bool asked = true;          // false: may have been sent before a restart, and the bank was not asked yet
-  bool untold = false;        // the intake must still learn that there is nothing to ask about
-  int tries = 0;              // since the last progress; determines the back-off
-  bool busy = false;          // a call or a step is in progress
-  bool in_line = false;       // waits for a place at the breaker
-  bool called_back = false;   // the operator called back while this actor was busy
-  bool contradicted = false;  // the ledger knows that the bank does not find what it has accepted
-  bool held_back = false;     // our own queues held the last call back: wait in line, without a pause
-  Micros refused_since = 0;   // steady: start of the first send that the bank turned away; 0: none
-  Micros refused_for = 0;     // for how long, while it could take other payments
-  int refusals = 0;           // sends that the bank turned away for a reason that may be their own
-  int absences = 0;           // sends that ended in doubt and proved absent
-  bool warned = false;        // about refused_for
-  Micros cut_off_seen = 0;    // the last cut-off that look_at_window has asked about
-  Text gives_up;              // the reason for it; the bank must be asked once more
+  bool asked = true;            // false: may have been sent before a restart, and the bank was not asked yet
+  bool untold = false;          // the intake must still learn that there is nothing to ask about
+  int tries = 0;                // since the last progress; determines the back-off
+  bool busy = false;            // a call or a step is in progress
+  bool in_line = false;         // waits for a place at the breaker
+  bool called_back = false;     // the operator called back while this actor was busy
+  bool contradicted = false;    // the ledger knows that the bank does not find what it has accepted
+  bool held_back = false;       // our own queues held the last call back: wait in line, without a pause
+  Micros refused_since = 0;     // steady: start of the first send that the bank turned away; 0: none
+  Micros refused_for = 0;       // for how long, while it could take other payments
+  int refusals = 0;             // sends that the bank turned away for a reason that may be their own
+  int absences = 0;             // sends that ended in doubt and proved absent
+  int absences_in_outages = 0;  // those of them that use up no attempt
+  bool sent_in_outage = false;  // the last send
+  bool warned = false;          // about refused_for
+  Micros cut_off_seen = 0;      // the last cut-off that look_at_window has asked about
+  Text gives_up;                // the reason for it; the bank must be asked once more
   Micros earlier_sends_end_at = 0;  // steady: those from before the start of this actor
   Micros send_ended_at = 0;         // steady: end of the last send that this actor made
   Micros approval_began_at = 0;     // steady: the last send, also if it was before the start of this actor

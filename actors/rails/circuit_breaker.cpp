@@ -135,6 +135,11 @@ Micros locked_out_since(const CircuitBreakerState& state, Micros wall) {
 std::optional<Breaker::Time> unpaid_since(const CircuitBreakerState& state, std::vector<std::string>& banks) {
   const bool takes_none = state.breaker.takes_no_payment();
   if (state.breaker.state() == BreakerState::OPEN && !takes_none) return std::nullopt;  // it is silent
+  // A payment that waits is tried again within the breaker's time-out. So after twice that time none waits,
+  // and only the next order could show whether the bank is back.
+  const bool is_idle = state.line.empty() && state.aside.empty() && state.status.in_progress == 0;
+  if (is_idle && state.settings.wall() - state.status.failed_at > 2 * micros(state.settings.breaker.timeout))
+    return std::nullopt;
   std::optional<Breaker::Time> since;
   for (auto& bank : state.suspects.failing_banks()) {
     if (!bank.stalled && !takes_none) continue;
@@ -297,6 +302,9 @@ void pass_on(BreakerSelf self, BreakerTicket ticket, const Call& call, CircuitBr
             if (answer.about_us && ticket.kind == CallKind::payment && answer.reached == Reached::bank)
               answer.about_us = !self->state.suspects.refused_alone(call.settlement);
             hear(self, ticket, call.settlement, answer, self->state.settings.clock() - began);
+            answer.in_outage = ticket.kind == CallKind::payment && !healthy(answer) && !answer.about_us &&
+                               answer.reached != Reached::held_back &&
+                               self->state.suspects.is_in_outage(call.settlement, answer.unavailable());
             promise.deliver(std::move(answer));
             go_on(self);
           },

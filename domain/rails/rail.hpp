@@ -58,6 +58,8 @@ struct RailAnswer {
   bool remembered = false;
   /// With `unknown`: the bank has answered, and only a person can tell what that means for the payment.
   bool needs_people = false;
+  /// The send has failed while its bank took no other payment either. The circuit breaker sets this.
+  bool in_outage = false;
   /// With `rejected`: why we have taken the payment back ourselves, before it left.
   std::shared_ptr<const Refusal> withdrawn = {};
 
@@ -65,6 +67,8 @@ struct RailAnswer {
   bool not_asked() const { return reached == Reached::held_back && pause_s > 0; }
   /// The bank asks us to come back later.
   bool busy() const { return pause_s > 0 || code == "http_429"; }
+  /// The bank, or a gateway before it, says that the service is down.
+  bool unavailable() const { return code == "http_502" || code == "http_503" || code == "http_504"; }
   Text said = {};  // `detail` in each language, if the words are ours
 };
 /// An answer of our own, in place of the connector's.

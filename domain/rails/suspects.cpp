@@ -15,6 +15,9 @@ bool Suspects::count(std::unordered_map<SettlementId, Failures>& failures, const
 
 Blame Suspects::payment_failed(const Settlement& payment, Time now) {
   const bool known = stalled(payment), first = count(unpaid_, payment, now);
+  if (first)
+    unpaid_.at(payment.id).answered_before =
+        answered_by_[{far_bank(payment.order), direction_of(payment.order)}];
   if (!first && !known) return Blame::payment;
   Bank& bank = banks_.try_emplace(far_bank(payment.order), Bank{.since = now}).first->second;
   bank.last = now;
@@ -36,7 +39,21 @@ bool Suspects::refused_alone(const Settlement& payment) const {
   return at != unpaid_.end() && at->second.refused_after.value_or(answered) < answered;
 }
 
+bool Suspects::is_in_outage(const Settlement& payment, bool unavailable) const {
+  const auto own = unpaid_.find(payment.id);
+  const auto answered = answered_by_.find({far_bank(payment.order), direction_of(payment.order)});
+  // A payment that failed while the breaker opened is not noted.
+  if (own == unpaid_.end() || answered == answered_by_.end()) return true;
+  if (answered->second > own->second.answered_before) return false;
+  const auto bank = banks_.find(far_bank(payment.order));
+  return unavailable || (bank != banks_.end() && bank->second.payments > 1);
+}
+
 void Suspects::payment_answered(const Settlement& payment) {
+  if (!answered_by_.empty())
+    if (const auto at = answered_by_.find({far_bank(payment.order), direction_of(payment.order)});
+        at != answered_by_.end())
+      ++at->second;
   ++answered_.at(direction_of(payment.order));
   unpaid_.erase(payment.id);
   banks_.erase(far_bank(payment.order));
@@ -52,6 +69,7 @@ void Suspects::forget_old(Time now) {
   std::erase_if(unpaid_, old);
   std::erase_if(unanswered_, old);
   std::erase_if(banks_, old);
+  if (unpaid_.empty()) answered_by_.clear();
 }
 
 int Suspects::failures_of(const Settlement& payment) const {

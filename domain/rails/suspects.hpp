@@ -34,6 +34,10 @@ class Suspects {
   /// True if the bank has taken a payment of the same direction since it refused our access for this one. So
   /// that refusal was about the payment after all.
   bool refused_alone(const Settlement& payment) const;
+  /// Returns true if the last failure of this payment was part of an outage. That is so if its bank has
+  /// answered no payment since this one first failed, and has either failed another one or said that it is
+  /// `unavailable`.
+  bool is_in_outage(const Settlement& payment, bool unavailable) const;
   void payment_answered(const Settlement& payment);
   Blame inquiry_failed(const Settlement& payment, Time now);
   void inquiry_answered(const Settlement& payment) { unanswered_.erase(payment.id); }
@@ -64,6 +68,7 @@ class Suspects {
     int count = 0;
     std::optional<std::uint64_t> refused_after;  // `answered_` at the first refusal of our access
     Time last{};
+    std::uint64_t answered_before = 0;  // the payments that its bank had answered at its first failure
   };
   struct Bank {
     int payments = 0;  // different ones that have failed
@@ -77,7 +82,8 @@ class Suspects {
   BreakerSettings settings_;
   std::unordered_map<SettlementId, Failures> unpaid_, unanswered_;  // by sends, and by inquiries
   std::map<std::string, Bank> banks_;
-  std::array<std::uint64_t, directions> answered_{};  // payments, by direction
+  std::map<std::pair<std::string, std::size_t>, std::uint64_t> answered_by_;  // by failed bank and direction
+  std::array<std::uint64_t, directions> answered_{};                          // payments, by direction
 };
 
 /// The bank or operator that the connector must reach for this order.

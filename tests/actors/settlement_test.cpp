@@ -301,6 +301,36 @@ BOOST_AUTO_TEST_CASE(a_payment_is_sent_no_more_often_than_its_connector_allows) 
   BOOST_TEST(recorded(s.id).failure_code == "expired");
 }
 
+BOOST_AUTO_TEST_CASE(sends_during_an_outage_use_up_no_attempt) {
+  settings.attempts_max = 2;
+  const auto s = row();
+  rail->on_send = [] {
+    RailAnswer down{.code = "http_503"};
+    down.in_outage = true;
+    return Reply{down};
+  };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(3min);
+  BOOST_TEST(rail->sends.size() > 2U);
+  rail->on_send = [] { return reply(Outcome::completed); };
+  world.advance(1min);
+  BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
+}
+
+BOOST_AUTO_TEST_CASE(a_payment_expires_during_an_outage_that_outlasts_its_time) {
+  const auto s = row();
+  rail->on_send = [] {
+    RailAnswer down{.code = "http_503"};
+    down.in_outage = true;
+    return Reply{down};
+  };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(10min);
+  BOOST_TEST(recorded(s.id).failure_code == "expired");
+}
+
 BOOST_AUTO_TEST_CASE(attempts_that_are_left_allow_no_send_without_proof) {
   settings.attempts_max = 5;
   const auto s = row();
