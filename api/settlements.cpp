@@ -1,8 +1,10 @@
 #include "api/settlements.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/requests.hpp"
+#include "text/catalogue/tries.hpp"
 
 namespace settled {
 namespace {
@@ -82,19 +84,33 @@ void cancel_settlement(const FrontContext& context, const RequesterPtr& requeste
   find_settlement_if(is_payer, say_request("not_paid_by_your_bank"), context, requester, request.id, cancel);
 }
 
+void order_again(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
+                 const Settlement& ended, const std::string& trace_id,
+                 const std::function<void(const Submission&)>& then) {
+  if (auto refusal = cannot_retry(ended)) return requester->decline(std::move(*refusal));
+  OrderIn in{.order = ended.order};
+  in.order.settlement_date.clear();  // its day is over: the order goes into the next session
+  if (at_operators(in.order)) {      // It is a new payment, for which each operator may be chosen again.
+    in.order.parent = {};
+    in.order.tried.clear();
+    if (!in.order.named_operator) in.order.payee.bank.clear();
+  }
+  const auto digest = order_digest(in);
+  SubmitSettlements again{.caller = caller,
+                          .orders = {{"retry-" + ended.id.text(), digest, std::move(in.order), trace_id}}};
+  again.orders.front().earlier_try = ended.id;
+  context.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
+                           [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
+}
+
 void retry_settlement(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
                       SettlementId id, const std::string& trace_id,
                       const std::function<void(const Submission&)>& then) {
   const auto send_again = [=](const Settlement& ended, const Aftermath&) {
-    if (auto refusal = cannot_retry(ended)) return requester->decline(std::move(*refusal));
-    OrderIn in{.order = ended.order};
-    in.order.settlement_date.clear();  // its day is over: the order goes into the next session
-    const auto digest = order_digest(in);
-    SubmitSettlements again{.caller = caller,
-                            .orders = {{"retry-" + id.text(), digest, std::move(in.order), trace_id}}};
-    again.orders.front().earlier_try = id;
-    context.ask<Submissions>(&FrontActors::intake, std::move(again), requester,
-                             [then](Requester&, const Submissions& answer) { then(answer.results.at(0)); });
+    if (at_operators(ended.order) && !may_disburse(requester->viewer, ended))
+      return requester->decline(
+          {Errc::forbidden, "", say_try("retry_needs_scope"), verbatim("transfers:write")});
+    order_again(context, requester, caller, ended, trace_id, then);
   };
   find_settlement_if(is_payer, say_account("no_such_settlement"), context, requester, id, send_again);
 }

@@ -26,6 +26,10 @@ void cancel_unchecked(const FrontContext& context, const RequesterPtr& requester
                       const CancelSettlement& request, const WithSettlement& then);
 void cancel_settlement(const FrontContext& context, const RequesterPtr& requester,
                        const CancelSettlement& request, const WithSettlement& then);
+/// Orders again what has ended unpaid. REQUIRES: the requester may order it.
+void order_again(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
+                 const Settlement& ended, const std::string& trace_id,
+                 const std::function<void(const Submission&)>& then);
 /// Sends an order again that has ended unpaid. The new key is made of its id, so a second request pays
 /// nothing twice.
 void retry_settlement(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,

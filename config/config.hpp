@@ -220,7 +220,7 @@ struct JobsConfig {
   /// Each import compares its accounts, too.
   std::chrono::seconds reconcile_every{21'600};
   /// The retention of the log of exchanges. 0: no call is logged.
-  std::chrono::days keep_exchanges{90};
+  std::chrono::days keep_exchanges{2'557};  // seven years
   /// A file of payments that is not approved by then is stopped.
   std::chrono::days keep_drafts{35};
 };

@@ -42,7 +42,7 @@ CellRows trial_balance_rows(const TrialBalance& balance, Lang lang) {
   for (const auto& [currency, total] : balance.totals()) {
     const std::string code(currency.code());
     Total opening = 0, closing = 0;  // of one side; the other follows from the total
-    for (const auto& [account, one] : balance.rows) {
+    for (const auto& [account, one] : balance.in_chart_order()) {
       if (account.currency != currency) continue;
       rows.push_back({{balance.chart.number_of(account)},
                       {account_title(account, balance, lang)},
@@ -92,12 +92,14 @@ std::string hledger_opening(const TrialBalance& balance, Lang lang) {
         .append("\n");
   PostedJournal opening{balance.days.first, "opening", say_books("opening_balances").in(lang)};
   std::set<std::string> declared;
-  for (const auto& [account, row] : balance.rows) {
+  for (const auto& [account, row] : balance.in_chart_order()) {
     if (const auto path = balance.chart.path_of(account); declared.insert(path).second)
       text.append("account ")
           .append(path)
           .append("  ; ")
           .append(as_description(account_title(account, balance, lang)))
+          .append(", type: ")
+          .append(1, static_cast<char>(class_of(account.kind)))
           .append("\n");
     if (row.opening != 0) opening.lines.push_back({account, {}, row.opening});
   }

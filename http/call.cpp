@@ -4,6 +4,7 @@
 #include "domain/written/written_phone.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "text/catalogue/general.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/plain_text.hpp"
@@ -91,7 +92,15 @@ std::int64_t time_filter(Call& call, const Query& query, std::string_view name, 
   if (value.empty()) return 0;
   const auto at = time_from(value);
   if (!at) call.errors.push_back(not_allowed(name, value, say_request("day_or_time")));
-  return at.value_or(0) + (at && to && value.size() == size_of_day ? one_day : 0);
+  // Nothing is recorded before 1970, and 0 would mean that there is no limit.
+  return at ? std::max<Micros>(1, *at + (to && value.size() == size_of_day ? one_day : 0)) : 0;
+}
+
+std::optional<Date> day_in_query(Call& call, const Query& query, std::string_view name) {
+  const auto day = date_from(query[name]);
+  if (query[name].empty() || (day && is_book_day(*day))) return day;
+  call.errors.push_back(not_allowed(name, query[name], say_books("a_book_day")));
+  return std::nullopt;
 }
 
 PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name) {

@@ -3,6 +3,7 @@
 #pragma once
 #include "api/access/viewer.hpp"
 #include "domain/access/access.hpp"
+#include "domain/calendars/calendar.hpp"
 #include "domain/written/number_plan.hpp"
 #include "http/json/body.hpp"
 #include "http/json/json_in.hpp"
@@ -76,6 +77,12 @@ std::string currency_filter(Call& call, const Query& query);
 PhoneNumber phone_filter(Call& call, const Query& query, std::string_view name);
 /// From the parameter `lang`, or else from Accept-Language, which a link in a browser cannot set.
 Lang lang_of(Call& call, const Query& query);
+/// No ledger has entries outside these years.
+constexpr bool is_book_day(Date day) {
+  return day >= Date(std::chrono::year(2000) / 1 / 1) && day < Date(std::chrono::year(3000) / 1 / 1);
+}
+/// Returns nothing if the parameter is absent, or if it is no such day. Then its error is noted.
+std::optional<Date> day_in_query(Call& call, const Query& query, std::string_view name);
 /// A moment, or the beginning of a day; 0 when absent. `to`: a day is then meant to its end.
 std::int64_t time_filter(Call& call, const Query& query, std::string_view name, bool to = false);
 Refusal not_allowed(std::string_view name, const std::string& value, Text allowed);

@@ -1,6 +1,7 @@
 // What LedgerBook needs besides the recorded ledger: the time, new ids, and rules that are not its own.
 #pragma once
 #include "domain/access/strict_controls.hpp"
+#include "domain/books/cover.hpp"
 #include "domain/clock.hpp"
 #include "domain/compliance/screening_lists.hpp"
 #include "domain/rails/routing.hpp"
@@ -52,6 +53,7 @@ struct LedgerBookSettings {
     return std::make_shared<const std::vector<RailRule>>();
   };
   RailWorks works = [](const std::string&) { return true; };
+  IsBusinessDay is_business_day = [](const Records&, Currency, Date) { return true; };
   /// The book sets this itself, from its records (domain/recovery/recovery_records.hpp).
   std::function<bool()> has_recovery_hold = [] { return false; };
 

@@ -5,6 +5,7 @@
 #include "domain/access/caller.hpp"
 #include "domain/bulk/bulk.hpp"
 #include "domain/bulk/file_bytes.hpp"
+#include "domain/rails/connector_price.hpp"
 #include "messages/notes.hpp"
 #include "messages/operating.hpp"
 #include "messages/page.hpp"
@@ -77,7 +78,9 @@ struct ChangeBulk {
   std::int64_t alone_max = 0;      // see BulkView; set by the supervisor
   bool doubts_lost_files = false;  // set by the supervisor
   bool awaits_sign_off = false;    // the same
-  Text note = {};                  // why the program itself pauses the job
+  /// Returns what an operator may charge for a payment. The supervisor sets it if there are prices.
+  std::function<std::int64_t(const PricedPayment&)> operators_fee = {};
+  Text note = {};  // why the program itself pauses the job
 };
 
 /// Makes a new job of all rows that have provably paid nothing and were not sent again before. A person has

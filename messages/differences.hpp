@@ -35,6 +35,12 @@ struct BookArrivals {
   std::vector<OwnArrival> arrivals;
 };
 
+/// Books agreed fees as a cost. Answered with Count: how many groups were booked.
+struct BookFees {
+  AccountId account;
+  std::vector<UnbookedFees> fees;
+};
+
 /// Closes the breaks whose difference is gone, and then opens new ones. Answered with Count: how many were
 /// opened.
 struct ReportDifferences {

@@ -116,6 +116,8 @@ struct SettlementPage : Page<Settlement> {
 inline constexpr auto search_too_long = caf::sec::unavailable_or_would_block;
 /// The error of a question about rows that have left for the archive.
 inline constexpr auto in_archive = caf::sec::end_of_stream;
+/// The error of a question that the database has refused, and will refuse again.
+inline constexpr auto query_is_faulty = caf::sec::invalid_argument;
 /// The events of one subject, oldest first. `after` is the cursor: only events with a higher number.
 struct ReadTimeline {  // answer: EventPage
   Uuid subject;

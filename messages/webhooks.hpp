@@ -1,6 +1,7 @@
 // Questions about webhooks, to storage/webhooks/pg_webhook_store.
 #pragma once
 #include "domain/access/theft.hpp"
+#include "domain/nettings/netting_run.hpp"
 #include "domain/webhooks/webhook.hpp"
 #include "messages/bulk.hpp"
 #include "messages/hub.hpp"
@@ -17,7 +18,8 @@ struct HubCaseView {
   HubPolicy policy;
 };
 /// What an event is about, as it is now. Nothing: it is a test, or the object is not there.
-using EventObject = std::variant<std::monostate, Settlement, PaymentView, PayoutView, BulkView, HubCaseView>;
+using EventObject =
+    std::variant<std::monostate, Settlement, PaymentView, PayoutView, BulkView, HubCaseView, NettingRun>;
 
 /// Another participant's webhook is not found.
 struct OwnWebhook {

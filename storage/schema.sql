@@ -388,6 +388,14 @@ begin
   return result;
 end $$;
 
+CREATE FUNCTION public.uuid_of_id(id text) RETURNS uuid
+    LANGUAGE sql IMMUTABLE STRICT PARALLEL SAFE
+    AS $_$
+  select (lpad(to_hex(substr(bits, 3, 64)::bit(64)::bigint), 16, '0') || lpad(to_hex(substr(bits, 67)::bit(64)::bigint), 16, '0'))::uuid
+  from (select string_agg((strpos('0123456789abcdefghjkmnpqrstvwxyz', digit) - 1)::bit(5)::text, '' order by place)
+        from regexp_split_to_table(substring(id from '^[a-z]+_([0-9a-z]{26})$'), '') with ordinality digits(digit, place)) whole(bits)
+$_$;
+
 CREATE FUNCTION public.version_before(account uuid, day date) RETURNS bigint
     LANGUAGE plpgsql STABLE
     SET enable_sort TO 'off'
@@ -2164,6 +2172,9 @@ CREATE TABLE public.reconciliation_matches (
     lines bigint[] NOT NULL,
     entries bigint[] NOT NULL,
     decided_by text DEFAULT ''::text NOT NULL,
+    fee bigint,
+    fee_group bigint,
+    fee_of uuid,
     CONSTRAINT reconciliation_matches_state_check CHECK ((state = ANY (ARRAY['matched'::text, 'suggested'::text, 'undone'::text])))
 );
 
@@ -2427,6 +2438,28 @@ CREATE TABLE public.stated_balances (
 );
 
 COMMENT ON TABLE public.stated_balances IS 'The balance that an operator''s API has reported nearest to the end of a day.';
+
+CREATE TABLE public.statement_fees (
+    id bigint NOT NULL,
+    account_id uuid NOT NULL,
+    statement_id bigint NOT NULL,
+    agreed boolean NOT NULL,
+    fees bigint DEFAULT 0 NOT NULL,
+    unbooked bigint DEFAULT 0 NOT NULL,
+    unnamed bigint DEFAULT 0 NOT NULL,
+    bookings bigint DEFAULT 0 NOT NULL
+);
+
+COMMENT ON TABLE public.statement_fees IS 'The fees of one statement that are booked together: the agreed ones, or the others.';
+
+ALTER TABLE public.statement_fees ALTER COLUMN id ADD GENERATED ALWAYS AS IDENTITY (
+    SEQUENCE NAME public.statement_fees_id_seq
+    START WITH 1
+    INCREMENT BY 1
+    NO MINVALUE
+    NO MAXVALUE
+    CACHE 1
+);
 
 CREATE VIEW public.treasury_accounts AS
  SELECT a.id,
@@ -2811,6 +2844,9 @@ ALTER TABLE ONLY public.settlement_transactions
 ALTER TABLE ONLY public.stated_balances
     ADD CONSTRAINT stated_balances_pkey PRIMARY KEY (account_id, day);
 
+ALTER TABLE ONLY public.statement_fees
+    ADD CONSTRAINT statement_fees_pkey PRIMARY KEY (id);
+
 ALTER TABLE ONLY public.unknown_references
     ADD CONSTRAINT unknown_references_pkey PRIMARY KEY (reference);
 
@@ -2883,6 +2919,10 @@ CREATE INDEX failed_lines ON public.bank_statement_lines USING btree (hashtext(b
 
 CREATE INDEX fee_and_cost_accounts ON public.accounts USING btree (kind, currency, id) WHERE (kind = ANY (ARRAY['fee'::text, 'cost'::text]));
 
+CREATE INDEX fees_of_payment ON public.reconciliation_matches USING btree (fee_of) WHERE (fee_of IS NOT NULL);
+
+CREATE INDEX fees_of_statement ON public.statement_fees USING btree (statement_id);
+
 CREATE INDEX files_by_short_id ON public.bank_files USING btree ("left"(message_id, 16)) WHERE (NOT incoming);
 
 CREATE INDEX files_of_participant ON public.bulk_jobs USING btree (uploaded_for, id) WHERE (uploaded_for <> ''::text);
@@ -2926,6 +2966,8 @@ CREATE INDEX matches_of_several_lines ON public.reconciliation_matches USING gin
 CREATE INDEX matches_over_night ON public.reconciliation_matches USING btree (account_id, last_day) WHERE (first_day < last_day);
 
 CREATE INDEX matches_to_remember ON public.reconciliation_matches USING btree (account_id, id) WHERE ((state <> 'matched'::text) OR (reason = 'opening'::text));
+
+CREATE INDEX matches_with_fees ON public.reconciliation_matches USING btree (account_id, last_day) WHERE (fee IS NOT NULL);
 
 CREATE INDEX movements_by_minute ON public.seal_movements USING btree (minute);
 
@@ -2987,6 +3029,8 @@ CREATE INDEX payouts_of_account ON ONLY public.settlement_transactions USING btr
 
 CREATE INDEX pending_deliveries ON public.webhook_deliveries USING btree (webhook, due_us, number) WHERE (state = 'pending'::text);
 
+CREATE INDEX rare_matches ON public.reconciliation_matches USING btree (account_id, last_day) WHERE (reason = ANY (ARRAY['netting'::text, 'given_back'::text]));
+
 CREATE INDEX refunds ON ONLY public.settlement_transactions USING btree (id) WHERE ((parent IS NOT NULL) AND (kind = ANY (ARRAY['refund'::public.settlement_kind, 'repayment'::public.settlement_kind, 'collection'::public.settlement_kind])));
 
 CREATE INDEX repeats_of_line ON public.bank_statement_repeats USING btree (first);
@@ -3032,6 +3076,8 @@ CREATE INDEX suspense_accounts ON public.accounts USING btree (currency) WHERE (
 CREATE INDEX treasury_accounts_by_id ON public.accounts USING btree (id) WHERE (kind = 'treasury'::text);
 
 CREATE INDEX treasury_movements_minute_idx ON public.treasury_movements USING btree (minute);
+
+CREATE INDEX unbooked_fees ON public.statement_fees USING btree (account_id) WHERE (unbooked <> 0);
 
 CREATE INDEX undelivered_files ON public.bank_files USING btree (connector, id) WHERE (state = ANY (ARRAY['written'::text, 'in_doubt'::text]));
 

@@ -43,7 +43,7 @@ std::optional<int> take_offset(std::string_view& rest) {
 std::optional<Micros> time_from(std::string_view text) {
   using namespace std::chrono;
   const int y = take_digits(text, 4);
-  if (y < 0 || !take_one(text, "-")) return std::nullopt;
+  if (y < 1 || !take_one(text, "-")) return std::nullopt;
   const int m = take_digits(text, 2);
   if (m < 0 || !take_one(text, "-")) return std::nullopt;
   const int d = take_digits(text, 2);

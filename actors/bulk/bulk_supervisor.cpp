@@ -196,6 +196,7 @@ caf::result<BulkFound> change(BulkSupervisorSelf self, ChangeBulk request) {
             }
             ChangeBulk approval = request;
             approval.alone_max = self->state.settings.alone_max(found.found->job.currency);
+            approval.operators_fee = self->state.settings.operators_fee();
             approve_if_whole(self, promise, approval, found.found->job);
           },
           [=](caf::error& why) mutable { promise.deliver(std::move(why)); });

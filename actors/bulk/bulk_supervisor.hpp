@@ -34,6 +34,8 @@ struct BulkSupervisorSettings {
   BulkJobSettings job;
   /// The largest sum, in minor units, that the person who has uploaded a file may approve alone.
   std::function<std::int64_t(Currency)> alone_max;
+  /// Returns ChangeBulk::operators_fee by the prices of now.
+  std::function<decltype(ChangeBulk::operators_fee)()> operators_fee = [] { return nullptr; };
   /// True if an approval must name each lost file that it repeats.
   bool doubts_lost_files = false;
   /// True while a recovery waits for its sign-off. No file begins or goes on then.

@@ -214,7 +214,9 @@ class Reconciliation {
   }
 
   std::optional<ReconciliationReport> compare_account(const Account& account) {
-    auto rule = reconciliation_rule(settings_.records(), account.id, settings_.clock());
+    const Records records = settings_.records();
+    auto rule = reconciliation_rule(records, account.id, settings_.clock());
+    rule.prices = ConnectorPrices(records);
     rule.distrusts_uploads = settings_.two_people_end_breaks;
     const auto match = [&] {
       const auto left = store_->match(account, rule);
@@ -253,6 +255,9 @@ class Reconciliation {
     in_portions(next.reversals, [&](std::vector<ReversedSale> some) {
       booked += ask<Count>(settings_.ledger, ReverseSales{std::move(some)}).value;
     });
+    // Payments that this round has confirmed bring their fees in the next one, so those are booked together.
+    if (next.paid.empty() && !next.fees.empty())
+      booked += ask<Count>(settings_.ledger, BookFees{account, next.fees}).value;
     return booked > 0 || !next.paid.empty() || !next.to_settle.empty();
   }
 

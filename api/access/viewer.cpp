@@ -136,6 +136,10 @@ bool pays(const Viewer& viewer, const SettlementOrder& order) {
   return viewer.bank.empty() || one_bank(viewer.bank, order.payer.bank);
 }
 
+bool may_disburse(const Viewer& viewer, const Settlement& s) {
+  return viewer.scopes.has(Scope::transfers_write) && owns(viewer, s);
+}
+
 std::vector<std::string> parties_of(const Viewer& viewer) {
   if (viewer.of_the_house()) return {};
   return {viewer.bank, other_spelling(viewer.bank), '@' + viewer.owner};
@@ -184,7 +188,8 @@ std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settle
   std::vector<std::string_view> allowed;
   if (viewer.scopes.has(Scope::settlements_write) && pays(viewer, s.order)) {
     if (!cannot_cancel(s)) allowed.emplace_back("cancel");
-    if (!cannot_retry(s) && !after.replaced_by && !after.paid_late && !ended_as_paid_before(s))
+    if (!cannot_retry(s) && !after.replaced_by && !after.paid_late && !ended_as_paid_before(s) &&
+        (!at_operators(s.order) || may_disburse(viewer, s)))
       allowed.emplace_back("retry");
   }
   if (viewer.scopes.has(Scope::operations_write) && !cannot_decide(ActionKind::resolve, "executed", s, after))

@@ -35,6 +35,7 @@ bool sees(const Viewer& viewer, const Account& account);
 bool owns(const Viewer& viewer, const Settlement& settlement);
 /// Only the payer's bank, and the house, may send, cancel or repeat an order.
 bool pays(const Viewer& viewer, const SettlementOrder& order);
+bool may_disburse(const Viewer& viewer, const Settlement& settlement);
 /// The names under which events are the viewer's own (EventView::banks). None: it sees all.
 std::vector<std::string> parties_of(const Viewer& viewer);
 

@@ -7,6 +7,7 @@
 namespace settled {
 
 NoAnswer no_answer(const caf::error& why) {
+  if (why == query_is_faulty) return NoAnswer::fault;
   return why == not_recorded                ? NoAnswer::not_recorded
          : why == caf::sec::request_timeout ? NoAnswer::silent
                                             : NoAnswer::away;

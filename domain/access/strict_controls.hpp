@@ -22,6 +22,7 @@ inline constexpr auto strict_controls = std::to_array<StrictControl>({
     {"suspense", "hole_suspense"},
     {"copied_credits", "hole_copied_credits"},
     {"beneficiary", "hole_beneficiary"},
+    {"account_number", "hole_account_number"},
     {"equal_payout", "hole_equal_payout", true},
     {"sdk", "hole_sdk"},
     {"near_matches", "hole_near_matches", true},

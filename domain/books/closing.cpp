@@ -26,12 +26,16 @@ const RecordType closing_type{.name = "closing",
                               .changed_at = "POST /api/v1/closings/{period}"};
 
 std::string value_of(const Closing& closing) {
-  JsonObject value, turnover, open;
+  JsonObject value, turnover, open, days;
   for (const auto& [currency, amount] : closing.turnover) turnover.text(currency.code(), amount);
-  for (const auto& [kind, count] : closing.open) open.number(kind, count);
+  for (const Closing::Open& one : closing.open) {
+    open.number(one.kind, one.count);
+    if (!one.days.empty()) days.raw(one.kind, json_strings(one.days));
+  }
   return value.text("figures", closing.figures)
       .raw("turnover", turnover.done())
       .raw("open", open.done())
+      .raw("days", days.done())
       .done();
 }
 
@@ -40,8 +44,12 @@ Closing closing_from(const Record& record) {
   Closing closing{record.name, text_of(value, "figures")};
   for (const JsonValue& one : value.member("turnover")->below)
     closing.turnover.push_back({*currency_from(one.name), one.text});
-  for (const JsonValue& one : value.member("open")->below)
-    closing.open.push_back({one.name, std::stoll(one.text)});
+  const JsonValue* days = value.member("days");  // A closing of an earlier release has none.
+  for (const JsonValue& one : value.member("open")->below) {
+    Closing::Open& open = closing.open.emplace_back(Closing::Open{one.name, std::stoll(one.text)});
+    if (const JsonValue* named = days ? days->member(one.name) : nullptr)
+      for (const JsonValue& day : named->below) open.days.push_back(day.text);
+  }
   return closing;
 }
 
@@ -57,6 +65,8 @@ bool is_closed(const Records& records, Date day) {
 }
 
 Text open_in_words(const Closing::Open& open) {
-  return {books_phrase("still_" + open.kind), {as_value(open.count)}};
+  std::string days;
+  for (const std::string& one : open.days) days.append(days.empty() ? "" : ", ").append(one);
+  return {books_phrase("still_" + open.kind), {days.empty() ? as_value(open.count) : verbatim(days)}};
 }
 }  // namespace settled

@@ -12,6 +12,7 @@ struct Closing {
   struct Open {
     std::string kind = {};
     std::int64_t count = 0;
+    std::vector<std::string> days = {};  // of the safeguarding check: "2027-03-08 XOF"
   };
   struct Debits {
     Currency currency = {};

@@ -35,6 +35,39 @@ std::string_view to_string(CoverState state) {
   return names.at(static_cast<std::size_t>(state));
 }
 
+std::string_view to_string(CorrectionKind kind) {
+  constexpr std::array<std::string_view, 5> names{"not_debited", "not_credited", "debited", "credited",
+                                                  "unexplained"};
+  return names.at(static_cast<std::size_t>(kind));
+}
+
+Date first_day_in_transit(Date day, int transit_days, const std::function<bool(Date)>& is_business_day) {
+  constexpr std::chrono::days a_day{1}, longest{28};  // A calendar may have no business day at all.
+  Date first = day + a_day;
+  for (int following = 0; following < transit_days && day - first < longest;) {
+    first -= a_day;
+    following += is_business_day(first) ? 1 : 0;
+  }
+  return first;
+}
+
+void Cover::correct(AccountId account, const OpenMoney& items) {
+  using enum CorrectionKind;
+  using Is = OpenMoney::Is;
+  const Total amount = items.is_at_bank ? items.owed : -items.owed;
+  const bool is_cover = items.is_at_bank ? items.is != Is::unexplained
+                                         : items.is == Is::payment && items.day >= in_transit_from;
+  if (amount == 0 || (amount < 0 && !is_cover)) return;
+  const CorrectionKind kind = !items.is_at_bank             ? (amount > 0 ? not_debited : not_credited)
+                              : amount < 0                  ? debited
+                              : items.is == Is::unexplained ? unexplained
+                                                            : credited;
+  (counts_as_suspense(kind) ? suspense : payments_in_transit) += amount;
+  Correction& sum = corrections[{account, kind}];
+  sum.count += items.count;
+  sum.amount += amount;
+}
+
 Total Cover::held() const {
   Total sum = 0;
   for (const StatedBalance& one : accounts) sum += one.balance.value_or(0);
@@ -71,7 +104,7 @@ bool Cover::may_count(const OwnTransfer& transfer) const {
   const auto has_lines = [this](AccountId id) { return stated(id) && !stated(id)->statement.empty(); };
   const auto &debit = transfer.debit_shown, &credit = transfer.credit_shown;
   return has_lines(transfer.from()) && has_lines(transfer.to()) && !transfer.written_off && debit &&
-         *debit <= day && day < *debit + std::chrono::days(transit_days) && (!credit || *credit > day);
+         *debit <= day && *debit >= in_transit_from && (!credit || *credit > day);
 }
 
 void Cover::count_in_transit(const OwnTransfer& transfer, Total unexplained) {

@@ -1,5 +1,8 @@
 // The cover of a currency at the end of a day: what we owe customers, against what banks and operators say
 // that they hold for them. Our own figure for an account is no evidence, so it appears nowhere.
+//
+// Both sides follow the bank's clock. What we owe by our books is corrected by the items that are open in
+// the reconciliation at the end of that day, so a payment is owed until the day on which the bank debits it.
 #pragma once
 #include "domain/books/own_transfer.hpp"
 #include "domain/books/trial_balance.hpp"
@@ -15,7 +18,37 @@ struct StatedBalance {
   std::string statement = {};         // the id of its file; empty: the operator's API has answered
   std::string sha256 = {};            // of that file or answer
   Micros stated_at = 0;               // when we got it
+  bool is_idle = false;  // The day has no statement. The next one opens with the balance of the one before.
 };
+
+/// Whether the banks of a currency work on a day.
+using IsBusinessDay = std::function<bool(const Records&, Currency, Date)>;
+
+/// Returns the first day of what still counts as in transit at the end of `day`: fewer than `transit_days`
+/// business days have followed it. The result is after `day` if nothing counts.
+Date first_day_in_transit(Date day, int transit_days, const std::function<bool(Date)>& is_business_day);
+
+/// Items of one kind that a bank and our books do not both have at the end of a day.
+struct OpenMoney {
+  /// What they are on the side that has them, or will have them.
+  enum class Is : std::uint8_t {
+    payment,      // A rail has reported it, and no break doubts it.
+    booking,      // It changes a customer's account, on the word of people or of a statement.
+    unexplained,  // Nothing says whose it is.
+  };
+  bool is_at_bank = false;  // Otherwise it is only in our books.
+  Is is = Is::unexplained;
+  Date day = {};
+  std::int64_t count = 0;
+  Total owed = 0;  // What their booking adds to our debts. Its sign is that of each one.
+};
+
+enum class CorrectionKind : std::uint8_t { not_debited, not_credited, debited, credited, unexplained };
+std::string_view to_string(CorrectionKind kind);
+/// The other kinds count as payments in transit.
+constexpr bool counts_as_suspense(CorrectionKind kind) {
+  return kind == CorrectionKind::credited || kind == CorrectionKind::unexplained;
+}
 
 enum class CoverState : std::uint8_t { covered, shortfall, missing };
 std::string_view to_string(CoverState state);
@@ -27,6 +60,10 @@ struct Cover {
     std::int64_t amount = 0;
     std::optional<Date> debited = {};
   };
+  struct Correction {
+    std::int64_t count = 0;
+    Total amount = 0;
+  };
   Currency currency = {};
   Date day = {};
   // What we owe. One customer's overdraft does not lower it.
@@ -34,6 +71,9 @@ struct Cover {
   std::vector<StatedBalance> accounts = {};
   int transit_days = 0;
   std::vector<InTransit> in_transit = {};
+  Date in_transit_from = {};  // Earlier items are overdue.
+  /// `payments_in_transit` and `suspense` include them.
+  std::map<std::pair<AccountId, CorrectionKind>, Correction> corrections = {};
 
   Total owed() const { return wallets + vostros + payments_in_transit + suspense; }
   /// As far as it is known.
@@ -45,17 +85,16 @@ struct Cover {
 
   /// `unclaimed`: the credits in suspense. A loss there does not make up for them.
   void count_debts(const DaySums& sums, Total unclaimed);
+  /// Moves open items to the bank's day. An item that is unexplained or overdue never lowers what we owe.
+  void correct(AccountId account, const OpenMoney& items);
   /// True if one statement has shown its debit, and the other one could show its credit and does not.
   bool may_count(const OwnTransfer& transfer) const;
-  /// `unexplained`: credits on its two accounts that nobody is owed. They may be its arrival or its return,
-  /// which a balance has already.
+  /// `unexplained`: credits that people have booked as the house's own. They may be its arrival or its
+  /// return, which a balance has already.
   void count_in_transit(const OwnTransfer& transfer, Total unexplained);
   /// Takes it off if one bank has credited it before the other has debited it.
   void count_once(const OwnTransfer& transfer);
 };
-
-/// Whether the banks of a currency work on a day.
-using IsBusinessDay = std::function<bool(const Records&, Currency, Date)>;
 
 /// Older statements say too little to let money leave the safeguarding accounts.
 inline constexpr std::chrono::days cover_age_max{5};

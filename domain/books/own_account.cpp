@@ -25,10 +25,10 @@ OwnAccount read_own_account(const JsonValue& value, std::vector<Refusal>& proble
 }
 
 int read_transit_days(const JsonValue& value, std::vector<Refusal>& problems) {
-  constexpr int over_a_weekend = 3;
+  constexpr int usual_days = 3;
   return JsonFields(value, "", {"transit_days"}, problems)
       .whole("transit_days", false, 0, transit_days_max)
-      .value_or(over_a_weekend);
+      .value_or(usual_days);
 }
 
 void check_cover_rule(const RecordCheck& check) {

@@ -24,7 +24,7 @@ std::vector<AccountId> safeguarding_accounts(const Records& records, Micros at);
 /// The record has the name of its currency.
 extern const RecordType cover_rule_type;
 inline constexpr int transit_days_max = 10;
-/// For so many days an own transfer may be on its way.
+/// For so many business days an own transfer may be on its way.
 int transit_days(const Records& records, Currency currency, Micros at);
 
 }  // namespace settled

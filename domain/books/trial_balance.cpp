@@ -74,6 +74,41 @@ std::string Chart::path_of(const LedgerAccount& account) const {
   return account.id ? path + ':' + account.id.text() : path;
 }
 
+AccountClass class_of(AccountKind kind) {
+  using enum AccountKind;
+  switch (kind) {
+    case nostro:
+    case treasury:
+    case clearing:
+    case own_transit:
+    case debt:
+      return AccountClass::asset;
+    case fee:
+    case income:
+      return AccountClass::revenue;
+    case cost:
+      return AccountClass::expense;
+    case equity:
+      return AccountClass::equity;
+    case wallet:
+    case vostro:
+    case transit:
+    case suspense:
+    case tax:
+      break;
+  }
+  return AccountClass::liability;
+}
+
+std::vector<std::pair<LedgerAccount, TrialBalance::Row>> TrialBalance::in_chart_order() const {
+  std::vector<std::pair<LedgerAccount, Row>> all(rows.begin(), rows.end());
+  std::ranges::stable_sort(all, {}, [this](const auto& one) {
+    const auto number = chart.number_of(one.first);
+    return std::tuple(one.first.currency, number.empty(), number);
+  });
+  return all;
+}
+
 std::map<Currency, TrialBalance::Row> TrialBalance::totals() const {
   std::map<Currency, Row> all;
   for (const auto& [account, row] : rows) {

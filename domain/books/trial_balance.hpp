@@ -67,10 +67,16 @@ struct TrialBalance {
   Chart chart = {};
   bool closed = false;
 
+  /// Returns the rows by currency, and then by their numbers in the chart, digit by digit.
+  std::vector<std::pair<LedgerAccount, Row>> in_chart_order() const;
   std::map<Currency, Row> totals() const;
   /// The accounts for which a chart has no number.
   std::vector<std::string> gaps() const;
 };
+/// Where an account stands in the balance sheet or in the income statement.
+enum class AccountClass : char { asset = 'A', liability = 'L', equity = 'E', revenue = 'R', expense = 'X' };
+AccountClass class_of(AccountKind kind);
+
 /// Without names and chart. REQUIRES: the sums end with the last day.
 TrialBalance trial_balance_of(const DaySums& sums, Days days);
 

@@ -38,6 +38,13 @@ std::string run_reference_in(std::string_view id) {
   return id.starts_with("SN") && id.size() == start + run_reference_size ? std::string(id.substr(start)) : "";
 }
 
+bool NettingRun::passes_through(std::string_view message, std::int64_t posting) const {
+  const NettingInstruction* one = instruction(message);
+  return bank.message == NettingMessage::pacs009 && one &&
+         (one->state == InstructionState::sent || one->state == InstructionState::executed) &&
+         one->legs.size() == 1 && one->legs.begin()->second == -posting;
+}
+
 std::string NettingRun::instruction_id(std::size_t number) const {
   return "SN" + std::to_string(instructions_max + 1 + number).substr(1) + reference;
 }

@@ -87,6 +87,9 @@ struct NettingRun {
   std::vector<Obligation> with_fate(NettingFate fate) const;
   /// Null: it has none with this id.
   const NettingInstruction* instruction(std::string_view message) const;
+  /// Returns true if this instruction has left, and posts this amount on the account that its legs go
+  /// through. A credit is positive.
+  bool passes_through(std::string_view message, std::int64_t posting) const;
   std::string instruction_id(std::size_t number) const;
   /// What the bank must still move for the obligations that are settled or at the bank, and for these. No leg
   /// is 0.

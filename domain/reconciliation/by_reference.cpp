@@ -31,8 +31,13 @@ class ReferencePass {
   void match_bookings() {
     for (const auto& [booking, item] : m_.in.bookings) {
       if (item.of == ItemName::Of::gap) m_.match(MatchReason::unexplained, {}, only(booking));
-      if (item.of == ItemName::Of::opening || item.of == ItemName::Of::gap) continue;
+      // Even a match that a person has undone is made again, because its fees would be booked twice.
+      if (item.of == ItemName::Of::fees) {
+        m_.out.matches.add(MatchReason::fees, {}, only(booking));
+        m_.entries.mark(only(booking), ItemStanding::matched);
+      }
       const bool of_line = item.of == ItemName::Of::line;
+      if (!of_line && item.of != ItemName::Of::entry) continue;
       const Matcher::Side& side = of_line ? m_.lines : m_.entries;
       const auto place = side.place_of(item.id);
       if (!place || !side.alone(*place) || !m_.entries.alone(booking)) continue;
@@ -66,11 +71,20 @@ class ReferencePass {
     return found_;
   }
 
+  /// A line whose fee was booked by itself is matched with that booking instead.
+  bool is_entry_less_its_fee(std::uint32_t line, const List& named) const {
+    const auto& fees = m_.in.fees_in_lines;
+    if (line >= fees.size() || fees[line] <= 0 || named.size() != 1 || bookings_.contains(line)) return false;
+    const OpenItem &own = m_.lines[line], &entry = m_.entries[named.front()];
+    return own.amount + fees[line] == entry.amount && !own.reversal && !entry.taken_back;
+  }
+
   void match_line(std::uint32_t line) {
     const List& named = entries_of(line);
     if (named.empty()) return;
     const auto amount = m_.lines[line].amount;
-    if (m_.entries.sum(named) == amount) return match_or_part(only(line), named);
+    if (m_.entries.sum(named) == amount || is_entry_less_its_fee(line, named))
+      return match_or_part(only(line), named);
     // A line with several references of ours is all of these payments, or it has another amount.
     if (m_.lines[line].ours) return;
     List equal;

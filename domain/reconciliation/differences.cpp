@@ -12,11 +12,27 @@
 
 namespace settled {
 namespace {
+/// A line with our reference and no payment may be that payment, lost in a restore, for "school fees".
+bool is_charge(const LeftItem& line) {
+  if (!line.charge || line.amount == line.payment.posting) return false;
+  return line.payment.id ? line.amount + line.charges != line.payment.posting : !line.ours;
+}
+
+/// Fees and our own refunds may have the sale's reference too. So the operator must mark the line as a
+/// reversal, or it must debit the whole sale.
+bool reverses_sale(const LeftItem& line) {
+  const PaymentOfLine& sale = line.payment;
+  return sale.seller && sale.posting > 0 && line.amount < 0 && !line.is_like_our_refund &&
+         (sale.status == Status::COMPLETED || !final_status(sale.status)) &&
+         (line.reversal || line.amount == -sale.posting);
+}
+
 /// The details of breaks go into the event log, so they have no names and no texts of the statement.
 class Explainer {
  public:
   Explainer(const Leftovers& left, Currency currency) : left_(left), currency_(currency) {
     for (const UnknownDebit& debit : left.debits_in_suspense) count_loss(debit);
+    for (const UnbookedFees& fees : left.fees) count_loss({fees.unnamed});
     for (const LeftItem& item : left.items)
       if (item.name.of == ItemName::Of::line && !item.payment.id && !item.ours) count_stranger(item);
     for (const LeftItem& item : left.items)
@@ -34,6 +50,7 @@ class Explainer {
   Consequences run() {
     explain_payments();
     explain_arrivals();
+    for (const UnbookedFees& fees : left_.fees) explain_fees(fees);
     for (const LeftItem& item : left_.items) {
       if (explained_.contains(&item)) continue;
       if (item.name.of == ItemName::Of::gap)
@@ -81,21 +98,6 @@ class Explainer {
     if (line.amount <= 0) return;
     Credits& own = credits_of_.try_emplace(line.beneficiary.account, Credits{0, line.amount}).first->second;
     own = {own.count + 1, std::min(own.smallest, line.amount)};
-  }
-
-  /// A line with our reference and no payment may be that payment, lost in a restore, for "school fees".
-  static bool is_charge(const LeftItem& line) {
-    if (!line.charge || line.amount == line.payment.posting) return false;
-    return line.payment.id ? line.amount + line.charges != line.payment.posting : !line.ours;
-  }
-
-  /// Fees and our own refunds may have the sale's reference too. So the operator must mark the line as a
-  /// reversal, or it must debit the whole sale.
-  static bool reverses_sale(const LeftItem& line) {
-    const PaymentOfLine& sale = line.payment;
-    return sale.seller && sale.posting > 0 && line.amount < 0 && !line.is_like_our_refund &&
-           (sale.status == Status::COMPLETED || !final_status(sale.status)) &&
-           (line.reversal || line.amount == -sale.posting);
   }
 
   /// Its break keeps refunds and settlements from paying the sale out until the reversal is booked.
@@ -163,6 +165,23 @@ class Explainer {
           booking(line) + "It reads like a charge, but it may take a customer's credit back: ask the bank.");
     else
       propose_as_cost(add(difference::bank_charge, line, booking(line) + "It is a charge."));
+  }
+
+  /// Agreed fees wait without a break until their statement is accepted.
+  void explain_fees(const UnbookedFees& fees) {
+    const bool is_taken_back = fees.amount < 0;
+    if (fees.agreed && !fees.evidence && !is_taken_back) return;
+    if (fees.agreed) out_.fees.push_back(fees);
+    const auto stated = "the statement of " + day_text(fees.day) + " states " +
+                        (fees.count == 1 ? "a fee of " : std::to_string(fees.count) + " fees of, in all, ") +
+                        money(fees.amount);
+    propose_as_cost(
+        add(difference::bank_charge, {.name = fees.name(), .amount = -fees.amount},
+            is_taken_back ? "fees of " + money(fees.amount) + " were booked for " + day_text(fees.day) +
+                                ", and no statement has them any more."
+            : fees.agreed ? stated + ", which the account lacks in our books. Record its top-up."
+                          : stated + ", which no connector's price covers. If your contract does, record a " +
+                                "connector_price, and later fees need no approval."));
   }
 
   void explain_arrivals() {
@@ -444,7 +463,7 @@ class Explainer {
     // The bank may have put its charges into the debit.
     const bool is_whole = line.amount == payment.posting ||
                           (line.charges != 0 && line.amount + line.charges == payment.posting);
-    if (same_way && line.amount != payment.posting && !final_status(payment.status))
+    if (same_way && !is_whole && !final_status(payment.status))
       explain_amount(line, line.amount - payment.posting).detail +=
           " This line does not end " + name + ": ask the bank whether it is paid.";
     const bool ended = final_status(payment.status);
@@ -581,6 +600,14 @@ class Explainer {
   Consequences out_;
 };
 }  // namespace
+
+bool is_only_a_fee(const LeftItem& line) {
+  if (line.name.of != ItemName::Of::line || line.standing != ItemStanding::alone || !is_charge(line) ||
+      line.reversal || line.disputed || line.may_repeat != 0 || line.is_part || line.of_hub_notice)
+    return false;
+  // A debit as large as its payment may be a second one, or a reversal.
+  return line.payment.posting == 0 ? !line.is_like_a_credit : -line.amount < std::abs(line.payment.posting);
+}
 
 bool ends_by_compensation(std::string_view kind, std::int64_t posting, AccountId book_to,
                           const Settlement& s) {

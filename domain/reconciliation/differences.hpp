@@ -3,6 +3,7 @@
 #pragma once
 #include "domain/books/own_transfer.hpp"
 #include "domain/reconciliation/matching.hpp"
+#include "domain/reconciliation/stated_fees.hpp"
 #include "domain/settlements/facts.hpp"
 #include "domain/settlements/settlement.hpp"
 
@@ -120,12 +121,18 @@ struct Leftovers {
   // What people have put into suspense within the last month.
   std::vector<UnknownDebit> debits_in_suspense = {};
   bool has_gap_in_suspense = false;
+  std::vector<UnbookedFees> fees = {};
 };
 
+/// Returns true if the line is a fee beyond doubt, so that it can be booked with the other fees of its
+/// statement.
+bool is_only_a_fee(const LeftItem& line);
+
 std::int64_t sum_of(const OpenItems& side, ItemGroups::Places places);
-/// With their names, amounts and days alone. `of_the_hub`: the lines that notices explain, in rising order.
+/// With their names, amounts and days alone. `of_others` has the lines of money that only passes through
+/// our account, for a hub or a netting, in rising order.
 Leftovers leftovers_of(const MatchInput& in, const Matching& matching,
-                       const std::vector<std::int64_t>& of_the_hub);
+                       const std::vector<std::int64_t>& of_others);
 /// The payment has ended unpaid, so its return follows a debit. An advice of it waits for the statement with
 /// both.
 bool returns_an_unseen_debit(const LeftItem& line);
@@ -180,6 +187,7 @@ struct Consequences {
   std::vector<IncomingMoney> incoming;
   std::vector<OwnArrival> arrivals;     // the same
   std::vector<ReversedSale> reversals;  // the same, with one for each sale
+  std::vector<UnbookedFees> fees;       // the same
   std::vector<StatementBreak> breaks;
   std::vector<SettlementId> to_settle;  // the ledger books what follows from their facts
 };

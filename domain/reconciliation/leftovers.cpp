@@ -14,7 +14,7 @@ std::int64_t sum_of(const OpenItems& side, ItemGroups::Places places) {
 }
 
 Leftovers leftovers_of(const MatchInput& in, const Matching& matching,
-                       const std::vector<std::int64_t>& of_the_hub) {
+                       const std::vector<std::int64_t>& of_others) {
   std::unordered_map<std::uint32_t, std::int64_t> differences;  // by the first line
   for (std::size_t n = 0; n < matching.differences.size(); ++n) {
     const auto group = matching.differences[n];
@@ -31,7 +31,7 @@ Leftovers leftovers_of(const MatchInput& in, const Matching& matching,
     const auto standing = matching.lines[place];
     const auto differs = differences.find(place);
     if ((standing > ItemStanding::parted && differs == differences.end()) ||
-        std::binary_search(of_the_hub.begin(), of_the_hub.end(), line.id))
+        std::binary_search(of_others.begin(), of_others.end(), line.id))
       continue;
     left.items.push_back({.name = {ItemName::Of::line, line.id},
                           .amount = differs == differences.end() ? line.amount : differs->second,

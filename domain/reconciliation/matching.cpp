@@ -6,10 +6,11 @@
 
 namespace settled {
 namespace {
-constexpr std::array<std::string_view, 14> match_reasons{
-    "reference", "amount_and_party", "amount", "file_total", "party_total", "day_total", "some_total",
-    "reversed",  "given_back",       "booked", "opening",    "hub",         "by_hand",   "unexplained"};
-constexpr std::array<std::string_view, 4> item_kinds{"line", "entry", "opening", "gap"};
+constexpr std::array<std::string_view, 16> match_reasons{
+    "reference",  "amount_and_party", "amount",     "file_total", "party_total", "day_total",
+    "some_total", "reversed",         "given_back", "booked",     "opening",     "hub",
+    "by_hand",    "unexplained",      "fees",       "netting"};
+constexpr std::array<std::string_view, 5> item_kinds{"line", "entry", "opening", "gap", "fees"};
 
 /// An entry from before the first statement may be on it. If it is not, its opening balance includes it.
 /// Returns the sum of those that were not on it.

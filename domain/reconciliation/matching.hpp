@@ -28,14 +28,16 @@ enum class MatchReason : std::uint8_t {
   hub,         // the payments of one settlement of the hub, which are not in our books
   by_hand,
   unexplained,  // an entry that was posted for what the statements leave unexplained
+  fees,         // a line that is only a fee, or the entry that books the fees of a statement
+  netting,      // the legs of one netting that have gone through our account
 };
 std::string_view to_string(MatchReason reason);
 std::optional<MatchReason> match_reason_from(std::string_view text);
 
-/// A line or an entry of one account, the difference with which its first statement opens, or a sum by which
-/// its statements do not follow one another.
+/// A line or an entry of one account, the difference with which its first statement opens, a sum by which
+/// its statements do not follow one another, or fees of one statement.
 struct ItemName {
-  enum class Of : std::uint8_t { line, entry, opening, gap };
+  enum class Of : std::uint8_t { line, entry, opening, gap, fees };
   Of of = Of::line;
   std::int64_t id = 0;
 
@@ -51,6 +53,9 @@ struct MatchInput {
   OpenItems lines, entries;  // each in the order of the ids
   /// Entries that were posted to settle an item: the place of each, and the item.
   std::vector<std::pair<std::uint32_t, ItemName>> bookings = {};
+  /// The fee that a line says it includes, by the line's place. The list ends with the last line that has
+  /// one.
+  std::vector<std::int64_t> fees_in_lines = {};
   /// The first line and the first entry of what a person has undone or rejected.
   std::set<std::pair<std::int64_t, std::int64_t>> barred = {};
   /// By id: the participant's account that an entry which is taken back has funded, and the one that a line
@@ -67,7 +72,8 @@ struct MatchInput {
   bool overdue(const OpenItem& entry) const { return entry.lacks_line || entry.day + due_days <= last_day; }
 };
 
-/// Lines and entries that belong together, by their places in the input.
+/// Lines and entries that belong together, by their places in the input. In a match they have the same sum,
+/// except for the fee that a line includes.
 class ItemGroups {
  public:
   using Places = std::span<const std::uint32_t>;

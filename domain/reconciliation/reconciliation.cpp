@@ -36,6 +36,10 @@ Text reason_in_words(const MatchView& match) {
       return say_reconciliation("why_opening");
     case MatchReason::hub:
       return say_reconciliation("why_hub");
+    case MatchReason::fees:
+      return match.line_count > 0 ? say_reconciliation("why_fee") : say_reconciliation("why_fees_booked");
+    case MatchReason::netting:
+      return say_reconciliation("why_netting");
     case MatchReason::by_hand:
       break;
   }
@@ -56,6 +60,8 @@ std::optional<MatchState> match_state_from(std::string_view text) {
 
 Text why_matched(const MatchView& match) {
   auto why = reason_in_words(match);
+  if (match.fee > 0 && match.entry_count > 0)
+    why = and_also(why, say_reconciliation("why_less_fee", format_for_people(match.fee, match.currency)));
   if (match.value_days == 0) return why;
   return match.value_days > 0 ? say_reconciliation("value_date_later", std::move(why), match.value_days)
                               : say_reconciliation("value_date_earlier", std::move(why), -match.value_days);

@@ -83,6 +83,7 @@ struct MatchView {
   std::vector<ItemView> items = {};
   std::string by = {};  // who made or undid it; empty: the matching
   Micros at = 0;
+  std::int64_t fee = 0;  // what its entries have more than its lines
 };
 /// Why they belong together, in a sentence or two.
 Text why_matched(const MatchView& match);
@@ -95,6 +96,7 @@ struct Proof {
   Account account;
   std::string day = {};
   std::int64_t book_balance = 0, open_lines = 0, open_entries = 0, opening_difference = 0;  // sums
+  std::int64_t open_fees = 0;  // The part of `open_lines` that is fees of matched lines.
   std::int64_t open_line_count = 0, open_entry_count = 0;
   std::optional<std::int64_t> bank_balance = {};  // nothing: no statement has a balance for this day
   std::string bank_day = {};                      // of that balance; before `day` if a statement is missing

@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
+#include "domain/rails/connector_price.hpp"
 #include "domain/records/record.hpp"
 #include "domain/statements/sheet_mapping.hpp"
 
@@ -16,6 +17,7 @@ struct ReconciliationRule {
   std::string fund_max = {};
   /// Level 2 of the controls: a line that is no evidence changes nothing about a break, or about evidence.
   bool distrusts_uploads = false;
+  ConnectorPrices prices = {};
 };
 extern const RecordType reconciliation_rule_type;
 ReconciliationRule reconciliation_rule(const Records& records, AccountId account, Micros now);

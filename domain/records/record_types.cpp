@@ -15,6 +15,7 @@
 #include "domain/merchants/merchant_plan.hpp"
 #include "domain/nettings/netting_decision.hpp"
 #include "domain/rails/connector_hold.hpp"
+#include "domain/rails/connector_price.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
@@ -81,7 +82,8 @@ std::span<const RecordType> record_types() {
                               merchant_hold_type,
                               lost_payment_type,
                               lost_transfers_type,
-                              recovery_decision_type};
+                              recovery_decision_type,
+                              connector_price_type};
   return all;
 }
 

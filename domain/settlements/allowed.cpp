@@ -41,11 +41,15 @@ std::optional<Refusal> cannot_retry(const Settlement& s) {
   if (s.stopped == Stop::recalled)
     return Refusal{Errc::illegal_transition, input::subject, say_try("was_recalled", s.id.text()),
                    say_try("a_new_order")};
-  // Not what failed at an operator: another one may have taken it since.
-  if (pays_obligation(s.order) && (s.status == Status::FAILED || s.status == Status::ROLLED_BACK))
-    return std::nullopt;
-  return Refusal{Errc::illegal_transition, input::subject,
-                 say_order("no_retry", s.id.text(), to_string(s.status)), say_order("ended_unpaid")};
+  if (s.status != Status::FAILED && s.status != Status::ROLLED_BACK)
+    return Refusal{Errc::illegal_transition, input::subject,
+                   say_order("no_retry", s.id.text(), to_string(s.status)), say_order("ended_unpaid")};
+  if (pays_obligation(s.order) || (s.order.flow == Flow::disbursement && !s.order.job)) return std::nullopt;
+  if (s.order.job)
+    return Refusal{Errc::illegal_transition, input::subject, say_try("row_has_no_retry", s.id.text()),
+                   verbatim("settlectl bulk rerun")};
+  return Refusal{Errc::illegal_transition, input::subject, say_try("kind_has_no_retry", s.id.text()),
+                 say_try("a_new_order")};
 }
 
 std::optional<Refusal> given_back_before(const Settlement& s, bool rest_will_do) {

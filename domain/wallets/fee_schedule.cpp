@@ -19,36 +19,6 @@ constexpr std::size_t bands_max = 50;
 /// So that a balance, a fee and an amount together fit into 64 bits.
 constexpr std::int64_t fee_amount_max = 1'000'000'000'000'000'000;
 
-FeeBand band_from(const JsonValue& value, const std::string& pointer, Currency currency,
-                  std::vector<Refusal>& problems) {
-  JsonFields fields(value, pointer, {"up_to", "flat", "percent", "min", "max"}, problems);
-  const auto amount = [&](std::string_view name) -> std::optional<std::int64_t> {
-    const auto text = fields.text(name, false, 20);
-    if (text.empty()) return std::nullopt;
-    auto minor = parse_amount(text, currency);
-    if (minor && *minor > fee_amount_max)
-      minor = Refusal{Errc::amount_above_max, "", say("amount_too_large", text),
-                      say("at_most", format_amount(fee_amount_max, currency))};
-    if (minor) return *minor;
-    fields.refuse(name, std::move(minor.refusal()));
-    return std::nullopt;
-  };
-  FeeBand band{.up_to = amount("up_to"),
-               .flat = amount("flat").value_or(0),
-               .min = amount("min").value_or(0),
-               .max = amount("max")};
-  if (const auto percent = fields.text("percent", false, 8); !percent.empty()) {
-    if (const auto share = per_million_from(percent))
-      band.per_million = *share;
-    else
-      fields.refuse("percent", Errc::invalid_value, say_account("not_a_percentage", percent),
-                    say_account("percentage_form"));
-  }
-  if (band.max && *band.max < band.min)
-    fields.refuse("max", Errc::invalid_value, say_account("fee_max_below_min"), say_account("at_least_min"));
-  return band;
-}
-
 /// Reads a schedule, and notes everything that is wrong with it.
 FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
   FeeSchedule schedule{.currency = currency};
@@ -64,7 +34,8 @@ FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector
                   say_account("band_limit", bands_max));
   for (std::size_t i = 0; i < bands->below.size(); ++i) {
     const auto name = "bands/" + std::to_string(i);
-    schedule.bands.push_back(band_from(bands->below[i], '/' + name, currency, problems));
+    JsonFields band(bands->below[i], '/' + name, {"up_to", "flat", "percent", "min", "max"}, problems);
+    schedule.bands.push_back(fee_band_from(band, currency));
     if (i == 0) continue;
     const auto& before = schedule.bands[i - 1].up_to;
     const auto& here = schedule.bands[i].up_to;
@@ -122,6 +93,34 @@ void check_schedule(const RecordCheck& check) {
         {Errc::invalid_value, "/paid_by", say_payment("payout_fee_payer"), verbatim("sender")});
 }
 }  // namespace
+
+FeeBand fee_band_from(JsonFields& fields, Currency currency) {
+  const auto amount = [&](std::string_view name) -> std::optional<std::int64_t> {
+    const auto text = fields.text(name, false, 20);
+    if (text.empty()) return std::nullopt;
+    auto minor = parse_amount(text, currency);
+    if (minor && *minor > fee_amount_max)
+      minor = Refusal{Errc::amount_above_max, "", say("amount_too_large", text),
+                      say("at_most", format_amount(fee_amount_max, currency))};
+    if (minor) return *minor;
+    fields.refuse(name, std::move(minor.refusal()));
+    return std::nullopt;
+  };
+  FeeBand band{.up_to = amount("up_to"),
+               .flat = amount("flat").value_or(0),
+               .min = amount("min").value_or(0),
+               .max = amount("max")};
+  if (const auto percent = fields.text("percent", false, 8); !percent.empty()) {
+    if (const auto share = per_million_from(percent))
+      band.per_million = *share;
+    else
+      fields.refuse("percent", Errc::invalid_value, say_account("not_a_percentage", percent),
+                    say_account("percentage_form"));
+  }
+  if (band.max && *band.max < band.min)
+    fields.refuse("max", Errc::invalid_value, say_account("fee_max_below_min"), say_account("at_least_min"));
+  return band;
+}
 
 std::optional<std::int64_t> per_million_from(std::string_view percent) {
   const auto point = std::min(percent.find('.'), percent.size());

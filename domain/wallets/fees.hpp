@@ -27,7 +27,12 @@ struct FeeSchedule {
   std::vector<FeeBand> bands;  // ascending by `up_to`; only the last one may have none
   std::int64_t tax_per_million = 0;
   bool tax_included = false;  // in the bands; otherwise it comes on top
+  bool rounds_up = false;     // otherwise a share is rounded to the nearest minor unit, a half up
 };
+
+class JsonFields;  // domain/records/json_fields.hpp
+/// Reads the members up_to, flat, percent, min and max, and notes everything that is wrong with them.
+FeeBand fee_band_from(JsonFields& fields, Currency currency);
 
 enum class Charged : std::uint8_t { transfer, collection, payout, between_operators, incoming };
 /// The schedules are records (domain/wallets/fee_schedule.cpp). The one for transfers has the name of its
@@ -62,7 +67,7 @@ Result<Fee> fee_for(const Records& records, const Money& amount, Micros now, Cha
 /// "1.25" is 12'500 millionths. Nothing: it is no percentage from 0 to 100 with at most four decimals.
 std::optional<std::int64_t> per_million_from(std::string_view percent);
 
-/// The share is rounded to the nearest minor unit, a half up. 0 if the amount is above all bands.
+/// Returns 0 if the amount is above all bands.
 Fee fee_and_tax_of(const FeeSchedule& schedule, std::int64_t amount);
 inline std::int64_t fee_of(const FeeSchedule& schedule, std::int64_t amount) {
   return fee_and_tax_of(schedule, amount).minor;

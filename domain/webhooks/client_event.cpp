@@ -57,7 +57,9 @@ std::span<const std::string_view> client_event_types() {
                                                                "hub_settlement.quorum",
                                                                "hub_settlement.settled",
                                                                "hub_settlement.aborted",
-                                                               "merchant.bank_account_changed"});
+                                                               "merchant.bank_account_changed",
+                                                               "netting.booked",
+                                                               "netting.changed"});
   return all;
 }
 

@@ -61,6 +61,8 @@ Resource reconciliation_resource();
 Resource own_transfer_resource();
 Resource journal_entry_resource();
 Resource cover_resource();
+Resource income_resource();
+Resource netting_position_resource();
 Resource general_ledger_resource();
 Resource screening_list_resource();
 Resource screening_hit_resource();
@@ -89,6 +91,7 @@ inline constexpr std::array resource_files{order_resource,
                                            break_resource,
                                            netting_resource,
                                            netting_run_resource,
+                                           netting_position_resource,
                                            merchant_resource,
                                            window_resource,
                                            calendar_resource,
@@ -126,6 +129,7 @@ inline constexpr std::array resource_files{order_resource,
                                            journal_entry_resource,
                                            cover_resource,
                                            general_ledger_resource,
+                                           income_resource,
                                            screening_list_resource,
                                            screening_hit_resource,
                                            customer_resource,

@@ -63,6 +63,10 @@ Result<JournalEntry> JournalOperations::reversal(const JournalEntry& asked) cons
                     .date = asked.date,
                     .value_date = first.date.value_or(utc_day_of(posted->at)),
                     .reverses = asked.reverses};
+  if (back.date && back.date < back.value_date)
+    return Refusal{Errc::invalid_value, input::date,
+                   say_books("reversal_before_entry", name, to_string(back.value_date.value())),
+                   say_books("that_day_or_later", to_string(back.value_date.value()))};
   for (Line& line : back.lines) line.amount = -line.amount;
   return back;
 }

@@ -116,8 +116,13 @@ void OwnTransfers::follow(std::span<const OwnTransfer> under_way, LedgerBatch& b
   for (const OwnTransfer& transfer : under_way) {
     const Settlement& s = transfer.settlement;
     std::erase(over, s.id.uuid);
+    const Currency currency = s.order.amount.currency;
+    // A business day has passed when the time of day at which the transfer left has come again.
+    const Date today = utc_day_of(now - s.finalized_at % one_day);
+    const auto works = [&](Date day) { return settings_.is_business_day(records_.records(), currency, day); };
     if (!transfer.awaits_arrival() ||
-        now < s.finalized_at + one_day * transit_days(records_.records(), s.order.amount.currency, now))
+        utc_day_of(s.finalized_at) >=
+            first_day_in_transit(today, transit_days(records_.records(), currency, now), works))
       continue;
     BreakSubject subject = subject_of(s);
     subject.amount.minor = transfer.committed();

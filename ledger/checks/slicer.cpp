@@ -107,6 +107,7 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(const Settlement& payout) 
                                              : std::span(core_.treasury_accounts());
   std::vector<PayoutSource> sources;
   std::optional<Refusal> first_objection;
+  AccountId without_number;
   for (const RailRule* rail : rails) {
     const PayoutOffer& offer = rail->terms.payouts;
     const auto limit = std::min(funds_.largest_part(payout), offer.slice_max.contains(whole.currency)
@@ -119,7 +120,10 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(const Settlement& payout) 
         continue;
       order.payer.id = number_of(id);
       order.amount.minor = std::min(whole.minor, limit);
-      if (!order.payer.id) continue;
+      if (!order.payer.id) {
+        without_number = id;
+        continue;
+      }
       auto objection = objection_of(*rail, order, directory_of(country_of_account(order)));
       if (!objection)
         sources.push_back({rail->connector, id, funds_.left_for_payout(account, payout), limit,
@@ -129,6 +133,10 @@ Result<std::vector<PayoutSource>> Slicer::sources_for(const Settlement& payout) 
     }
   }
   if (!sources.empty()) return sources;
+  if (without_number && !first_objection)
+    return Refusal{Errc::no_rail, input::currency,
+                   say_payout("treasury_has_no_number", without_number.text()),
+                   say_payout("set_its_number", without_number.text())};
   const auto& bank = rails.front()->terms.payouts.bank;
   return first_objection.value_or(Refusal{Errc::no_rail, input::currency,
                                           say_payout("no_treasury", whole.currency.code(), bank),

@@ -56,6 +56,7 @@ class Decider : BatchView {
   // The house's own books (decider_books.cpp).
   std::optional<EntryProposed> propose_entry(const ProposeEntry& request);
   std::optional<RecordsFound> confirm_arrival(const ConfirmArrival& request);
+  std::optional<Count> book_fees(const BookFees& request);
   std::optional<Count> book_arrivals(const BookArrivals& request);
   std::optional<UnderWay> follow_own_transfers(const FollowOwnTransfers&);
 

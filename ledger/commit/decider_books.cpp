@@ -90,6 +90,16 @@ std::optional<Count> Decider::book_arrivals(const BookArrivals& request) {
   return booked;
 }
 
+std::optional<Count> Decider::book_fees(const BookFees& request) {
+  if (!own_books_are_stored()) return std::nullopt;
+  Count booked;
+  for (const UnbookedFees& fees : request.fees)
+    if (!store_.find_funding(std::string(runtime_client), StatementOperations::booking_of(fees).key) &&
+        book_.statements.book_fees(request.account, fees, batch_.rows))
+      ++booked.value;
+  return booked;
+}
+
 std::optional<UnderWay> Decider::follow_own_transfers(const FollowOwnTransfers&) {
   if (!own_books_are_stored()) return std::nullopt;
   UnderWay found{store_.own_transfers({})};

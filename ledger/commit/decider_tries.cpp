@@ -118,11 +118,28 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
   return opened;
 }
 
+SettlementId OrderDecider::equal_disbursement_since(const Settlement& unpaid) {
+  SettlementId found;
+  each_pending([&](const RequestBatch& pending) {
+    for (const OpenedRow& row : pending.rows.opened)
+      if (may_replace_disbursement(row.settlement, unpaid) && row.settlement->status != Status::FAILED)
+        found = row.settlement->id;
+  });
+  return found ? found : store_.paid_since(unpaid, {}).value_or(SettlementPtr())->id;
+}
+
 Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::Item& asked,
                                   const SettlementPtr& original) {
   if (asked.order.covers) return settle_merchant(caller, asked);
   const SettlementOrder& order = asked.order.order;
-  const KnownPayment known = earlier_payment(asked.order);
+  const bool disburses = order.flow == Flow::disbursement;
+  KnownPayment known = earlier_payment(asked.order);
+  if (disburses && known.pays && !asked.order.earlier_try) {
+    const auto id = known.settlement->id.text();
+    return open_cleared(caller, asked, {}, {.review = may_repeat(id, say_try("equal_to_retry", id))},
+                        original);
+  }
+  if (disburses) known = {};  // An equal disbursement is no try of the same obligation.
   // An order that was netted in its window says itself whether it still pays.
   if (auto refusal = netted_before(order);
       refusal && !known.pays && known.settlement->connector != netting_connector)
@@ -140,6 +157,10 @@ Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::I
     const auto own =
         std::ranges::find(tries, (*earlier)->id, [](const Try& one) { return one.settlement->id; });
     clearance = clearance_to_repeat(*own, rivals_of(*own, tries));
+    if (disburses && !clearance.refusal)
+      if (const auto id = equal_disbursement_since(*earlier))
+        std::ranges::move(may_repeat(id.text(), say_try("equal_disbursement_since", id.text())),
+                          std::back_inserter(clearance.review));
   }
   if (known.settlement->id && !paying->id && (known.pays || matters_later(known.settlement)) &&
       first_try_of(known.settlement) != first) {

@@ -216,7 +216,8 @@ class LedgerStore : public BatchStore {
   virtual std::vector<std::string> references_of_break(BreakId) = 0;
 
   // The house's own books.
-  virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros now) = 0;
+  virtual TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, const IsBusinessDay&,
+                                       Micros now) = 0;
   /// Without an id: all that are under way.
   virtual std::vector<OwnTransfer> own_transfers(SettlementId) = 0;
   virtual std::vector<FalseArrival> false_arrivals() = 0;

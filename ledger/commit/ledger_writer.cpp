@@ -77,7 +77,8 @@ void load(Self self) {
   state.commits = std::make_shared<GroupCommit>(*state.store, snapshot.batch, std::move(on_written));
   state.book = std::make_shared<LedgerBook>(std::move(snapshot), state.settings.book);
   state.book->own.look_up = [&state](const SettlementOrder& order) {
-    return state.store->treasury_facts(order, state.book->records().records(), state.settings.book.clock());
+    return state.store->treasury_facts(order, state.book->records().records(),
+                                       state.settings.book.is_business_day, state.settings.book.clock());
   };
   state.settings.on_records(state.book->records().records());
   report_breaks(state);
@@ -390,6 +391,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::tell_facts),
       operation(self, &Decider::fund_by_statement),
       operation(self, &Decider::reverse_sales),
+      operation(self, &Decider::book_fees),
       operation(self, &LedgerBook::statements, &StatementOperations::report),
       operation(self, &Decider::book_netting),
       operation(self, &Decider::open_run),

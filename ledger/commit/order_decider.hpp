@@ -25,6 +25,8 @@ class OrderDecider : BatchView {
   Submission record(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// Sends a dead letter again, once.
   Submission replay(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& dead);
+  /// Returns a disbursement that pays, and that its sender may have ordered in place of this one.
+  SettlementId equal_disbursement_since(const Settlement& unpaid);
   /// Opens an order whose key is new, as far as the other tries of its obligation allow.
   Submission open_try(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// Opens it as a try of the obligation that `first` has begun, unless the clearance refuses it.

@@ -2,6 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/books/own_account.hpp"
+#include "domain/rails/connector_price.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/rules/rule_records.hpp"
@@ -11,9 +12,11 @@
 #include "ledger/recovery/recovery.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/connectors.hpp"
+#include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/windows.hpp"
+#include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
 #include <algorithm>
@@ -98,6 +101,19 @@ std::optional<Refusal> check_own_account(const ChangeRecord& change, const Ledge
   return source ? not_at_a_bank(core, *source, core.accounts().at(*id).currency, field) : std::nullopt;
 }
 
+/// A price under a mistyped name would never apply.
+std::optional<Refusal> check_connector_price(const ChangeRecord& change, const LedgerBookSettings& settings,
+                                             const Records& records) {
+  if (change.kind != connector_price_type.name || change.value.empty()) return std::nullopt;
+  const auto rails = settings.rails();
+  if (std::ranges::count(*rails, change.name, &RailRule::connector) > 0 ||
+      !records.history(connector_record_type.name, change.name).empty())
+    return std::nullopt;
+  return Refusal{Errc::not_found, input::record_name,
+                 say_reconciliation("no_such_connector", excerpt(change.name)),
+                 verbatim("settlectl connector list")};
+}
+
 /// The merchant hears of it by webhook.
 void tell_of_new_account(const MerchantPlan& plan, Micros now, LedgerCore& core, LedgerBatch& batch) {
   if (plan.account_since != now) return;
@@ -127,6 +143,8 @@ RecordsFound RuleOperations::change_record(const ChangeRecord& request, LedgerBa
     return change_record(marked, batch);
   }
   if (auto refusal = check_own_account(request, core_)) return {{}, {std::move(*refusal)}};
+  if (auto refusal = check_connector_price(request, settings_, records_.records()))
+    return {{}, {std::move(*refusal)}};
   if (auto refusals = check_open_payments(request, open_); !refusals.empty())
     return {{}, std::move(refusals)};
   const Micros now = settings_.clock();

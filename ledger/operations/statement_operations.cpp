@@ -87,6 +87,25 @@ bool StatementOperations::reverse(const ReversedSale& reversal, PastPayment sale
   return true;
 }
 
+BookedFor StatementOperations::booking_of(const UnbookedFees& fees) {
+  return {BookedFor::As::agreed_fees, fees.name().text() + ", booking " + std::to_string(fees.bookings + 1),
+          fees.name()};
+}
+
+bool StatementOperations::book_fees(AccountId account, const UnbookedFees& fees, LedgerBatch& batch) {
+  const Posting posting{account, -fees.amount};
+  Postings ours;
+  ours.add(posting);
+  if (core_.accounts().at(account).status != AccountStatus::open || funds_.cannot_post(ours)) return false;
+  // From here on it cannot fail.
+  const AccountId cost = core_.own_account(AccountKind::cost, core_.accounts().at(account).currency,
+                                           settings_.ids, settings_.clock(), batch);
+  facts_.adjust(posting, cost, booking_of(fees), batch);
+  steps_.end_break(difference::bank_charge, id_of_item(account, fees.name()), std::string(runtime_client),
+                   "the agreed fees were booked", batch);
+  return true;
+}
+
 BreakSubject StatementOperations::subject_of(AccountId account, const StatementBreak& found) const {
   const AccountRow& ours = core_.accounts().at(account);
   const Posting posting{account, found.posting};

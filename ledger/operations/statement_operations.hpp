@@ -1,6 +1,6 @@
 // What follows in the ledger from the statement of a bank: a doubt ends, money that came in funds an account,
-// a sale is reversed, and a difference becomes a break. The reconciler has found each. This checks it against
-// the books as they are now, and leaves out what does not fit any more.
+// a sale is reversed, fees are booked, and a difference becomes a break. The reconciler has found each. This
+// checks it against the books as they are now, and leaves out what does not fit any more.
 #pragma once
 #include "ledger/operations/break_operations.hpp"
 #include "messages/differences.hpp"
@@ -10,7 +10,7 @@ namespace settled {
 class StatementOperations {
  public:
   StatementOperations(const LedgerBookSettings& settings, LedgerCore& core, const RecordBook& records,
-                      Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, const FactBook& facts,
+                      Breaks& breaks, const FundsCheck& funds, SettlementSteps& steps, FactBook& facts,
                       BreakOperations& break_operations, SaleReversals& reversals)
       : settings_(settings),
         core_(core),
@@ -28,6 +28,10 @@ class StatementOperations {
   bool fund(AccountId account, const IncomingMoney& credit, LedgerBatch& batch);
   /// Books as much of a reversal as is left of its sale. Returns false if it has booked nothing.
   bool reverse(const ReversedSale& reversal, PastPayment sale, LedgerBatch& batch);
+  /// Returns the cause of the next booking of these fees. Its key is the same if the request comes again.
+  static BookedFor booking_of(const UnbookedFees& fees);
+  /// Returns false if the account lacks the money in our books. REQUIRES: no journal has that key.
+  bool book_fees(AccountId account, const UnbookedFees& fees, LedgerBatch& batch);
   Count report(const ReportDifferences& request, LedgerBatch& batch);
 
  private:
@@ -39,7 +43,7 @@ class StatementOperations {
   Breaks& breaks_;
   const FundsCheck& funds_;
   SettlementSteps& steps_;
-  const FactBook& facts_;
+  FactBook& facts_;
   BreakOperations& break_operations_;
   SaleReversals& reversals_;
 };

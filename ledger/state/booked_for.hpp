@@ -11,6 +11,7 @@ struct BookedFor {
         break_of_payment = "break_of_payment",                 // the same, as a fact of a payment
         owner = "owner",                                       // an item in suspense goes to its owner
         rule = "rule",                                         // a deposit that a statement shows
+        agreed_fees = "agreed_fees",                           // of one statement
         arrival = "arrival", false_arrival = "false_arrival",  // of a treasury transfer
         not_credited = "not_credited",                         // an incoming payment leaves suspense
         reversal = "reversal",                                 // an operator has taken a sale back

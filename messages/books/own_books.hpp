@@ -60,6 +60,7 @@ struct OwnTransferPage : Page<OwnTransfer> {};
 struct ReadCover {
   std::optional<Date> day = {};  // nothing: the last business day, or today if its statements are there
   std::string currency = {};
+  std::optional<Days> period = {};  // in place of `day`
 };
 /// A cover, and what is so now.
 struct CoverView {
@@ -73,6 +74,17 @@ struct CoverView {
 };
 struct CoversFound {
   std::vector<CoverView> all;
+};
+
+/// Answered with CustomerBalances.
+struct ReadCustomerBalances {
+  Date day = {};
+  Currency currency = {};
+  AccountId after = {};
+};
+struct CustomerBalances {
+  std::vector<Account> accounts = {};  // with the balances of that day; a page may be empty
+  AccountId next = {};
 };
 
 /// The signed proof of a day. Unless `version` names an earlier one, it is made again if its figures have
@@ -101,6 +113,19 @@ struct TrialBalanceFound {
   TrialBalance balance;
   DaySums sums;  // of its days
   Micros at = 0;
+};
+
+struct ReadMargins {
+  Days days = {};
+  bool by_merchant = false;  // otherwise by the bank or operator
+};
+struct Margins {
+  struct Row {
+    Currency currency = {};
+    std::string of = {};  // It is empty for fees that belong to no bank, or to no merchant.
+    Total earned = 0, paid = 0;
+  };
+  std::vector<Row> rows = {};
 };
 
 /// The entries of a time, page by page in their order. A page may be empty.
@@ -144,7 +169,8 @@ using BookkeeperActor = caf::typed_actor<
     caf::replies_to<ListOwnTransfers>::with<OwnTransferPage>, caf::replies_to<ReadCover>::with<CoversFound>,
     caf::replies_to<ReadCoverProof>::with<CoverProof>, caf::replies_to<KeepProofs>::with<HistoryDone>,
     caf::replies_to<KeepBalance>::with<HistoryDone>,
-    caf::replies_to<ReadTrialBalance>::with<TrialBalanceFound>,
+    caf::replies_to<ReadCustomerBalances>::with<CustomerBalances>,
+    caf::replies_to<ReadMargins>::with<Margins>, caf::replies_to<ReadTrialBalance>::with<TrialBalanceFound>,
     caf::replies_to<ReadJournal>::with<JournalPage>, caf::replies_to<ReadSuspense>::with<SuspenseFound>,
     caf::replies_to<ReadLostPayments>::with<LostFound>, caf::replies_to<ReadClosing>::with<Closing>>;
 

@@ -3,6 +3,7 @@
 
 #include "domain/merchants/merchant_settlement.hpp"
 #include "domain/merchants/settlement_turn.hpp"
+#include "domain/nettings/netting_position.hpp"
 #include "domain/nettings/netting_run.hpp"
 #include "domain/payouts/payout_state.hpp"
 #include "messages/history.hpp"
@@ -125,12 +126,22 @@ struct RunSummary {
 };
 struct RunPage : Page<RunSummary> {};
 
+/// The nettings in which a bank has an obligation, the newest first.
+struct ListNettingPositions {
+  std::string bank = {};
+  JournalId id = {};  // only this one
+  Uuid before = {};
+  int limit = 1;
+};
+struct NettingPositionPage : Page<NettingPosition> {};
+
 using SettlerReaderActor = caf::typed_actor<
     caf::replies_to<DraftSettlements>::with<SettlementDrafts>,
     caf::replies_to<ListMerchantSettlements>::with<MerchantSettlementPage>,
     caf::replies_to<ReadSettlementLines>::with<MerchantLinePage>,
     caf::replies_to<ReadMerchant>::with<MerchantFound>, caf::replies_to<ReadMerchantFees>::with<MerchantFees>,
-    caf::replies_to<KeepMerchantDues>::with<Count>, caf::replies_to<ListNettingRuns>::with<RunPage>>;
+    caf::replies_to<KeepMerchantDues>::with<Count>, caf::replies_to<ListNettingRuns>::with<RunPage>,
+    caf::replies_to<ListNettingPositions>::with<NettingPositionPage>>;
 
 // To the settler.
 

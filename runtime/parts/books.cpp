@@ -6,6 +6,7 @@
 #include "ledger/recovery/seen_payments.hpp"
 #include "runtime/money_figures.hpp"
 #include "runtime/parts/connectors.hpp"
+#include "runtime/parts/own_books.hpp"
 #include "runtime/policy.hpp"
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/copies.hpp"
@@ -136,8 +137,8 @@ void start_ledger(PartContext& context) {
                      const auto now = context.connectors.registry.now();
                      return std::shared_ptr<const std::vector<RailRule>>(now, &now->rules);
                    },
-               .works =
-                   [&context](const std::string& name) { return context.connectors.health.works(name); }},
+               .works = [&context](const std::string& name) { return context.connectors.health.works(name); },
+               .is_business_day = cover_sources(context).is_business_day},
       .on_take_over =
           [&context](const LedgerSnapshot& taken) {
             context.books.took_over(taken);

@@ -63,6 +63,24 @@ BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string&
     }
   return facts;
 }
+
+/// A row has no connector yet, so it counts with the dearest one that reaches its operator.
+decltype(ChangeBulk::operators_fee) operators_fee(PartContext& context) {
+  ConnectorPrices prices(*context.records.get());
+  if (prices.empty()) return {};
+  return [prices = std::move(prices), rails = context.connectors.health.now(),
+          now = context.clock()](PricedPayment payment) {
+    if (!payment.connector.empty()) return prices.fee_for(payment);
+    std::int64_t most = 0;
+    payment.ordered_at = now;
+    for (const WalletRail& rail : rails) {
+      payment.connector = rail.connector;
+      if (std::ranges::count(rail.operators, payment.bank) > 0)
+        most = std::max(most, prices.fee_for(payment));
+    }
+    return most;
+  };
+}
 }  // namespace
 
 void start_bulk(PartContext& context) {
@@ -98,6 +116,7 @@ void start_bulk(PartContext& context) {
             return bulk_alone_max(*context.records.get(), currency, context.clock())
                 .value_or(production ? 0 : largest_balance);
           },
+      .operators_fee = std::bind_front(operators_fee, std::ref(context)),
       .doubts_lost_files = is_strict(context.config, "restore"),
       .awaits_sign_off = [&context] { return context.books.awaits_sign_off(); },
       .quarantined = [&context] { return context.books.quarantined(); },

@@ -4,6 +4,7 @@
 #include "storage/books/pg_cover.hpp"
 #include "storage/books/pg_day_sums.hpp"
 #include "storage/books/pg_journal.hpp"
+#include "storage/books/pg_margins.hpp"
 #include "storage/books/pg_own_transfers.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/history/pg_partitions.hpp"
@@ -28,18 +29,32 @@ class Bookkeeping {
   SuspenseFound answer(const ReadSuspense&) { return read_suspense_items(tx_); }
   LostFound answer(const ReadLostPayments&) { return {read_lost_payments(tx_), read_lost_items(tx_)}; }
 
+  CustomerBalances answer(const ReadCustomerBalances& question) {
+    return read_customer_balances(tx_, question);
+  }
+  Margins answer(const ReadMargins& question) { return read_margins(tx_, question); }
+
   HistoryDone answer(const KeepBalance& said) {
     keep_balance(tx_, said, now_);
     return {true, {}};
   }
 
   CoversFound answer(const ReadCover& question) {
-    expect_sums_of(tx_, question.day.value_or(today_));
+    const Date day = question.period ? question.period->first : question.day.value_or(today_);
+    expect_sums_of(tx_, day);
+    const auto is_wanted = [&](Currency currency) {
+      return question.currency.empty() || question.currency == currency.code();
+    };
     CoversFound found;
-    for (const Currency currency : covers_.currencies(question.day.value_or(today_)))
-      if (question.currency.empty() || question.currency == currency.code())
+    if (question.period) {
+      for (Cover& one : covers_.covers(*question.period))
+        if (is_wanted(one.currency)) found.all.push_back(covers_.view(std::move(one)));
+      return found;
+    }
+    for (const Currency currency : covers_.currencies(day))
+      if (is_wanted(currency))
         found.all.push_back(
-            covers_.view(covers_.cover(currency, question.day ? *question.day : newest_day(currency))));
+            covers_.view(covers_.cover(currency, question.day ? day : covers_.newest_day(currency))));
     return found;
   }
 
@@ -95,18 +110,15 @@ class Bookkeeping {
     for (const auto& [currency, total] : answer(ReadTrialBalance{days}).balance.totals())
       closing.turnover.push_back({currency, format_total(total.debits, currency)});
     closing.open = open_at_end_of(std::min(days.last, today_));
+    std::ranges::move(days_without_cover(days_fixed_by(days)), std::back_inserter(closing.open));
     std::erase_if(closing.open, [](const Closing::Open& one) { return one.count == 0; });
     return closing;
   }
 
  private:
-  Date newest_day(Currency currency) {
-    return covers_.newest_day(currency, settings_.sources.is_business_day);
-  }
-
   Date newest_day_of_all() {
     std::set<Date> days;
-    for (const Currency currency : covers_.currencies(today_)) days.insert(newest_day(currency));
+    for (const Currency currency : covers_.currencies(today_)) days.insert(covers_.newest_day(currency));
     return days.empty() ? today_ : *days.rbegin();
   }
 
@@ -116,7 +128,50 @@ class Bookkeeping {
     return keep_cover_proof(tx_, day, all, settings_.key, now_);
   }
 
-  /// A break or an item in suspense is found later than its day, so all of them count.
+  /// A closing also fixes the days since the last one. Returns a year of them at most, as far as they have
+  /// ended. The first closing goes back to the beginning of its month.
+  Days days_fixed_by(Days period) const {
+    constexpr std::chrono::days a_day{1}, a_year{366};
+    const Record* last = last_closing(*records_);
+    const Date since = last ? days_of_period(last->name).value().last + a_day
+                            : days_of_period(to_string(period.first).substr(0, 7)).value().first;
+    return {std::clamp(since, period.first - a_year, period.first), std::min(period.last, today_ - a_day)};
+  }
+
+  std::array<Closing::Open, 2> days_without_cover(Days days) {
+    std::array<Closing::Open, 2> all{{{"short_days"}, {"unproved_days"}}};
+    for (const Cover& cover : covers_.covers(days)) {
+      if (cover.state() == CoverState::covered) continue;
+      Closing::Open& open = all.at(cover.state() == CoverState::shortfall ? 0 : 1);
+      ++open.count;
+      open.days.push_back(to_string(cover.day) + ' ' + std::string(cover.currency.code()));
+    }
+    return all;
+  }
+
+  /// A break is found later than it has happened, so it counts on the day of its item or of its payment.
+  std::int64_t count_breaks_until(Date day, const std::string& which) {
+    return number_in(tx_.exec_params1(fmt::format(R"(
+      select count(*) from breaks b where {} and $1::date >= coalesce(case item_kind
+        when 'line' then (select day from {} v where v.id = item_id)
+        when 'entry' then (select at::date from ledger_entries where account_id = b.account_id and version = item_id)
+        when 'fees' then (select first_day from statement_fees g join bank_statements s on s.id = statement_id where g.id = item_id)
+        when '' then least(opened_at, (select created_at from settlement_transactions where id = b.settlement_id))::date end, $1::date))",
+                                                  which, lines_sql),
+                                      to_string(day))[0]);
+  }
+
+  std::int64_t count_suspense_until(Date day) {
+    std::int64_t rests = 0;
+    std::string breaks;
+    for (const SuspenseFound::Item& item : read_suspense_items(tx_).items)
+      if (item.id)
+        breaks.append(breaks.empty() ? "" : ",").append(to_string(item.id.uuid));
+      else
+        ++rests;
+    return rests + count_breaks_until(day, "id = any('{" + breaks + "}'::uuid[])");
+  }
+
   std::vector<Closing::Open> open_at_end_of(Date day) {
     const Micros end = utc_end_of(day);
     std::int64_t uncovered = 0, fundings = 0;
@@ -131,20 +186,19 @@ class Bookkeeping {
     }
     const auto counted =
         tx_.exec1(fmt::format(R"(
-      select (select count(*) from breaks where state = 'open'),
-             (select count(*) from settlement_transactions
+      select (select count(*) from settlement_transactions
               where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING') and kind <> 'own_transfer' and created_at < {0}),
              (select count(*) from accounts a where (kind = 'nostro' or kind = 'treasury') and status = 'open' and version > 0 and id < {1}
                 and not exists (select from {2} s where account_id = a.id and last_day >= '{3}')))",
                               moment(end), id_at(end), balanced_statements_sql, to_string(day)));
     const auto is_earlier = [&](const OwnTransfer& one) { return one.settlement->created_at < end; };
     return {{"cover", uncovered},
-            {"statements", number_in(counted[2])},
-            {"breaks", number_in(counted[0])},
-            {"suspense", std::ssize(read_suspense_items(tx_).items)},
+            {"statements", number_in(counted[1])},
+            {"breaks", count_breaks_until(day, "state = 'open'")},
+            {"suspense", count_suspense_until(day)},
             {"fundings", fundings},
             {"own_transfers", std::ranges::count_if(read_own_transfers(tx_, SettlementId{}), is_earlier)},
-            {"payments", number_in(counted[1])},
+            {"payments", number_in(counted[0])},
             {"entries", std::ranges::count(records_->proposals(), journal_entry_type.name, &Record::kind)}};
   }
 
@@ -153,7 +207,7 @@ class Bookkeeping {
   const std::shared_ptr<const Records> records_ = settings_.sources.records();
   const Micros now_ = settings_.sources.clock();
   const Date today_ = utc_day_of(now_);
-  CoverReader covers_{tx_, *records_, now_};
+  CoverReader covers_{tx_, *records_, settings_.sources.is_business_day, now_};
 };
 }  // namespace
 
@@ -166,7 +220,7 @@ BookkeeperActor::behavior_type pg_bookkeeper(const BookkeeperSettings& settings)
       return Bookkeeping(tx, settings).answer(question);
     });
   };
-  return database_actor<BookkeeperActor>(ActorSession(settings.database_url, "set work_mem = '32MB'"),
-                                         answer);
+  return database_actor<BookkeeperActor>(
+      ActorSession(settings.database_url, "set work_mem = '32MB'; set jit = off"), answer);
 }
 }  // namespace settled

@@ -2,8 +2,10 @@
 
 #include "domain/books/own_account.hpp"
 #include "storage/books/pg_day_sums.hpp"
+#include "storage/books/pg_open_money.hpp"
 #include "storage/books/pg_own_transfers.hpp"
 #include "storage/books/pg_suspense.hpp"
+#include "storage/history/pg_partitions.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -19,47 +21,41 @@ namespace {
 constexpr Micros near_midnight = one_hour / 4;
 constexpr std::chrono::days a_day{1};
 
+/// A condition: between the statements `last` and `next`, our books have no entry that the bank may have
+/// booked on those days. Otherwise a statement may be missing whose debits and credits are equal.
+constexpr const char* has_no_idle_entry = R"(
+    not exists (select from reconciliation_open_items where account_id = $1 and not is_line
+                  and id > version_before($1, last.last_day + 1) and id <= version_before($1, next.first_day))
+    and not exists (select from reconciliation_matches
+                    where account_id = $1 and reason = 'given_back' and state = 'matched'
+                      and last_day > last.last_day and first_day < next.first_day))";
+
 /// A statement of several days has the balance of each. Of several for one day, the one counts that no other
-/// follows.
+/// follows. Two statements whose balances join prove the days between them.
 StatedBalance read_stated(pqxx::transaction_base& tx, Account account, Date day, Micros now) {
-  const auto query =
-      fmt::format(R"(
-    with of_day as (select * from {} s where account_id = $1 and last_day >= $2::date and first_day <= $2::date)
+  const auto query = fmt::format(R"(
+    with compared as not materialized (select * from {} s where account_id = $1 and stage = 'compared'),
+    of_day as (select * from compared where last_day >= $2::date and first_day <= $2::date)
     select 1, round(s.scale * (s.closing - coalesce((select sum(v.amount) from {} v where s.last_day > $2::date
                       and v.id between s.first_line and s.last_line and v.status = 'booked' and v.day > $2::date), 0))),
            type_id('bst', f.id), encode(f.file_hash, 'hex'), f.imported_at
     from (select * from of_day s order by exists (select from of_day t where t.opening = s.closing and t.opening <> t.closing), last_day, id desc limit 1) s
     join bank_statements_raw f on f.id = s.file_id
     union all
-    select 2, balance, '', encode(sha256(convert_to(answer, 'UTF8')), 'hex'), at from stated_balances
+    select 2, round(next.scale * next.opening), type_id('bst', f.id), encode(f.file_hash, 'hex'), f.imported_at
+    from (select * from compared where last_day = (select max(last_day) from compared where last_day < $2::date)) last,
+         (select * from compared where first_day = (select min(first_day) from compared where first_day > $2::date)) next
+    join bank_statements_raw f on f.id = next.file_id
+    where next.opening * next.scale = last.closing * last.scale and not exists (table of_day) and {}
+    union all
+    select 3, balance, '', encode(sha256(convert_to(answer, 'UTF8')), 'hex'), at from stated_balances
     where account_id = $1 and day = $2::date and at >= {} order by 1 limit 1)",
-                  balanced_statements_sql, lines_sql, moment(std::min(now, utc_end_of(day)) - near_midnight));
+                                 balanced_statements_sql, lines_sql, has_no_idle_entry,
+                                 moment(std::min(now, utc_end_of(day)) - near_midnight));
   for (const auto& row : tx.exec_params(query, to_string(account.id.uuid), to_string(day)))
-    return {std::move(account), total_from(row[1].c_str()), row[2].c_str(), row[3].c_str(),
-            micros_from(row[4].c_str())};
+    return {std::move(account), total_from(row[1].c_str()),  row[2].c_str(),
+            row[3].c_str(),     micros_from(row[4].c_str()), row[0].as<int>() == 2};
   return {std::move(account)};
-}
-
-/// Of the break `b`: its credit is somebody's, and not that of a funding by hand, which is owed already.
-constexpr const char* is_open_deposit = R"(b.state = 'open' and b.kind = 'unknown_to_us' and b.posting > 0
-    and not exists (select from accounts where id = b.book_to and kind = 'clearing'))";
-constexpr const char* line_of_break = "case b.item_kind when 'line' then b.item_id end";
-
-/// What a statement has credited up to the day, and the books have got later or not yet.
-Total read_unbooked_deposits(pqxx::transaction_base& tx, AccountId account, Date day, Micros end) {
-  const auto lines =
-      fmt::format(R"(
-      select {0} as id from breaks b where account_id = $1 and {1}
-      union select {0} from breaks b
-            where account_id = $1 and kind = 'unknown_to_us' and closed_at >= {2} and (in_suspense > 0 or cleared_at is not null)
-      union select for_item_id from journal_entries
-            where id between {3} and {4} and kind = 'funding' and for_item_kind = 'line')",
-                  line_of_break, is_open_deposit, moment(end), id_at(end), id_at(end + 5 * one_week));
-  return total_from(
-      tx.exec_params1("select sum(v.minor)" + best_lines_of(lines) +
-                          "where v.account_id = $1 and v.evidence and v.minor > 0 and v.day <= $2::date",
-                      to_string(account.uuid), to_string(day))[0]
-          .c_str());
 }
 
 /// What has moved on the accounts $1 and $2 for no payment and no customer: the lines of breaks, and what
@@ -81,30 +77,23 @@ std::string strays_since(Micros since) {
                      id_at(since), moment(since), booked_to("b"));
 }
 
-/// Any credit that makes the house richer may be the transfer, until a statement shows that one by itself.
-Total read_open_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer, Date day) {
+/// Returns the credits that may be this transfer and that make the house richer, until a statement shows the
+/// transfer by itself. A credit that is still open needs no such care, because it counts as owed.
+Total read_booked_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer) {
   if (transfer.credit_shown) return 0;
   const Settlement& s = transfer.settlement;
   const Date first = transfer.debit_shown.value() - 3 * a_day;
-  const auto lines = best_lines_of(fmt::format(R"(
-      select id from reconciliation_open_items i where account_id in ($1, $2) and is_line
-        and not exists (select from settlement_transactions where id = i.settlement_id and kind::text <> 'own_transfer')
-      except select {} from breaks b where account_id in ($1, $2) and {})",
-                                               line_of_break, is_open_deposit));
   const auto query =
       fmt::format(R"(
-      select sum(minor) from (
-        select v.minor {0} where v.minor > 0 and v.day between $3::date and $4::date
-        union all
-        select posting from {1} where is_booked and posting > 0 and in_suspense = 0
-                                  and (at > {2} or id is not null or posting between $5::bigint - $5 / 10 and $5)
+      select sum(posting) from (
+        select posting from {0} where is_booked and posting > 0 and in_suspense = 0
+                                  and (at > {1} or id is not null or posting between $3::bigint - $3 / 10 and $3)
         union all  -- it has reached another account of ours
-        select posting from breaks where id > {3} and account_id not in ($1, $2) and posting > 0 and (state = 'open' or closed_by <> 'settled')
-                                     and nullif(letters_of(reference), '') in (letters_of($6), letters_of($7))) credits)",
-                  lines, strays_since(utc_start_of(first)), moment(s.created_at), id_at(utc_start_of(first)));
+        select posting from breaks where id > {2} and account_id not in ($1, $2) and posting > 0 and (state = 'open' or closed_by <> 'settled')
+                                     and nullif(letters_of(reference), '') in (letters_of($4), letters_of($5))) credits)",
+                  strays_since(utc_start_of(first)), moment(s.created_at), id_at(utc_start_of(first)));
   return total_from(tx.exec_params1(query, to_string(transfer.from().uuid), to_string(transfer.to().uuid),
-                                    to_string(first), to_string(day), transfer.committed(), s.reference,
-                                    s.order.obligation_id)[0]
+                                    transfer.committed(), s.reference, s.order.obligation_id)[0]
                         .c_str());
 }
 
@@ -164,15 +153,35 @@ Cover CoverReader::cover(Currency currency, Date day) {
               .accounts = stated_balances(currency, day),
               .transit_days = transit_days(records_, currency, end - 1)};
   cover.count_debts(sums_until(day), read_unclaimed(tx_, currency, end));
+  cover.in_transit_from = first_day_in_transit(
+      day, cover.transit_days, [&](Date one) { return is_business_day_(records_, currency, one); });
   for (const StatedBalance& one : cover.accounts)
-    cover.suspense += read_unbooked_deposits(tx_, one.account.id, day, end);
+    if (!one.statement.empty())
+      for (const OpenMoney& items : read_open_money(tx_, one.account.id, day))
+        cover.correct(one.account.id, items);
   for (const OwnTransfer& transfer : read_own_transfers(
            tx_, is_recent_transfer(end) + " and t.id < " + id_at(end + 2 * one_week) + " order by t.id"))
     if (cover.may_count(transfer))
-      cover.count_in_transit(transfer, read_open_credits(tx_, transfer, day));
+      cover.count_in_transit(transfer, read_booked_credits(tx_, transfer));
     else
       cover.count_once(transfer);
   return cover;
+}
+
+std::vector<Cover> CoverReader::covers(Days days) {
+  const DaySums sums = read_day_sums(tx_, days, DayOf::posting);
+  std::vector<Cover> all;
+  for (Date day = days.first; day <= days.last; day += a_day) {
+    DaySums& until_then = sums_[day];
+    until_then = {sums.begin(),
+                  std::ranges::find_if(sums, [&](const auto& one) { return one.first.first > day; })};
+    for (const Currency currency : currencies(day))
+      if (Cover one = cover(currency, day); one.state() != CoverState::missing ||
+                                            (one.owed() != 0 && is_business_day_(records_, currency, day)))
+        all.push_back(std::move(one));
+    sums_.erase(day);
+  }
+  return all;
 }
 
 bool CoverReader::has_statements_of(Currency currency, Date day) {
@@ -183,10 +192,10 @@ bool CoverReader::has_statements_of(Currency currency, Date day) {
          (day < utc_day_of(now_) || std::ranges::any_of(stated.accounts, is_statement));
 }
 
-Date CoverReader::newest_day(Currency currency, const IsBusinessDay& is_business_day) {
+Date CoverReader::newest_day(Currency currency) {
   const Date today = utc_day_of(now_);
   for (Date day = today; day > today - 10 * a_day; day -= a_day)
-    if (has_statements_of(currency, day) || (day < today && is_business_day(records_, currency, day)))
+    if (has_statements_of(currency, day) || (day < today && is_business_day_(records_, currency, day)))
       return day;
   return today - a_day;
 }
@@ -199,9 +208,15 @@ std::optional<Cover> CoverReader::last_proved(Currency currency) {
 
 CoverView CoverReader::view(Cover cover) {
   const Currency currency = cover.currency;
-  CoverView view{.day_has_ended = utc_end_of(cover.day) <= now_,
-                 .fundings = read_fundings_without_money(tx_, currency)};
+  if (!views_.contains(currency)) views_[currency] = view_of_now(currency);
+  CoverView view = views_.at(currency);
+  view.day_has_ended = utc_end_of(cover.day) <= now_;
   view.cover = std::move(cover);
+  return view;
+}
+
+CoverView CoverReader::view_of_now(Currency currency) {
+  CoverView view{.fundings = read_fundings_without_money(tx_, currency)};
   for (const auto& row : tx_.exec_params("select balance from accounts where kind = 'fee' and bank = '' and "
                                          "currency = $1 order by id limit 1",
                                          std::string(currency.code())))
@@ -230,12 +245,12 @@ TreasuryFacts CoverReader::treasury_facts(const SettlementOrder& transfer) {
   return known;
 }
 
-std::vector<Concern> CoverReader::concerns(const IsBusinessDay& is_business_day, bool required) {
+std::vector<Concern> CoverReader::concerns(bool required) {
   std::vector<Concern> all;
   if (!required && safeguarding_accounts(records_, now_).empty()) return all;
   for (const Currency currency : currencies(utc_day_of(now_) - a_day)) {
     const std::string code(currency.code());
-    std::optional<Cover> newest = cover(currency, newest_day(currency, is_business_day));
+    std::optional<Cover> newest = cover(currency, newest_day(currency));
     if (newest->state() == CoverState::missing) {
       if (required || !newest->accounts.empty())
         all.push_back({ConcernKind::no_cover, code,
@@ -253,6 +268,29 @@ std::vector<Concern> CoverReader::concerns(const IsBusinessDay& is_business_day,
                      {{as_balance(-newest->surplus()), currency}}});
   }
   return all;
+}
+
+// The balance is taken from the first entry after the day, because earlier ones may be in the archive.
+CustomerBalances read_customer_balances(pqxx::transaction_base& tx, const ReadCustomerBalances& question) {
+  constexpr int page = 5'000;
+  const Micros end = utc_end_of(question.day);
+  if (end <= end_of_archive(tx).at) throw InArchive();
+  const auto rows =
+      tx.exec_params(fmt::format(R"(
+      select {}, coalesce((select balance_after + amount from ledger_entries
+                           where account_id = a.id and version = (select version_before(a.id, a.version, $2::timestamptz) + 1)),
+                          balance) as balance_then
+      from accounts a where kind in ('wallet','vostro') and currency = $1 and id > $3 order by id limit {})",
+                                 account_columns, page),
+                     std::string(question.currency.code()), rfc3339(end), to_string(question.after.uuid));
+  CustomerBalances found;
+  for (const auto& row : rows) {
+    Account account = account_from_row(row);
+    if (rows.size() == page) found.next = account.id;
+    account.balance = number_in(row["balance_then"]);
+    if (account.balance != 0) found.accounts.push_back(std::move(account));
+  }
+  return found;
 }
 
 void keep_balance(pqxx::transaction_base& tx, const KeepBalance& said, Micros now) {

@@ -26,10 +26,13 @@ void add_rows(const Cover& cover, bool has_ended, std::vector<ProofRow>& rows) {
                                       has_ended ? "t" : "f", std::to_string(cover.transit_days)})});
   rows.push_back({"owed", with_tabs({code, sum(cover.wallets), sum(cover.vostros),
                                      sum(cover.payments_in_transit), sum(cover.suspense)})});
-  for (const auto& [account, balance, statement, sha256, at] : cover.accounts)
+  for (const auto& [account, balance, statement, sha256, at, is_idle] : cover.accounts)
     rows.push_back({"stated", with_tabs({code, account.id.text(), account.bank, account.external_id,
                                          balance ? sum(*balance) : "missing", statement, sha256,
                                          balance ? rfc3339(at) : ""})});
+  for (const auto& [key, items] : cover.corrections)
+    rows.push_back({"correction", with_tabs({code, key.first.text(), to_string(key.second),
+                                             std::to_string(items.count), sum(items.amount)})});
   for (const auto& [transfer, amount, debited] : cover.in_transit)
     rows.push_back(
         {"in_transit", with_tabs({code, transfer.text(), sum(amount), debited ? to_string(*debited) : ""})});
@@ -44,6 +47,7 @@ std::string signed_proof(Date day, const std::vector<ProofRow>& rows, const Seal
   out.columns("owed", with_tabs({"currency", "wallets", "vostros", "payments_in_transit", "suspense"}));
   out.columns("stated", with_tabs({"currency", "account", "bank", "number", "balance", "statement", "sha256",
                                    "received_at"}));
+  out.columns("correction", with_tabs({"currency", "account", "kind", "items", "amount"}));
   out.columns("in_transit", with_tabs({"currency", "transfer", "amount", "debited_on"}));
   out.columns("proof", with_tabs({"installation", "version", "sha256_of_version_before"}));
   for (const auto& [table, values] : rows) out.row(table, values);

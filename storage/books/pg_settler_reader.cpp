@@ -19,6 +19,7 @@ struct SettlerAnswers {
     return read_merchant_fees(tx, question, *sources.records());
   }
   auto operator()(const ListNettingRuns& question) const { return list_netting_runs(tx, question); }
+  auto operator()(const ListNettingPositions& question) const { return list_netting_positions(tx, question); }
 
   pqxx::work& tx;
   const CoverSources& sources;

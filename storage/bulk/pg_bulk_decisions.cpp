@@ -7,6 +7,7 @@
 #include "ledger/state/record_book.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
+#include "storage/bulk/pg_bulk_floats.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
@@ -101,21 +102,7 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
     return Refusal{Errc::insufficient_funds, "",
                    say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),
                    say_bulk("bulk_fund")};
-  if (job.policy != BulkPolicy::all_or_nothing) return std::nullopt;
-  for (const BulkTotal& total : job.totals) {
-    if (total.operator_code == in_house) continue;
-    std::int64_t there = 0;
-    for (const auto& row : tx.exec_params(
-             "select " + account_columns +
-                 " from accounts where kind = 'nostro' and status = 'open' and bank = $1 and currency = $2",
-             total.operator_code, std::string(job.currency.code())))
-      there = must_add(there, available(account_from_row(row)));
-    if (there < total.amount)
-      return Refusal{Errc::insufficient_funds, "",
-                     say_bulk("bulk_short", shown(total.amount), total.operator_code, shown(there)),
-                     say_bulk("bulk_fund")};
-  }
-  return std::nullopt;
+  return job.policy == BulkPolicy::all_or_nothing ? refuse_short_float(tx, job, q) : std::nullopt;
 }
 
 std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {

@@ -24,6 +24,11 @@ bool is_past_its_time_limit(const std::exception& failure) {
   return error && error->sqlstate() == statement_cancelled;
 }
 
+bool is_faulty_query(const std::exception& failure) {
+  const auto* error = dynamic_cast<const pqxx::sql_error*>(&failure);
+  return error && (error->sqlstate().starts_with("22") || error->sqlstate().starts_with("42"));
+}
+
 ActorSession ActorSession::by_keys(DatabaseUrl database, const std::string& more_settings) {
   return ActorSession(
       std::move(database),

@@ -66,5 +66,7 @@ class ActorSession {
 };
 
 bool is_past_its_time_limit(const std::exception& failure);
+/// Returns true if the server has refused a value or the text of a statement. Waiting does not mend that.
+bool is_faulty_query(const std::exception& failure);
 
 }  // namespace settled

@@ -216,8 +216,8 @@ class ConcernReader {
       slow_ones_ = concerning_dead_letters(tx);
       std::ranges::move(concerning_lost_transfers(tx), std::back_inserter(slow_ones_));
       const CoverSources& cover = limits_.cover;
-      std::ranges::move(CoverReader(tx, *cover.records(), cover.clock())
-                            .concerns(cover.is_business_day, limits_.production),
+      std::ranges::move(CoverReader(tx, *cover.records(), cover.is_business_day, cover.clock())
+                            .concerns(limits_.production),
                         std::back_inserter(slow_ones_));
       if (limits_.production) std::ranges::move(concerning_fundings(tx), std::back_inserter(slow_ones_));
       if (const auto took = Steady::now() - began;

@@ -84,13 +84,17 @@ constexpr const char* later_attempts =
 // An order is still owed unless one of these two finds something. `offset 0` makes the server look up each
 // order in the index. As a join, it might read all settlements.
 const std::string same_order_later = R"(
-    select later.id from settlement_transactions later
+    (select later.id from settlement_transactions later
+    where settlement_transactions.flow = 'disbursement' and later.id > settlement_transactions.id
+      and later.first_try = coalesce(settlement_transactions.first_try, settlement_transactions.id) offset 0)
+    union all
+    (select later.id from settlement_transactions later
     where settlement_transactions.obligation_id <> ''
       and hashtextextended(later.obligation_id, 0) = hashtextextended(settlement_transactions.obligation_id, 0)
       and (later.obligation_id, later.from_bank, later.to_bank, later.amount, later.currency)
         = (settlement_transactions.obligation_id, settlement_transactions.from_bank,
            settlement_transactions.to_bank, settlement_transactions.amount, settlement_transactions.currency)
-      and later.created_at > settlement_transactions.finalized_at offset 0)";
+      and later.created_at > settlement_transactions.finalized_at offset 0))";
 const std::string netted_later = R"(
     select from netted_obligations o join nettings n on n.id = o.netting_id,
       json_to_recordset(n.obligations::json) owed(id text, "from" text, amount text)

@@ -1,6 +1,7 @@
 // One comparison of an account: reads what is open or new, has it matched, and records the result.
 #include "storage/pg/pg_copy.hpp"
 #include "storage/rows/pg_facts.hpp"
+#include "storage/statements/pg_fees.hpp"
 #include "storage/statements/pg_matches.hpp"
 #include "storage/statements/pg_parts.hpp"
 #include "telemetry/failpoint.hpp"
@@ -25,6 +26,7 @@ class Comparison {
   std::optional<Leftovers> run() {
     if (in_.distrusts_uploads) find_last_evidence();
     if (!find_range()) return forget_account();
+    fees_.reopen_unaccepted();
     find_reversals();
     references_of_files_ = find_parts(work_, id_);
     read_lines();
@@ -48,8 +50,14 @@ class Comparison {
     work_.run("update bank_statements set stage = 'compared' where account_id = $1 and stage = 'new'", id_);
     failpoint("in_statement_matching");
 
-    Leftovers left = leftovers_of(in_, matching, match_hub_lines(work_, account_.id));
+    Ids of_others;
+    std::ranges::merge(match_hub_lines(work_, account_.id),
+                       match_netting_lines(work_, account_.id, in_.last_day - in_.due_days),
+                       std::back_inserter(of_others));
+    Leftovers left = leftovers_of(in_, matching, of_others);
     describe_leftovers(work_, account_, rule_, left);
+    fees_.take_fee_lines(left, in_.barred);
+    left.fees = fees_.unbooked();
     add_gap(left);
     name_bearers_of_entries(left);
     if (!has_nameless_debit(left)) end_wait_after_restore();
@@ -254,6 +262,7 @@ class Comparison {
       return std::nullopt;
     work_.run("delete from reconciliation_open_items where account_id = $1", id_);
     work_.run("delete from reconciliation_matches where account_id = $1", id_);
+    work_.run("update statement_fees set unbooked = 0 where account_id = $1 and unbooked <> 0", id_);
     return Leftovers{};
   }
 
@@ -275,8 +284,11 @@ class Comparison {
         "select first_line, last_line from bank_statements where account_id = $1 and stage = 'new' order by "
         "id",
         id_);
-    const auto columns = "v.minor, v.party, " + day_number("v.day") +
-                         ", v.ours, v.described, v.takes_back, v.charge, v.keys, v.evidence";
+    const auto columns =
+        "v.minor, v.party, " + day_number("v.day") +
+        ", v.ours, v.described, v.takes_back, v.charge, v.keys, v.evidence, v.statement_id, " +
+        fmt::format("case when v.charges * v.scale between 1 and {} then (v.charges * v.scale)::bigint end",
+                    stated_fee_max);
     auto count = open_lines_.size();
     for (const auto& row : fresh)
       count += static_cast<std::size_t>(number_in(row[1]) - number_in(row[0]) + 1);
@@ -305,6 +317,12 @@ class Comparison {
       const auto id = integer_from<std::int64_t>(row[0]);
       const auto file = references_of_files_.find(id);
       const bool is_file = file != references_of_files_.end();
+      if (row[11]) {
+        in_.fees_in_lines.resize(in_.lines.items.size());
+        in_.fees_in_lines.push_back(integer_from<std::int64_t>(row[11]));
+        statements_of_lines_.resize(in_.lines.items.size());
+        statements_of_lines_.push_back(integer_from<std::int64_t>(row[10]));
+      }
       in_.lines.add_line({.id = id,
                           .amount = integer_from<std::int64_t>(row[1]),
                           .party = static_cast<PartyKey>(integer_from<std::int64_t>(row[2])),
@@ -372,9 +390,10 @@ class Comparison {
   void add_entries(const std::string& which) {
     const auto query = fmt::format(
         "select version, amount, {}, bank, phone, job, funding, is_our_booking, reference, bank_reference, "
-        "for_item_kind, for_item_id, corrects "
+        "for_item_kind, for_item_id, corrects {} "
         "from {} v where account_id = '{}' and {} order by version",
-        day_number("day"), entries_sql, id_, which);
+        day_number("day"), in_.fees_in_lines.empty() ? "" : ", settlement_id, connector", entries_sql, id_,
+        which);
     copy_out(work_.handle(), query, [this](std::span<const PgText> row) {
       OpenItem entry{.id = integer_from<std::int64_t>(row[0]),
                      .amount = integer_from<std::int64_t>(row[1]),
@@ -389,6 +408,11 @@ class Comparison {
       if (row[7] == "t")
         note_booking(ItemName::from(row[10].value_or(""), integer_from<std::int64_t>(row[11])),
                      {uuid_from(row[12].value_or("")).value_or(Uuid{})}, entry);
+      if (!in_.fees_in_lines.empty()) {
+        const SettlementId payment{uuid_from(row[13].value_or("")).value_or(Uuid{})};
+        priced_entries_.emplace_back(
+            payment, fees_.price_of(payment, row[14].value_or(""), row[3].value_or(""), entry.amount));
+      }
       in_.entries.add_entry(entry, {row[8].value_or(""), row[9].value_or("")});
     });
   }
@@ -399,6 +423,7 @@ class Comparison {
     if (item) {
       in_.bookings.emplace_back(place, *item);
       entry.funding = item->of == ItemName::Of::opening;
+      if (item->of == ItemName::Of::fees) fee_groups_of_entries_.emplace(place, item->id);
     }
     if (payment) adjustments_.emplace_back(place, payment);
   }
@@ -410,7 +435,32 @@ class Comparison {
     return array_text(ids);
   }
 
-  void write_match(CopyIn& rows, const ItemGroups::Group& group, MatchState state) const {
+  /// Returns the fee of each match whose sides differ, by the number of that match. A booking of fees is
+  /// negative.
+  std::map<std::size_t, StatedFee> record_fees(const ItemGroups& matches) {
+    std::map<std::size_t, StatedFee> by_match;
+    std::vector<StatedFee> stated;
+    std::vector<std::size_t> numbers;
+    for (std::size_t n = 0; n < matches.size(); ++n) {
+      const auto [reason, lines, entries] = matches[n];
+      const auto more = sum_of(in_.entries, entries) - sum_of(in_.lines, lines);
+      if (reason == MatchReason::fees) {
+        const auto group = fee_groups_of_entries_.at(entries.front());
+        fees_.note_booking(group, more);
+        by_match[n] = {.amount = more, .group = group};
+      } else if (reason == MatchReason::reference && more != 0) {
+        const auto& [payment, price] = priced_entries_.at(entries.front());
+        stated.push_back({statements_of_lines_.at(lines.front()), more, payment, price});
+        numbers.push_back(n);
+      }
+    }
+    fees_.add(stated);
+    for (std::size_t i = 0; i < stated.size(); ++i) by_match[numbers[i]] = stated[i];
+    return by_match;
+  }
+
+  void write_match(CopyIn& rows, const ItemGroups::Group& group, MatchState state,
+                   const StatedFee& fee = {}) const {
     auto first = std::numeric_limits<DayNumber>::max(), last = std::numeric_limits<DayNumber>::min();
     for (const auto& [side, places] : {std::pair(&in_.lines, group.lines), {&in_.entries, group.entries}})
       for (const std::uint32_t place : places) {
@@ -419,9 +469,10 @@ class Comparison {
       }
     rows.text(id_).number(sum_of(in_.entries, group.entries)).text(day_text(first)).text(day_text(last));
     rows.text(to_string(state)).text(to_string(group.reason));
-    rows.text(ids_text(in_.lines.items, group.lines))
-        .text(ids_text(in_.entries.items, group.entries))
-        .end_row();
+    rows.text(ids_text(in_.lines.items, group.lines)).text(ids_text(in_.entries.items, group.entries));
+    for (const std::int64_t number : {fee.amount, fee.group})
+      rows.text_or_null(number == 0 ? "" : std::to_string(number));
+    rows.text_or_null(fee.payment ? to_string(fee.payment.uuid) : "").end_row();
   }
 
   /// A suggestion that still holds keeps its id.
@@ -431,11 +482,11 @@ class Comparison {
                                      "where account_id = $1 and state = 'suggested'",
                                      id_))
       suggested.emplace(row[0].c_str(), number_in(row[1]));
-    CopyIn rows(
-        work_.handle(),
-        "reconciliation_matches(account_id, amount, first_day, last_day, state, reason, lines, entries)");
+    const auto fees = record_fees(matching.matches);
+    CopyIn rows(work_.handle(), matches_to_copy);
     for (std::size_t n = 0; n < matching.matches.size(); ++n)
-      write_match(rows, matching.matches[n], MatchState::matched);
+      write_match(rows, matching.matches[n], MatchState::matched,
+                  fees.contains(n) ? fees.at(n) : StatedFee{});
     for (std::size_t n = 0; n < matching.suggestions.size(); ++n) {
       const auto group = matching.suggestions[n];
       if (suggested.erase(ids_text(in_.lines.items, group.lines) +
@@ -470,6 +521,11 @@ class Comparison {
   const std::string id_;
   const ReconciliationRule& rule_;
   MatchInput in_;
+  StatementFees fees_{work_, account_, rule_.prices};
+  // By the places of the items. The first two are filled only if a line includes a fee.
+  Ids statements_of_lines_;
+  std::vector<std::pair<SettlementId, std::int64_t>> priced_entries_;  // a payment, and its price
+  std::map<std::uint32_t, std::int64_t> fee_groups_of_entries_;
   /// Unless it is 0, the balances that the books are compared with are those of evidence alone.
   DayNumber last_day_of_evidence_ = 0;
   // Versions of the account: the range that is compared now, and the one that was before.

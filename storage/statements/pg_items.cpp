@@ -30,7 +30,7 @@ const std::string balanced_statements_sql = R"((
 // A compensation has the references of its settlement.
 const std::string entries_sql = R"((
     select e.account_id, e.version, e.amount, (e.at at time zone 'UTC')::date as day, e.journal_id,
-           s.id as settlement_id, s.job, coalesce(s.reference, j.reference, '') as reference,
+           s.id as settlement_id, s.job, s.connector, coalesce(s.reference, j.reference, '') as reference,
            coalesce(s.bank_reference, '') as bank_reference, coalesce(s.purpose, j.kind, '') as purpose,
            coalesce(case s.kind when 'collection' then s.from_bank else s.to_bank end, '') as bank,
            coalesce((case s.kind when 'collection' then s.payer_msisdn else s.payee_msisdn end)::text, '') as phone,
@@ -165,7 +165,12 @@ std::string reopening(const std::string& change, const std::string& which) {
         and not exists (select from archived_accounts k, unnest(entries) old
                         where k.account_id = reconciliation_matches.account_id and old < k.version
                           and not exists (select from ledger_entries where account_id = k.account_id and version = old offset 0))
-        returning account_id, lines, entries)
+        returning account_id, lines, entries, fee, fee_group, fee_of),
+      fees as (update statement_fees g
+               set unbooked = unbooked - gone.sum, fees = fees - gone.count, unnamed = unnamed - gone.unnamed_sum
+               from (select fee_group, sum(fee), count(*) filter (where lines <> '{{}}'),
+                            coalesce(sum(fee) filter (where lines <> '{{}}' and fee_of is null), 0) as unnamed_sum
+                     from ended group by 1) gone where g.id = gone.fee_group)
       insert into reconciliation_open_items(account_id, is_line, id)
       select account_id, true, unnest(lines) from ended union all select account_id, false, unnest(entries) from ended)",
                      change, which);

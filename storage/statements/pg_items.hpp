@@ -54,6 +54,13 @@ extern const std::string lines_sql;
 extern const std::string balanced_statements_sql;
 /// The entries of all accounts, with `day` and what their journal says.
 extern const std::string entries_sql;
+/// The open lines of the account $1 whose ids are in the array $2.
+inline constexpr const char* asked_lines_sql =
+    "select * from reconciliation_open_items where account_id = $1 and is_line and id in (select "
+    "unnest($2::bigint[]))";
+inline constexpr const char* matches_to_copy =
+    "reconciliation_matches(account_id, amount, first_day, last_day, state, reason, lines, entries, fee, "
+    "fee_group, fee_of)";
 /// "from …": each line `i.id` of the query `ids` as `v`, with the facts of the statement that speaks for it.
 std::string best_lines_of(const std::string& ids);
 /// A condition: the line `i.id`, or a repeat of it, stands in one of the balanced statements.
@@ -88,7 +95,8 @@ std::vector<ItemView> view_lines(StatementWork& work, const Account& account, co
 std::vector<ItemView> view_entries(StatementWork& work, const Account& account, const std::string& ids,
                                    const std::string& second, const std::string& where = "true");
 
-/// Ends the matches that `which` selects among those in the state matched: their items are open again.
+/// Ends the matches that `which` selects among those in the state matched: their items are open again,
+/// and their fees leave their groups.
 /// `change` is "delete from reconciliation_matches", or an update of it.
 std::string reopening(const std::string& change, const std::string& which);
 

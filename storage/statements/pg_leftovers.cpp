@@ -18,16 +18,13 @@
 
 namespace settled {
 namespace {
-constexpr const char* asked_lines =
-    "select * from reconciliation_open_items where account_id = $1 and is_line and id in (select "
-    "unnest($2::bigint[]))";
 constexpr const char* has_its_reference =
     "(v.ours and v.keys in (s.reference, left(s.reference, 16)) or "
     " not v.ours and v.takes_back and v.bank_reference <> '' and v.bank_reference = s.bank_reference)";
 
 /// New lines are looked up once among all settlements, and later only among those in flight.
 void look_up_payments(StatementWork& work, const std::string& account, const std::string& ids) {
-  const auto lines = best_lines_of(asked_lines);
+  const auto lines = best_lines_of(asked_lines_sql);
   const auto wanted = work.one(
       "select bool_or(v.ours and i.looked_up is distinct from v.id), "
       "bool_or(not v.ours and v.takes_back and i.looked_up is distinct from v.id), bool_or(v.ours)" +
@@ -169,7 +166,8 @@ void read_suspense(StatementWork& work, const std::string& account, Leftovers& l
          where account_id = $1 and in_suspense <> 0 and settlement_id is null and closed_at > now() - interval '31 days'
            and (kind = 'unexplained' or kind in ('unknown_to_us','returned','bank_charge') and in_suspense < 0)
            union all  -- Several that read like charges may have taken one credit back.
-           select false, -posting, false from breaks b
+           select false, case item_kind when 'fees' then (select unnamed from statement_fees where id = item_id) else -posting end, false
+           from breaks b
            where account_id = $1 and kind = 'bank_charge' and in_suspense = 0 and cleared_at is null and closed_by <> 'settled' and posting < 0
              and settlement_id is null and closed_at > now() - interval '31 days' and (select kind from accounts where id = b.book_to) = 'cost')",
                                   account))
@@ -303,7 +301,7 @@ void split_sums(StatementWork& work, const std::string& account, const std::stri
          select i.id, p.minor, p.reference, {} {} join bank_statement_parts p on p.line = v.id and p.entry is null,
            lateral (select * from settlement_transactions where id = p.settlement_id offset 0) s
          where s.credit_account = $1 order by i.id, p.n)",
-                                              payment_columns(), best_lines_of(asked_lines)),
+                                              payment_columns(), best_lines_of(asked_lines_sql)),
                                   account, ids)) {
     Sum& sum = sums[number_in(row["id"])];
     LeftItem part = item_named(left, {ItemName::Of::line, number_in(row["id"])});
@@ -407,8 +405,9 @@ void describe_lines(StatementWork& work, const Account& account, const Reconcili
                          union all {11} limit 1) twin on true)",
       funding_reference_max, bounded("v.charges * v.scale"),
       decided_lines + std::string(rule.distrusts_uploads ? lines_beside_closed_gaps : ""),
-      may_be_taken_back(), payment_columns(), best_lines_of(asked_lines), has_its_reference, words_of_line,
-      failures_of_line(), stands_beside_a_balance(), is_like_our_refund, advice_of_the_same_reversal());
+      may_be_taken_back(), payment_columns(), best_lines_of(asked_lines_sql), has_its_reference,
+      words_of_line, failures_of_line(), stands_beside_a_balance(), is_like_our_refund,
+      advice_of_the_same_reversal());
   std::set<ItemName> early;
   for (const auto& row : work.run(query, id, ids)) {
     LeftItem& line = item_named(left, {ItemName::Of::line, number_in(row["id"])});

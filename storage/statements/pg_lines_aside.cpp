@@ -49,14 +49,15 @@ constexpr const char* failed_lines_again = R"(
     join bank_statement_lines l on l.id between s.first_line and s.last_line and l.status = 'booked' and l.minor is null
                                and l.bank_reference = again.bank_reference)";
 
-/// A line of the statement $1 that is the sum of several lines of one of the others $2, or the reverse. They
+/// A line of the statement $1 that is the sum of several lines of one of the others $2, or the reverse. That
+/// includes a payment less its fee, where the other statement has a line for each. They
 /// share references or a batch, or the parts are all that is left of its day. For that, one statement must
 /// have all that the other has, or the sum must name nothing. Returns the side that gives way: what is no
 /// evidence, is not final, is not matched, or came later.
 constexpr const char* sums_and_parts = R"(
     with free as materialized (
       select v.id, v.minor, v.day, v.ours, v.described, v.keys, v.batch_reference, v.statement_id, v.final,
-             row(v.evidence, v.evidence and v.final) as rank, v.statement_id = $1 as is_new,
+             row(v.evidence, v.evidence and v.final) as rank, v.statement_id = $1 as is_new, v.charges > 0 as has_fee,
              v.final and v.format not in ('csv','xlsx') as has_whole_days, case when v.final then s.closing end as closing
       from bank_statements s join {} v on v.id between s.first_line and s.last_line
       where s.id = any($1::bigint || $2::bigint[]) and v.minor is not null
@@ -65,7 +66,7 @@ constexpr const char* sums_and_parts = R"(
                           and (r.statement_id = $1 or v.statement_id = $1 and r.statement_id = any($2::bigint[])))),
     parts as (
         select whole.id as whole, part.statement_id, array_agg(part.id) as lines, sum(part.minor) as minor
-        from (select id, is_new, left(unnest(string_to_array(keys, ' ')), 16) as key from free where strpos(keys, ' ') > 0 and ours) whole
+        from (select id, is_new, left(unnest(string_to_array(keys, ' ')), 16) as key from free where ours and (strpos(keys, ' ') > 0 or has_fee)) whole
         join free part on part.ours and strpos(part.keys, ' ') = 0 and left(part.keys, 16) = whole.key and part.is_new <> whole.is_new
         group by 1, 2
       union all

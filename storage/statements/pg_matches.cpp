@@ -43,7 +43,7 @@ std::vector<MatchView> read_matches(StatementWork& work, const std::string& whic
          select m.id, m.account_id, m.state, m.reason, m.amount, m.decided_by, m.at,
                 cardinality(m.lines), cardinality(m.entries), m.lines[1:{0}], m.entries[1:{0}],
                 (select value_date from bank_statement_lines where id = m.lines[1])
-                - (select at::date from ledger_entries where account_id = m.account_id and version = m.entries[1])
+                - (select at::date from ledger_entries where account_id = m.account_id and version = m.entries[1]), m.fee
          from reconciliation_matches m where {1})",
                                               MatchView::items_shown, which),
                                   value)) {
@@ -60,7 +60,8 @@ std::vector<MatchView> read_matches(StatementWork& work, const std::string& whic
                                        .entry_count = number_in(row[8]),
                                        .items = view_lines(work, account, listed_ids, row[9].c_str()),
                                        .by = row[5].c_str(),
-                                       .at = micros_from(row[6].c_str())});
+                                       .at = micros_from(row[6].c_str()),
+                                       .fee = number_in(row[12])});
     for (ItemView& entry : view_entries(work, account, listed_ids, row[10].c_str()))
       match.items.push_back(std::move(entry));
   }

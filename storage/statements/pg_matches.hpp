@@ -25,6 +25,11 @@ void find_hub_evidence(StatementWork& work);
 /// Matches the open lines of each settlement of the hub that add up to zero. Returns their ids, in order.
 std::vector<std::int64_t> match_hub_lines(StatementWork& work, AccountId account);
 
+/// pg_netting_legs.cpp. Matches the legs of a netting that has gone through the account, once they add up to
+/// zero. Returns their ids in order, together with those of the legs that still wait for the others. A leg of
+/// an ended netting waits only if its day is after `last_due`.
+std::vector<std::int64_t> match_netting_lines(StatementWork& work, AccountId account, DayNumber last_due);
+
 // pg_matches.cpp
 /// `which` is a condition on `m`, with its order and limit, and may use $1.
 std::vector<MatchView> read_matches(StatementWork& work, const std::string& which, const std::string& value);

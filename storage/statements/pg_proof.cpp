@@ -1,4 +1,5 @@
 // The proof of an account for a day, and the report of each comparison.
+#include "storage/statements/pg_fees.hpp"
 #include "storage/statements/pg_matches.hpp"
 
 #include <fmt/format.h>
@@ -114,7 +115,8 @@ std::optional<Proof> read_proof(StatementWork& work, const Account& account, std
                                             bounded("sum(e.amount)"), entries_open_then()),
                                 id, day);
   proof.open_line_count = number_in(lines[0]);
-  proof.open_lines = number_in(lines[1]);
+  proof.open_fees = -read_unbooked_fees(work.transaction(), account.id, day);
+  proof.open_lines = number_in(lines[1]) + proof.open_fees;
   proof.open_entry_count = number_in(entries[0]);
   proof.open_entries = number_in(entries[1]);
   if (!with_items) return proof;

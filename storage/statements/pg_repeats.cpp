@@ -120,7 +120,7 @@ void review_matches(StatementWork& work, const std::string& lines) {
       reopening(
           "delete from reconciliation_matches",
           fmt::format(
-              R"(id in (select id from ({}) t) and reason not in ('reference','booked') and (reason <> 'by_hand' or
+              R"(id in (select id from ({}) t) and reason not in ('reference','booked','fees') and (reason <> 'by_hand' or
                    (select min(l.minor) < 0 and max(l.minor) > 0 from bank_statement_lines l where l.id = any(lines))))",
               theirs)),
       lines);

@@ -121,7 +121,7 @@ class PgStatementStore final : public StatementStore {
     for (const auto& row :
          begin()->run(fmt::format(R"(
            select id, kind, item_kind, posting, book_to, state = 'open', settlement_id,
-                  state = 'open' and (item_kind in ('opening', 'gap') or exists (
+                  state = 'open' and item_kind <> 'fees' and (item_kind in ('opening', 'gap') or exists (
                     select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item_kind = 'line')
                       and o.id = item_id))
                   and (exists ({}) or item in (select suggested.item from {})),
@@ -132,9 +132,11 @@ class PgStatementStore final : public StatementStore {
                       and half.opened_at < b.closed_at and b.opened_at < half.closed_at and {} <> 'nothing'),
                   item_id
            from breaks b
-           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and not starts_with(close_reason, $2) and (item_kind in ('opening', 'gap') or exists (
-             select from reconciliation_open_items o where o.account_id = $1 and o.is_line = (item_kind = 'line')
-               and o.id = item_id)))
+           where account_id = $1 and (state = 'open' or closed_by <> 'settled' and not starts_with(close_reason, $2) and case
+               when item_kind in ('opening', 'gap') then true
+               when item_kind = 'fees' then exists (select from statement_fees where id = item_id and unbooked <> 0)
+               else exists (select from reconciliation_open_items o
+                            where o.account_id = $1 and o.is_line = (item_kind = 'line') and o.id = item_id) end)
              and not (kind = 'paid_twice' and exists (
                select from journal_entries j, reconciled_accounts r
                join ledger_entries compared on compared.account_id = r.account_id and compared.version = r.last_version

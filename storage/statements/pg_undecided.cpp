@@ -58,7 +58,11 @@ BreakEvidence read_break_evidence(pqxx::transaction_base& tx, AccountId ours, Br
           select journal_id from ledger_entries
           where account_id = $1 and version > (select last_version from reconciled_accounts where account_id = $1))))";
   const auto query = fmt::format(R"(
-      select (select v.file_id {} where not v.evidence limit 1) as own_file, ({} order by f.id limit 1) as later_file,
+      select coalesce((select v.file_id {} where not v.evidence limit 1),
+                      (select f.id from statement_fees g join bank_statements s on s.id = g.statement_id
+                       join bank_statements_raw f on f.id = s.file_id and f.standing in ('unconfirmed', 'faulty')
+                       where b.item_kind = 'fees' and g.id = b.item_id)) as own_file,
+             ({} order by f.id limit 1) as later_file,
              (select min(suggested.id) from {} where suggested.item = b.item) as suggestion, exists ({}) as funded
       from breaks b where b.id = $2)",
                                  own_line, uploads_after_break, suggested_items, funded_since);

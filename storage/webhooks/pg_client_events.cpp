@@ -2,6 +2,7 @@
 
 #include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "storage/books/pg_netting_runs.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/hub/pg_hub.hpp"
 #include "storage/payouts/pg_payout_reader.hpp"
@@ -20,7 +21,7 @@ namespace {
 // moment.
 constexpr const char* events_with_facts = R"(
   select e.seq, encode(substr(e.hash, 1, 16), 'hex')::uuid, e.at, e.kind, case when s.id is null then e.payload end,
-         coalesce(s.payout, s.id), s.flow, s.from_bank, s.to_bank, s.owner, s.payee_owner,
+         coalesce(s.payout, e.subject), s.flow, s.from_bank, s.to_bank, s.owner, s.payee_owner,
          e.kind <> 'settlement.completed'
            and exists (select from settlement_transactions next where next.parent = s.id and next.kind = s.kind offset 0),
          s.failure_code = 'booked_elsewhere', slices.*
@@ -49,7 +50,7 @@ constexpr const char* events_with_facts = R"(
   where e.stream = 0 and e.seq > $1 and e.seq <= $2
     and (e.kind in ('settlement.completed','settlement.failed','settlement.rolled_back','settlement.compensated','settlement.returned',
                     'settlement.return_undone')
-         or e.kind like 'bulk.%' or e.kind like 'hub.%' or e.kind like 'merchant.%')
+         or e.kind like 'bulk.%' or e.kind like 'hub.%' or e.kind like 'merchant.%' or e.kind like 'netting.%')
   order by e.seq)";
 namespace fact {
 enum : int {
@@ -93,13 +94,23 @@ void describe_settlement_event(const pqxx::row& row, LoggedEvent& one) {
   if (end.kind == "settlement.completed") one.parties.emplace_back("@").append(text(fact::payee_owner));
 }
 
-/// Of a file of payments, of a merchant, or of a settlement of the hub.
+/// Of a file of payments, of a merchant, of a netting, or of a settlement of the hub.
 void describe_other_event(pqxx::work& tx, const pqxx::row& row, LoggedEvent& one) {
   const std::string kind = row[int{fact::kind}].c_str();
   const bool of_hub = kind.starts_with("hub.");
   const auto type = of_hub ? "hub_settlement" + kind.substr(kind.find('.')) : kind;
   if (!is_event_pattern(type)) return;
   one.event.type = type;
+  if (kind.starts_with("netting.")) {
+    const JournalId netting{uuid_in(row[int{fact::subject}])};
+    one.event.subject = netting.text();
+    std::set<std::string> banks;
+    for (const auto run = read_any_netting(tx, netting).value_or(NettingRun{});
+         const Obligation& owed : run.obligations)
+      banks.insert({owed.from, owed.to});
+    one.parties.assign(banks.begin(), banks.end());
+    return;
+  }
   if (kind.starts_with("merchant.")) {
     const auto payload = json_value_from(row[int{fact::payload}].c_str()).value();
     one.event.subject = text_of(payload, "account");
@@ -166,6 +177,8 @@ std::vector<EventObject> read_event_objects(pqxx::work& tx, const std::vector<Cl
     if (const auto id = PayoutId::from(event.subject)) payouts.push_back(id->uuid);
     if (const auto id = BulkId::from(event.subject); id && !found.contains(event.subject))
       if (auto job = read_bulk_job(tx, *id)) found.emplace(event.subject, view_bulk_job(tx, std::move(*job)));
+    if (const auto id = JournalId::from(event.subject); id && !found.contains(event.subject))
+      if (auto run = read_any_netting(tx, *id)) found.emplace(event.subject, std::move(*run));
     if (const auto number = whole_number_in<std::int64_t>(event.subject))
       if (auto one = read_hub_case(tx, *number))
         found.emplace(event.subject, HubCaseView{std::move(*one), policy});

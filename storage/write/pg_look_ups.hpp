@@ -23,7 +23,10 @@ namespace settled {
 class PgLookUps : public LedgerStore {
  public:
   std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_payout_since(tx, dead, corrected); });
+    return look_up([&](pqxx::transaction_base& tx) {
+      return dead.order.flow == Flow::disbursement ? read_disbursement_since(tx, dead)
+                                                   : read_payout_since(tx, dead, corrected);
+    });
   }
 
   std::vector<SettlementPtr> tries_of(SettlementId first) override {
@@ -64,9 +67,11 @@ class PgLookUps : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_references_of_break(tx, id); });
   }
 
-  TreasuryFacts treasury_facts(const SettlementOrder& transfer, const Records& records, Micros now) override {
-    return look_up(
-        [&](pqxx::transaction_base& tx) { return CoverReader(tx, records, now).treasury_facts(transfer); });
+  TreasuryFacts treasury_facts(const SettlementOrder& transfer, const Records& records,
+                               const IsBusinessDay& is_business_day, Micros now) override {
+    return look_up([&](pqxx::transaction_base& tx) {
+      return CoverReader(tx, records, is_business_day, now).treasury_facts(transfer);
+    });
   }
   std::vector<OwnTransfer> own_transfers(SettlementId id) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_own_transfers(tx, id); });

@@ -46,6 +46,15 @@ struct Sides {
 const PartyKey dakar = party_key("DAKRSNDA", ""), lome = party_key("LOMETGTG", "");
 }  // namespace
 
+BOOST_FIXTURE_TEST_CASE(a_line_matches_its_payment_less_exactly_the_fee_that_it_states, Sides) {
+  for (const char* reference : {"ST0A", "ST0B", "ST0C"}) entry({.amount = 10'000}, reference);
+  line({.amount = 9'900}, "ST0A");
+  line({.amount = 9'800}, "ST0B");
+  line({.amount = 9'900}, "ST0C");
+  in.fees_in_lines = {100, 100};
+  BOOST_TEST(matches() == "reference 0:0");
+}
+
 BOOST_FIXTURE_TEST_CASE(a_reference_matches_on_any_day_also_when_the_bank_has_cut_it, Sides) {
   entry({.amount = -100}, "ST0123456789ABCDEFGH");
   entry({.amount = -100}, "ST9");

@@ -381,6 +381,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [](const TellFacts&) { return ActionAnswered{}; },
       [](const FundByStatement&) { return Count{}; },
       [](const ReverseSales&) { return Count{}; },
+      [](const BookFees&) { return Count{}; },
       [](const ReportDifferences&) { return Count{}; },
       [=](const BookNetting& q) -> NettingBooked {
         const std::lock_guard lock(books->mutex);

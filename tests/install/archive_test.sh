@@ -173,7 +173,7 @@ test_the_calls_of_a_payment_wait_for_its_month_and_leave_with_it() {
     insert into hub_notices values (gen_random_uuid(), 7, 'mtn-ci', 5, 'XOF', 'NOTICE-7', '', 'hub', now() - interval '1 day', 'refused');
     insert into bank_connector_logs overriding system value
     select 0, created_at, 1, null, 200, connector, 'check', '', '', '', '', '', '' from bank_connector_logs limit 1;
-    update bank_connector_logs set created_at = now() - interval '91 days'"
+    update bank_connector_logs set created_at = now() - interval '2558 days'"
   use_folder
   restart
   eventually books_say 'count(*) = 0 from bank_connector_logs where id = 0'

@@ -454,6 +454,11 @@ class MemoryLedgerStore final : public LedgerStore {
 
   std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) override {
     settings_.on_read();
+    if (dead.order.flow == Flow::disbursement) {
+      for (const auto& [id, row] : books_.settlements)
+        if (may_replace_disbursement(row.settlement, dead) && books_.pays(id)) return row.settlement;
+      return std::nullopt;
+    }
     const SettlementOrder& first = books_.settlements.at({dead.order.payout.id.uuid}).settlement->order;
     for (const auto& [id, row] : books_.settlements) {
       const SettlementOrder& order = row.settlement->order;
@@ -610,7 +615,8 @@ class MemoryLedgerStore final : public LedgerStore {
     return {};
   }
 
-  TreasuryFacts treasury_facts(const SettlementOrder& transfer, const Records&, Micros) override {
+  TreasuryFacts treasury_facts(const SettlementOrder& transfer, const Records&, const IsBusinessDay&,
+                               Micros) override {
     TreasuryFacts known{.proved = books_.statements.proved};
     for (const auto& [id, one] : books_.own_transfers)
       if (one.settlement->order.amount.currency == transfer.amount.currency)

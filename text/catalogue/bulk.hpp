@@ -160,6 +160,11 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "Pour le faire payer : settlectl bulk approve {job}"},
     {"bulk_ctl_result", "{paid} paid, {failed} failed, {doubt} in doubt, {left} not sent. {state}.",
      "Payés : {paid}. Échoués : {failed}. En doute : {doubt}. Non envoyés : {left}. {state}."},
+    {"bulk_with_operators_fees",
+     "That includes {amount} of the operator's fees, on these rows and on payments that no statement has "
+     "shown yet.",
+     "Ce montant comprend {amount} de frais de l'opérateur, sur ces lignes et sur les paiements qu'aucun "
+     "relevé ne montre encore."},
 });
 
 /// say_bulk("id", values…)

@@ -108,6 +108,8 @@ inline constexpr auto level_catalogue = std::to_array<Phrase>({
      "{match} Cela n'arrête un paiement que sous contrôles stricts (security.controls = 2)."},
     {"open_at_level_1", "open at level 1: {hole}. security.controls = 2 closes it",
      "ouvert au niveau 1 : {hole}. security.controls = 2 y met fin"},
+    {"hole_account_number", "one person can give an account its first number at a bank",
+     "une seule personne peut donner à un compte son premier numéro en banque"},
 });
 inline constexpr Says<level_catalogue> say_level;
 

@@ -98,6 +98,11 @@ inline constexpr auto payout_catalogue = std::to_array<Phrase>({
      "si c'est une tranche en échec : settlectl payout replay {id}"},
     {"slice_compensated", "Two people have given the money back to the payer, with {entry}.",
      "Deux personnes ont rendu l'argent au payeur, par {entry}."},
+    {"treasury_has_no_number",
+     "the treasury account {account} has no approved number at its bank (external_id)",
+     "le compte de trésorerie {account} n'a pas de numéro approuvé chez sa banque (external_id)"},
+    {"set_its_number", "the house runs: settlectl account set {account} --external-id NUMBER",
+     "la maison lance : settlectl account set {account} --external-id NUMERO"},
 });
 
 /// say_payout("id", values…)

@@ -116,6 +116,23 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "le retour {return} de {id} a déjà été annoncé pour {amount}"},
     {"cannot_come_back", "{id} is no payment whose return we can book",
      "{id} n'est pas un paiement dont nous pouvons comptabiliser le retour"},
+    {"row_has_no_retry", "{id} is a row of a payroll. Its failed rows are sent again together, by a re-run.",
+     "{id} est une ligne d'un fichier de paie. Ses lignes en échec se renvoient ensemble, par une relance."},
+    {"kind_has_no_retry",
+     "{id} cannot be sent again. That is possible only for an order between banks, and for a disbursement.",
+     "{id} ne peut pas être renvoyé. Seuls un ordre entre banques et un décaissement peuvent l'être."},
+    {"equal_disbursement_since",
+     "{id} pays the same amount to the same wallet, and was ordered since. Its sender may have meant it in "
+     "place of this one.",
+     "{id} verse le même montant au même portefeuille, et a été ordonné depuis. Son émetteur l'a peut-être "
+     "voulu à la place de celui-ci."},
+    {"equal_to_retry",
+     "{id} pays the same amount to the same wallet, in place of a payment that had ended unpaid. The sender "
+     "of this one may not know that.",
+     "{id} verse le même montant au même portefeuille, à la place d'un paiement resté impayé. L'émetteur de "
+     "celui-ci l'ignore peut-être."},
+    {"retry_needs_scope", "Only a client that may order this payment can send it again.",
+     "Seul un client autorisé à ordonner ce paiement peut le renvoyer."},
 });
 
 /// say_try("id", values…)

@@ -56,7 +56,10 @@ class CoreStore final : public LedgerStore {
   void bring_up_to_date(AfterRestore&) override {}
   LostItems lost_items() override { return {}; }
   std::vector<std::string> references_of_break(BreakId) override { return {}; }
-  TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, Micros) override { return {}; }
+  TreasuryFacts treasury_facts(const SettlementOrder&, const Records&, const IsBusinessDay&,
+                               Micros) override {
+    return {};
+  }
   std::vector<OwnTransfer> own_transfers(SettlementId) override { return {}; }
   std::vector<FalseArrival> false_arrivals() override { return {}; }
   std::int64_t suspense_rest(Currency) override { return 0; }

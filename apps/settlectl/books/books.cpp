@@ -150,6 +150,50 @@ int show_trial_balance(const Context& context, Parameters& given) {
   return exit_ok;
 }
 
+int show_income(const Context& context, Parameters& given) {
+  const auto path = "/api/v1/income-statement" + query_from(given);
+  if (context.json || !given["format"].empty()) return download(context, path);
+  ApiClient client(context);
+  const auto statement = fetch(client, path);
+  print(say_books("income_title", text(statement, "from"), text(statement, "to")));
+  for (const json& income : statement.at("currencies")) {
+    std::vector<json> rows;
+    for (const char* side : {"revenue", "expenses"})
+      for (json line : income.at(side)) {
+        line[side] = line.at("amount");
+        rows.push_back(std::move(line));
+      }
+    rows.push_back({{"name", in_own(say_books("income_result"))}, {"revenue", income.at("result")}});
+    std::puts("");
+    print_table(rows, {{text(income, "currency").c_str(), "number"},
+                       {heading("col_account"), "name"},
+                       {right(say_books("income_revenue")), "revenue", figure},
+                       {right(say_books("ledger_cost")), "expenses", figure}});
+  }
+  return exit_ok;
+}
+
+int show_margins(const Context& context, Parameters& given) {
+  const auto path = "/api/v1/margins" + query_from(given);
+  if (context.json || !given["format"].empty()) return download(context, path);
+  ApiClient client(context);
+  const auto margins = fetch(client, path);
+  const auto whose = [](const json& one) {
+    return one.at("of").is_null() ? in_own(say_books("margin_other")) : text(one, "of");
+  };
+  print(say_books("margin_title", text(margins, "from"), text(margins, "to")));
+  print_table(margins.at("rows"), {{"", whose},
+                                   {heading("col_currency"), "currency"},
+                                   {right(say_books("margin_earned")), "earned", figure},
+                                   {right(say_books("margin_paid")), "paid", figure},
+                                   {right(say_books("margin_margin")), "margin", figure}});
+  return exit_ok;
+}
+
+int export_customers(const Context& context, Parameters& given) {
+  return download(context, "/api/v1/cover/balances" + query_from(given));
+}
+
 int export_journal(const Context& context, Parameters& given) {
   return download(context, "/api/v1/journal" + query_from(given));
 }
@@ -228,6 +272,18 @@ void add_books(CLI::App& app, Line& line) {
       {"format", "csv, xlsx or hledger, to standard output"}};
   with_options(command(books, "balance", "The trial balance", "  settlectl books balance --period 2026-12\n"),
                line, show_trial_balance, options);
+  auto of_report = options;
+  of_report.back().second = "csv, or html to print, to standard output";
+  with_options(
+      command(books, "income", "The income statement", "  settlectl books income --period 2026-12\n"), line,
+      show_income, of_report);
+  of_report.emplace_back("by", "operator (default) or merchant");
+  with_options(command(books, "margin", "Fees earned, fees paid and the margin",
+                       "  settlectl books margin --period 2026-12 --by merchant\n"),
+               line, show_margins, of_report);
+  with_options(command(books, "customers", "Export the customers' balances of a past day as CSV",
+                       "  settlectl books customers --date 2026-12-31 --currency XOF > balances.csv\n"),
+               line, export_customers, {{"date", "In UTC (default: yesterday)"}, {"currency", "Required"}});
   options.emplace_back("by", "entry (default) or day");
   with_options(command(books, "journal", "Export the journal",
                        "  settlectl books journal --period 2026-12 --format hledger > december.journal\n"),

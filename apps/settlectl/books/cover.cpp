@@ -38,11 +38,14 @@ void print_cover(const json& cover) {
                                      {"suspense", "suspense"}})
     table.add({"  " + in_own({books_phrase(std::string("ledger_") + kind), {}}),
                figure(cover.at("owed_in"), member), ""});
+  for (const json& one : cover.at("corrections"))
+    table.add({"  " + in_own(say_books("check_of_which", text(one, "sentence"))), figure(one, "amount"),
+               text(one, "account")});
   table.add({in_own(say_books("ctl_held")), figure(cover, "held"), ""});
   for (const json& one : cover.at("accounts"))
     table.add({"  " + text(one, text(one, "name").empty() ? "bank" : "name"),
                one.at("balance").is_null() ? in_own(say_books("ctl_missing")) : figure(one, "balance"),
-               text(one, "account")});
+               text(one, "account") + (one.at("idle") == true ? "  " + in_own(say_books("ctl_idle")) : "")});
   for (const json& one : cover.at("in_transit"))
     table.add({"  " + in_own(say_books("ledger_own_transit")), figure(one, "amount"), text(one, "transfer")});
   table.add({in_own(say_books("ctl_fees_not_swept")), figure(cover, "fees_not_swept"), ""});
@@ -51,15 +54,32 @@ void print_cover(const json& cover) {
   std::puts("");
 }
 
+void print_days(const std::vector<json>& all) {
+  const auto result = [](const json& one) {
+    return in_own({books_phrase("cover_is_" + text(one, "state")), {}});
+  };
+  const auto held = [](const json& one) { return one.at("surplus").is_null() ? "" : figure(one, "held"); };
+  print_table(all, {{"DATE", "date"},
+                    {heading("col_currency"), "currency"},
+                    {say_books("check_result"), result},
+                    {right(say_books("ctl_owed")), "owed", figure},
+                    {right(say_books("ctl_held")), held},
+                    {right(say_books("check_surplus")), "surplus", figure}});
+}
+
 int show_cover(const Context& context, Parameters& given) {
+  if (!given["format"].empty()) return download(context, "/api/v1/cover" + query_from(given));
+  given["limit"] = "200";
   ApiClient client(context);
-  const std::vector<json> all = fetch(client, "/api/v1/cover" + query_from(given)).at("data");
+  const std::vector<json> all = all_pages(client, "/api/v1/cover" + query_from(given));
   if (context.json)
     print_json(all);
   else if (all.empty())
     print(say_books("ctl_nothing_owed"));
-  else
+  else if (given["period"].empty() && given["from"].empty() && given["to"].empty())
     std::ranges::for_each(all, print_cover);
+  else
+    print_days(all);
   const auto any = [&](const char* state) {
     return std::ranges::any_of(all, [&](const json& one) { return one.at("state") == state; });
   };
@@ -75,10 +95,17 @@ int export_cover(const Context& context, Parameters& given) {
 void add_cover(CLI::App& app, Line& line) {
   constexpr auto about_date = "In UTC (default: the last business day)";
   with_options(command(app, "cover", "Compare what we owe customers with what banks hold for them",
-                       "  settlectl cover\n  settlectl cover --date 2026-12-31 --currency XOF\n\n"
+                       "  settlectl cover\n  settlectl cover --date 2026-12-31 --currency XOF\n"
+                       "  settlectl cover --period 2026-12 --format html > december.html\n\n"
                        "settlectl evidence cover writes the signed proof.\nExit codes: 0 covered, 1 a "
                        "shortfall, 2 a statement is missing.\n"),
-               line, show_cover, {{"date", about_date}, {"currency", "Only this one"}});
+               line, show_cover,
+               {{"date", about_date},
+                {"period", "Each day of this month"},
+                {"from", "Or from this day"},
+                {"to", "Until this day"},
+                {"currency", "Only this one"},
+                {"format", "csv, or html to print, to standard output"}});
   with_options(command(app, "evidence cover", "Write the signed proof of a day's cover to standard output",
                        "  settlectl evidence cover --date 2026-12-31 > cover.evidence\n"),
                line, export_cover, {{"date", about_date}, {"version", "An earlier one of that day"}});

@@ -1,6 +1,7 @@
 #include "apps/settlectl/money/netting_runs.hpp"
 
 #include "apps/settlectl/client/lists.hpp"
+#include "apps/settlectl/client/parameters.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/titles.hpp"
@@ -77,6 +78,26 @@ int decide_netting_run(const Context& context, const RunFlags& o) {
 int print_netting_sheet(const Context& context, const RunFlags& o) {
   return print_download(context, o.path() + "/sheet");
 }
+
+int list_own_obligations(const Context& context, Parameters& given) {
+  ApiClient client(context);
+  const std::vector<json> all = fetch(client, "/api/v1/netting-positions" + query_from(given)).at("data");
+  if (context.json || all.empty()) {
+    print_list(context, all, say_ctl("ctl_empty_list"), {});
+    return exit_ok;
+  }
+  for (const json& netting : all) {
+    for (const json& sum : netting.at("positions"))
+      print(say_netting("ctl_position", text(netting, "id"), text(sum, "currency"), grouped(text(sum, "net")),
+                        grouped(text(sum, "unsettled"))));
+    print_table(netting.at("obligations"), {{heading("col_reference"), "obligation_id"},
+                                            {heading("col_from"), "from_bank"},
+                                            {heading("col_to"), "to_bank"},
+                                            {right(heading("col_amount")), money},
+                                            {heading("col_state"), "state"}});
+  }
+  return exit_ok;
+}
 }  // namespace
 
 int print_netting_run(const Context& context, const json& run) {
@@ -137,6 +158,9 @@ void add_netting_runs(CLI::App& app, Line& line) {
          {say_netting("col_owed_since"), "at", moment}});
     return exit_ok;
   });
+  with_options(command(*runs, "positions", "One bank's obligations in its last ten nettings",
+                       "  settlectl settlement netting positions --bank DAKRSNDA\n"),
+               line, list_own_obligations, {{"bank", "The house names the bank; a bank gets its own"}});
   const auto verb = [&](const char* name, const char* what, const char* more, auto run) {
     auto* c =
         run_with(command(*runs, name, what,

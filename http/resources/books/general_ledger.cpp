@@ -15,37 +15,6 @@ namespace settled {
 namespace {
 constexpr const char* hledger_type = "text/plain; charset=utf-8";
 
-Days days_of(Call& call, std::string_view period, const char* field) {
-  const auto days = days_of_period(period);
-  if (days && days->first >= first_book_day) return *days;
-  call.errors.push_back(
-      {Errc::invalid_value, field, say("not_allowed", excerpt(period)), say_books("a_period")});
-  return {};
-}
-
-Days days_in_query(Call& call, const Query& query) {
-  const auto from = day_in_query(call, query, "from"), to = day_in_query(call, query, "to");
-  if (const auto& period = query["period"]; !period.empty()) {
-    if (from || to) call.errors.push_back(not_allowed("period", period, say_books("period_or_days")));
-    return days_of(call, period, "?period");
-  }
-  const Date last = to.value_or(utc_day_of(call.now)),
-             first = from.value_or(days_of_period(to_string(last).substr(0, 7)).value().first);
-  if (first > last)
-    call.errors.push_back(not_allowed("from", to_string(first), say("at_most", to_string(last))));
-  return {first, std::min(last, std::max(first, utc_day_of(call.now) + std::chrono::days(366)))};
-}
-
-/// Left out, it is the first one.
-std::string choice_in_query(Call& call, const Query& query, std::string_view name,
-                            const std::string& allowed) {
-  const auto& word = query[name];
-  if (word.empty()) return allowed.substr(0, allowed.find(','));
-  if (word.find(',') != word.npos || (' ' + allowed + ',').find(' ' + word + ',') == allowed.npos)
-    call.errors.push_back(not_allowed(name, word, verbatim(allowed)));
-  return word;
-}
-
 /// An accounting package would take such a file, and miss those lines.
 bool refused_for_gaps(PendingRequest& asker, const TrialBalance& balance) {
   std::string gaps;
@@ -54,10 +23,6 @@ bool refused_for_gaps(PendingRequest& asker, const TrialBalance& balance) {
     asker.decline(
         {Errc::chart_gap, "", say_books("chart_lacks", gaps), verbatim("PUT /api/v1/records/chart/default")});
   return !gaps.empty();
-}
-
-std::string file_name_of(const char* what, Days days) {
-  return std::string(what) + '-' + to_string(days.first) + '-' + to_string(days.last);
 }
 
 void figure_rows(Shape out, const TrialBalance::Row& row, Currency currency) {
@@ -73,7 +38,7 @@ void trial_balance_shape(Shape out, const TrialBalance& balance, Lang lang) {
   out.text("from", to_string(balance.days.first), {.format = "date"});
   out.text("to", to_string(balance.days.last), {.format = "date"});
   out.flag("closed", balance.closed, {"Two people have fixed these figures."});
-  out.list("accounts", balance.rows, [&](const auto& one) {
+  out.list("accounts", balance.in_chart_order(), [&](const auto& one) {
     const auto& [account, row] = one;
     out.id_or_null("account", account.id, {"Null: all wallets, or all vostros."});
     out.text("kind", to_string(account.kind), {.as = "AccountKind"});
@@ -212,8 +177,11 @@ void closing_shape(Shape out, const Closing& closing, const Record* closed_by, b
       "open", closing.open,
       [&](const Closing::Open& one) {
         out.text("kind", one.kind,
-                 {.like = "cover|statements|breaks|suspense|fundings|own_transfers|payments|entries"});
+                 {.like = "cover|statements|breaks|suspense|fundings|own_transfers|payments|entries|short_"
+                          "days|unproved_days"});
         out.number("count", one.count);
+        out.only_if(!one.days.empty())
+            .texts("days", one.days, {"Each is a day and a currency: 2027-03-08 XOF."});
         out.text("sentence", one.kind.empty() ? "" : open_in_words(one).in(lang));
       },
       {"What is not finished, or was not when the closing was asked for. None of it prevents a closing."});

@@ -53,7 +53,7 @@ ProposeEntry journal_entry_body(Body& in) {
   }
   entry.date = in.date("date", false, about_entry_date);
   entry.value_date = in.date("value_date", false, {"The day that it is about, which may be closed."});
-  if (entry.value_date.value_or(first_book_day) < first_book_day)
+  if (entry.value_date && !is_book_day(*entry.value_date))
     in.refuse_word("value_date", in.peek("value_date"), say_books("a_book_day"));
   entry.reference =
       in.line("reference", false, 1, funding_reference_max, {"Of its voucher, or as a statement shows it."})

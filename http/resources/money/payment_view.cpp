@@ -32,6 +32,9 @@ void payment_terms_rows(Shape out, const Settlement& first) {
   out.text_or_null("reference", order.obligation_id);
   out.text_or_null("description", order.purpose);
   out.json("metadata", order.metadata);
+  out.only_if(static_cast<bool>(order.first_try) && !order.parent)
+      .text("retry_of", order.first_try.text(),
+            {"Only if it was ordered again: the payment that first ended unpaid."});
 }
 
 void payment_links_rows(Shape out, SettlementId id) {

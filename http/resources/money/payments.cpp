@@ -3,6 +3,7 @@
 #include "text/catalogue/payments.hpp"
 
 #include "api/payments.hpp"
+#include "api/settlements.hpp"
 #include "domain/bank.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
@@ -101,6 +102,23 @@ Task stop_payment(Call& call) {
   return [request = CancelSettlement{call.acting(), *id, *reason}](FrontContext context,
                                                                    const PendingPtr& asker) {
     cancel_payment(context, asker, request, show_to<payment_shape, refund_shape>(asker, request.id));
+  };
+}
+
+Task retry_payment(Call& call) {
+  expect_no_body(call);
+  const auto id = id_in_path<SettlementId>(call);
+  if (!id) return {};
+  return [id = *id, caller = call.acting(), trace_id = call.request.trace_id](FrontContext context,
+                                                                              const PendingPtr& asker) {
+    find_payment(context, asker, id, [=](const PaymentView& payment) {
+      order_again(context, asker, caller, last_leg(payment.legs), trace_id, [asker](const Submission& one) {
+        if (one.kind == Submission::Kind::refused) return asker->refuse(problem_of(one));
+        const SettlementPtr first = as_seen(asker->viewer, one.settlement);
+        if (!failed_at_once(*asker, first, first->id.text()))
+          answer_receipt(*asker, first, one.kind == Submission::Kind::replayed);
+      });
+    });
   };
 }
 
@@ -260,6 +278,18 @@ Resource payment_resource() {
            .answer = "Payment",
            .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
            .read = stop_payment},
+          {.method = "POST",
+           .pattern = "/api/v1/payments/{id}/retry",
+           .summary = "Order a disbursement that has ended unpaid again, as a new payment",
+           .needs = Scope::transfers_write,
+           .control = Control::own_money,
+           .body = Route::no_body,
+           .status = 202,
+           .answer = "PaymentReceipt",
+           .refusals = {Errc::not_found, Errc::illegal_transition, Errc::already_resolved, Errc::no_operator,
+                        Errc::account_closed, Errc::account_unavailable, Errc::insufficient_funds,
+                        Errc::operator_funds, Errc::amount_above_max, Errc::risk_refused},
+           .read = retry_payment},
           {.method = "POST",
            .pattern = "/api/v1/payments/{id}/refund",
            .summary = "Give a collection or a transfer back, in full or in part",

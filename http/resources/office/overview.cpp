@@ -4,6 +4,7 @@
 #include "http/call.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
+#include "text/catalogue/house/books.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/whole_number.hpp"
 
@@ -61,6 +62,8 @@ void volume_shape(Shape out, const Volumes::Row& row) {
 
 Micros midnight_of(Call& call, const Query& query) {
   const Micros date = time_filter(call, query, "date");
+  if (date != 0 && !is_book_day(utc_day_of(date)))
+    call.errors.push_back(not_allowed("date", query["date"], say_books("a_book_day")));
   return (date != 0 ? date : call.now) / one_day * one_day;
 }
 

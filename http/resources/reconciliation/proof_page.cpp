@@ -13,6 +13,7 @@ ReportTable balances_table(const Proof& proof, Lang lang) {
   };
   row(say_proof("proof_books"), proof.book_balance);
   row(say_proof("proof_plus_lines"), proof.open_lines);
+  if (proof.open_fees != 0) row(say_proof("proof_of_which_fees"), proof.open_fees);
   row(say_proof("proof_minus_entries"), proof.open_entries);
   if (proof.opening_difference != 0) row(say_proof("proof_opening"), proof.opening_difference);
   const auto unexplained = proof.unexplained();

@@ -50,6 +50,9 @@ void balances_shape(Shape out, const Proof& proof) {
   out.text("date", proof.day, {.format = "date"});
   out.amount("book_balance", proof.book_balance, account.currency);
   out.amount("not_in_books", proof.open_lines, account.currency);
+  out.only_if(proof.open_fees != 0)
+      .amount("fees_not_in_books", proof.open_fees, account.currency,
+              {"The part of not_in_books that is fees of matched lines."});
   out.amount("not_at_bank", proof.open_entries, account.currency);
   out.amount("opening_difference", proof.opening_difference, account.currency);
   out.text_or_null("bank_balance", if_known(proof.bank_balance), {"Null: no statement has a balance."});

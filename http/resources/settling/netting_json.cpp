@@ -92,6 +92,37 @@ void netting_run_shape(Shape out, const RunFound& found, const NettingChoice& as
   netting_options_shape(out, found, asked);
 }
 
+void netting_position_shape(Shape out, const NettingPosition& position) {
+  out.named("NettingPosition");
+  out.text("id", position.id.text(), {"A vostro's statement has it as the journal of its line."});
+  out.time("at", time_of_id(position.id.uuid));
+  out.text("bank", position.bank);
+  out.text("state", to_string(position.state), {.one_of = "open|waiting|at_bank|in_doubt|ended"});
+  out.list("positions", position.sums, [&](const NettingPosition::Sum& sum) {
+    out.currency(sum.currency);
+    out.amount("pays", sum.pays, sum.currency);
+    out.amount("receives", sum.receives, sum.currency);
+    out.amount("net", sum.receives - sum.pays, sum.currency, {"Positive when the bank receives."});
+    out.amount("unsettled", sum.unsettled, sum.currency,
+               {"The part of net that is not settled yet. Below zero: what the bank must have for it."});
+  });
+  out.list("obligations", position.obligations, [&](const std::pair<Obligation, NettingFate>& one) {
+    out.text("obligation_id", one.first.id);
+    out.text("from_bank", one.first.from);
+    out.text("to_bank", one.first.to);
+    out.money(one.first.amount);
+    out.text("state", to_string(one.second), {.one_of = "owed|at_bank|settled|released"});
+  });
+  out.list("legs", position.legs,
+           [&](const NettingPosition::Leg& leg) {
+             out.text("instruction", leg.instruction);
+             out.text("state", to_string(leg.state),
+                      {.one_of = "waiting|sent|stopped|disputed|executed|refused|dropped"});
+             out.amount("net", leg.net, position.sums.empty() ? Currency{} : position.sums.front().currency);
+           },
+           {"What the bank pays or receives at the settlement bank."});
+}
+
 Response netting_sheet(const std::string& reference, const NetAmounts& legs, Currency currency, Lang lang) {
   CellRows rows{title_cells(say_netting("sheet_titles"), lang)};
   for (const bool debits : {true, false})

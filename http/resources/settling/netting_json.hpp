@@ -1,6 +1,7 @@
 // A netting run with its options, and its sheet.
 #pragma once
 
+#include "domain/nettings/netting_position.hpp"
 #include "http/json/shape.hpp"
 #include "http/sheet_answer.hpp"
 #include "messages/nettings.hpp"
@@ -12,5 +13,6 @@ void netting_options_shape(Shape out, const RunFound& found, const NettingChoice
 void netting_run_shape(Shape out, const RunFound& found, const NettingChoice& asked);
 /// Those who owe come first.
 Response netting_sheet(const std::string& reference, const NetAmounts& legs, Currency currency, Lang lang);
+void netting_position_shape(Shape out, const NettingPosition& position);
 
 }  // namespace settled

@@ -6,6 +6,7 @@
 #include "http/resources/money/event_objects.hpp"
 #include "http/resources/money/payment_view.hpp"
 #include "http/resources/payouts/payout_json.hpp"
+#include "http/resources/settling/netting_json.hpp"
 #include "text/json/json_text.hpp"
 
 namespace settled {
@@ -30,6 +31,10 @@ struct ObjectWriter {
   }
   void operator()(const PayoutView& payout) const { payout_shape(out, payout, viewer); }
   void operator()(const BulkView& file) const { bulk_shape(out, file, viewer.lang); }
+  void operator()(const NettingRun& run) const {
+    if (reader.bank.empty()) return out.text("id", event.subject);
+    netting_position_shape(out, position_in(run, reader.bank));
+  }
   void operator()(const HubCaseView& view) const { hub_status_shape(out, view, reader.dfsp, viewer.lang); }
 };
 }  // namespace

@@ -31,7 +31,7 @@ test_a_connector_pays_after_its_approval_and_logs_its_calls() {
   counts 1 "bank_connector_secrets where reference = 'vault:bank/dakar#hmac' and rotated_at > now() - interval '1 hour'"
   eventually metric 'settled_secret_age_seconds{connector="dakar",setting="secret"}'
 
-  sql "update bank_connector_logs set created_at = now() - interval '91 days' where operation = 'send'" "$(database)"
+  sql "update bank_connector_logs set created_at = now() - interval '2558 days' where operation = 'send'" "$(database)"
   kill_and_start
   eventually counts 3 "bank_connector_logs where connector = 'dakar'"
   pay RESTARTED

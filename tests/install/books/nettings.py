@@ -163,6 +163,35 @@ class Nettings(NettingCase):
         self.assertEqual([one["state"] for one in self.once("ended")["instructions"]], ["executed"] * 3)
         self.validates("pacs.009.001.08")
 
+    def test_a_bank_sees_its_own_obligations_and_nothing_of_the_others(self):
+        self.house.agree("participant/" + self.banks[1].lower(), kind="bank", name="B", bic=self.banks[1])
+        bank = self.house.enrol(self.banks[1].lower() + "-core", participant=self.banks[1].lower())
+        run = self.kofi.post("nettings", obligations=self.debts, partial=True).ok(202)["id"]
+        (own,) = bank.get("netting-positions")["data"]
+        self.assertEqual((own["id"], own["positions"][0]["net"], own["positions"][0]["unsettled"]), (run, "35", "30"))
+        self.assertEqual(sorted((one["amount"], one["state"]) for one in own["obligations"]), [("30", "owed"), ("85", "settled"), ("90", "settled")])
+        self.assertEqual(self.awa.get(f"netting-positions/{run}?bank={self.banks[1]}"), own)
+        bank.call("GET", f"netting-positions/{run}?bank={self.banks[0]}").ok(422)
+        events = eventually(lambda: bank.get("webhook-events?cursor=0&types=netting.*")["data"])
+        self.assertEqual({(one["type"], one["data"]["id"]) for one in events}, {("netting.booked", run), ("netting.changed", run)})
+        self.assertIn("is 35, of which 30 is not settled", bank.ctl("settlement", "netting", "positions"))
+        self.assertTrue(all(self.banks[1] in (one["from_bank"], one["to_bank"]) for event in events for one in event["data"]["obligations"]))
+        shop = self.house.merchant(self.banks[0].lower(), 0)
+        self.assertEqual((shop.get("netting-positions")["data"], shop.get("webhook-events?cursor=0&types=netting.*")["data"]), ([], []))
+
+    def test_legs_that_have_gone_through_our_account_match_its_statement(self):
+        account = self.bank_account()
+        self.net(settlement_bank={"message": "pacs.009", "connector": "files", "account": account["external_id"]})
+        self.decide("all")
+        first, *others = ((-int(one["legs"][0]["net"]), one["id"]) for one in self.once("ended")["instructions"])
+        self.assertEqual(self.awa.get(f"{self.path.replace('runs', 'positions')}?bank={self.banks[0]}")["positions"][0]["unsettled"], "0")
+        for lines in ([first], others):
+            self.bank_shows(account, *lines)
+            self.assertEqual(self.breaks_of(account), [])
+        self.assertEqual(self.awa.get(f"accounts/{account['id']}/proof")["lines"], [])
+        self.bank_shows(account, others[0])
+        self.assertEqual([one["kind"] for one in self.breaks_of(account)], ["unknown_to_us"])
+
     def test_a_sheet_exists_only_between_its_approval_and_the_banks_word(self):
         self.net(settlement_bank={"message": "sheet", "bank": "BCAOSNDA"})
         self.awa.call("GET", self.path + "/sheet").ok(409)

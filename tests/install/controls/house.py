@@ -233,6 +233,9 @@ class House:
 
     def account(self, amount, **terms):
         account = self.awa.post("accounts", currency="XOF", **terms).ok()
+        if "external_id" in terms and account["id"] in self.proposed("account_terms"):
+            self.kofi.approve("account_terms/" + account["id"]).ok()
+            account = self.awa.get("accounts/" + account["id"])
         if amount:
             self.fund(account, amount, account["id"])
         return account

@@ -115,6 +115,7 @@ inline constexpr auto proof_catalogue = std::to_array<Phrase>({
     {"col_open_lines", "open lines", "lignes en suspens"},
     {"col_open_entries", "open entries", "écritures en suspens"},
     {"col_breaks", "breaks", "écarts"},
+    {"proof_of_which_fees", "of which fees that are not booked yet", "dont frais non encore comptabilisés"},
 });
 
 /// say_proof("id", values…)

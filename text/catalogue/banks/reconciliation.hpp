@@ -189,6 +189,18 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
      "le compte de ce client ; ou suspense, si la maison la supporte pour l'instant"},
     {"book_to_clearing", "another account for the difference, such as clearing or suspense",
      "un autre compte pour l'écart, par exemple clearing ou suspense"},
+    {"why_fee", "This line is a fee. It is booked together with the other fees of its statement.",
+     "Cette ligne est une commission. Elle est comptabilisée avec les autres frais de son relevé."},
+    {"why_fees_booked", "This entry books the fees of one statement.",
+     "Cette écriture comptabilise les frais d'un relevé."},
+    {"why_less_fee",
+     "The line includes a fee of {amount}, which is booked with the other fees of its statement.",
+     "La ligne comprend des frais de {amount}, comptabilisés avec les autres frais de son relevé."},
+    {"why_netting",
+     "These are the legs of one netting that went through this account, and they add up to zero.",
+     "Ce sont les règlements d'une compensation passés par ce compte, et leur somme est nulle."},
+    {"no_such_connector", "There is no connector {name}. A price has the name of its connector.",
+     "Il n'y a pas de connecteur {name}. Un tarif porte le nom de son connecteur."},
 });
 
 /// say_reconciliation("id", values…)

@@ -7,7 +7,7 @@
 namespace settled {
 
 inline constexpr auto books_catalogue = std::to_array<Phrase>({
-    {"a_book_day", "a day from 2000 on, as YYYY-MM-DD", "un jour à partir de 2000, au format AAAA-MM-JJ"},
+    {"a_book_day", "a day from 2000 to 2999, as YYYY-MM-DD", "un jour de 2000 à 2999, au format AAAA-MM-JJ"},
     {"a_period", "a day or a month, such as 2026-12-31 or 2026-12",
      "un jour ou un mois, comme 2026-12-31 ou 2026-12"},
     {"a_smaller_amount", "an amount up to that", "un montant qui ne dépasse pas cette somme"},
@@ -369,6 +369,53 @@ inline constexpr auto books_catalogue = std::to_array<Phrase>({
      "La première personne déclare qu'elle ne rembourse aucun paiement. Sinon, et si ce paiement revient, le "
      "client reçoit l'argent deux fois."},
     {"words_value_date", "It is about {day}.", "Elle se rapporte au {day}."},
+    {"still_short_days", "Days on which customers' money was not covered: {days}.",
+     "Jours où les fonds des clients n'étaient pas couverts : {days}."},
+    {"still_unproved_days", "Business days for which a statement is missing: {days}.",
+     "Jours ouvrés pour lesquels il manque un relevé : {days}."},
+    {"correction_not_debited", "Paid in our books, not yet debited by the bank",
+     "Payé dans nos livres, pas encore débité par la banque"},
+    {"correction_not_credited", "Collected in our books, not yet credited by the bank",
+     "Encaissé dans nos livres, pas encore crédité par la banque"},
+    {"correction_debited", "Debited by the bank, booked by us later",
+     "Débité par la banque, comptabilisé plus tard"},
+    {"correction_credited", "Credited by the bank, booked by us later",
+     "Crédité par la banque, comptabilisé plus tard"},
+    {"correction_unexplained", "Credited by the bank, owner unknown",
+     "Crédité par la banque, propriétaire inconnu"},
+    {"check_title", "Safeguarding check from {from} to {to}", "Contrôle de cantonnement du {from} au {to}"},
+    {"check_note",
+     "All figures are those of the end of a day in UTC. What we owe is corrected to the day on which the "
+     "bank booked each payment. The signed proof of a day names its statements.",
+     "Tous les chiffres sont ceux de la fin d'un jour en UTC. Ce que nous devons est ramené au jour où la "
+     "banque a passé chaque paiement. La preuve signée d'un jour nomme ses relevés."},
+    {"check_result", "Result", "Résultat"},
+    {"check_surplus", "Surplus", "Excédent"},
+    {"check_of_which", "of which: {what}", "dont : {what}"},
+    {"balances_titles", "Account;Kind;Name;Number;Merchant;Balance;Owed;Currency",
+     "Compte;Type;Nom;Numéro;Marchand;Solde;Dû;Devise"},
+    {"a_currency_code", "a currency, such as XOF", "une devise, comme XOF"},
+    {"period_or_date", "either date, or a period", "soit date, soit une période"},
+    {"period_of_a_year", "a period of at most 366 days", "une période de 366 jours au plus"},
+    {"income_title", "Income statement from {from} to {to}", "Compte de résultat du {from} au {to}"},
+    {"income_revenue", "Revenue", "Produits"},
+    {"income_expenses", "Expenses", "Total des charges"},
+    {"income_result", "Result", "Résultat"},
+    {"margin_title", "Fees earned and paid from {from} to {to}",
+     "Commissions perçues et frais payés du {from} au {to}"},
+    {"margin_note",
+     "Fees earned are without tax, and less what refunds gave back. Fees paid are those on accepted "
+     "statements.",
+     "Les commissions perçues sont hors taxe, et nettes des remboursements. Les frais payés sont ceux des "
+     "relevés acceptés."},
+    {"margin_earned", "Fees earned", "Commissions perçues"},
+    {"margin_paid", "Fees paid", "Frais payés"},
+    {"margin_margin", "Margin", "Marge"},
+    {"margin_other", "Other", "Autres"},
+    {"reversal_before_entry", "{id} counts in the figures of {day}, so its reversal cannot count earlier.",
+     "{id} compte dans les chiffres du {day} : son extourne ne peut pas compter plus tôt."},
+    {"that_day_or_later", "{day} or a later day", "le {day} ou un jour ultérieur"},
+    {"ctl_idle", "no movement", "sans mouvement"},
 });
 inline constexpr Says<books_catalogue> say_books;
 

@@ -119,6 +119,8 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "Le hub n'a pas de positions équilibrées dans cette devise."},
     {"sheet_titles", "reference;participant;debit;credit;currency",
      "référence;participant;débit;crédit;devise"},
+    {"ctl_position", "{id}: the net position in {currency} is {net}, of which {unsettled} is not settled.",
+     "{id} : la position nette en {currency} est de {net}, dont {unsettled} restent à régler."},
     {"ctl_netting_option", "Option {name}: settles {amount}, leaves {rest}",
      "Option {name} : règle {amount}, laisse {rest}"},
     {"ctl_netting_run", "{id} is {state}. In {currency}: settled {settled}, at the bank {sent}, owed {owed}.",
@@ -179,6 +181,11 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "Des fonds sont bloqués depuis une restauration"},
     {"remedy_restore_hold", "Follow the list of settlectl server lost, up to the sign-off.",
      "Suivez la liste de settlectl server lost, jusqu'à la clôture."},
+    {"bic_of_a_bank", "the BIC of the bank whose part you want to see",
+     "le BIC de la banque dont vous voulez voir la part"},
+    {"your_own_bank", "your own bank, or no bank", "votre propre banque, ou aucune"},
+    {"no_position", "This bank has no obligation in a netting with this id.",
+     "Cette banque n'a aucune obligation dans une compensation portant cet identifiant."},
 });
 inline constexpr Says<netting_catalogue> say_netting;
 

@@ -44,12 +44,13 @@ std::string swift_amount(std::int64_t minor, Currency currency) {
   return text.find(',') == std::string::npos ? text + ',' : text;
 }
 
-void append_swift_information(std::string& out, const BookedLine& line) {
+void append_swift_information(std::string& out, const BookedLine& line, Currency currency) {
   constexpr std::size_t width = 65;
   std::string text;
   const auto add = [&text](const char* code, std::string_view value) {
     if (!value.empty()) text += fmt::format("/{}/{}", code, value);
   };
+  if (line.fee != 0) add("CHGS", std::string(currency.code()) + swift_amount(line.fee, currency));
   add("RTRN", return_reason(line));
   add("EREF", line.reference);
   add("NAME", line.name);
@@ -85,7 +86,7 @@ std::string as_swift(StatementFormat format, const DayStatement& statement) {
         ":61:{}{}{}{}{}{}{}{}\r\n", day, month_and_day, mark_of(line), swift_amount(line.amount, currency),
         swift_type(line), line.reference.empty() ? "NONREF" : line.reference.substr(0, reference_size),
         line.bank_reference.empty() ? "" : "//", line.bank_reference.substr(0, reference_size));
-    if (format != StatementFormat::mt950) append_swift_information(out, line);
+    if (format != StatementFormat::mt950) append_swift_information(out, line, currency);
   }
   if (is_final(format)) out += balance("62F", statement.closing());
   out += "-}\r\n";

@@ -23,6 +23,7 @@ struct BookedLine {
   Kind kind = Kind::transfer;
   std::string reason = "AC04";  // of a return
   std::string batch = {};       // the id of the file whose sum it is; only camt has it
+  std::int64_t fee = 0;         // that `amount` includes; only MT940 states it
 };
 
 struct DayStatement {
