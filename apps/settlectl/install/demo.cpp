@@ -77,6 +77,7 @@ class Demo {
 
   int run_days(PastServer& server, Micros first_day) {
     open_banks();
+    open_treasury();  // Merchants are paid from it.
     live_through_days(context_, server, first_day);
     pay_a_bank_account();
     const int code = check_the_books();

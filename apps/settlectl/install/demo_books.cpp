@@ -31,6 +31,8 @@ DemoBooks::DemoBooks(const Context& context, DemoClerk& clerk)
     book_at_bank(account, amount, reference);
   }
   enter(operating_, "equity", 30'000'000, "Capital");
+  clerk_.record("connector_price", "mtn_momo",
+                R"({"prices": [{"currency": "XOF", "for": "collect", "percent": "0.8"}]})"_json);
   std::ifstream chart(share_folder() / "examples" / "chart.json");
   clerk_.record("chart", "default", json::parse(chart));
 }
@@ -46,11 +48,13 @@ std::string DemoBooks::next_reference(const char* prefix) {
   return prefix + ('-' + std::to_string(++serial_));
 }
 
-void DemoBooks::book_at_bank(const AtBank& account, std::int64_t amount, const std::string& reference) {
+void DemoBooks::book_at_bank(const AtBank& account, std::int64_t amount, const std::string& reference,
+                             const char* kind) {
   const json line{{"id", fresh_key()},
                   {"account", account.number},
                   {"amount", std::to_string(amount)},
-                  {"reference", reference}};
+                  {"reference", reference},
+                  {"kind", kind}};
   require(call_url(context_, sandbox_, "/sandbox/statement-lines", dumped(line)), sandbox_);
 }
 
@@ -123,10 +127,16 @@ void DemoBooks::end_week() {
   enter(operating_, "cost", -12'500, "Frais bancaires");
 }
 
-void DemoBooks::close(Micros first_day, Micros now) {
-  const auto month = date_of(first_day).substr(0, 7),
-             period = date_of(now).starts_with(month) ? date_of(now - one_day) : month;
+void DemoBooks::charge_fee(const std::string& payment) {
+  const auto sale = fetch(clerk_.client(), "/api/v1/settlements/" + payment);
+  if (sale.at("status") != "COMPLETED" || sale.at("from_bank") != "MTN-CI") return;
+  if (const auto fee = std::stoll(text(sale, "amount")) * 8 / 1'000; fee > 0)
+    book_at_bank(float_, -fee, text(sale, "reference"), "charge");
+}
+
+void DemoBooks::close(Micros first_day) {
+  const auto period = date_of(first_day);
   clerk_.approve("/records/closing/" + period,
-                 clerk_.post("/closings/" + period, {{"reason", "Fin de période"}}).at("proposal"));
+                 clerk_.post("/closings/" + period, {{"reason", "Fin de journée"}}).at("proposal"));
 }
 }  // namespace settled::ctl

@@ -16,8 +16,10 @@ class DemoBooks {
   void import_statements(Micros day);
   /// Sweeps the fees, and books the bank's charges.
   void end_week();
-  /// The month of `first_day` if it has ended, and otherwise yesterday.
-  void close(Micros first_day, Micros now);
+  /// The operator takes its fee for a payment, if that has ended paid at MTN in Côte d'Ivoire.
+  void charge_fee(const std::string& payment);
+  /// Closes the first day, so that a visitor can close the months.
+  void close(Micros first_day);
 
  private:
   struct AtBank {
@@ -25,7 +27,8 @@ class DemoBooks {
   };
   AtBank open(const PracticeAccount& account, const std::string& number);
   std::string next_reference(const char* prefix);
-  void book_at_bank(const AtBank& account, std::int64_t amount, const std::string& reference);
+  void book_at_bank(const AtBank& account, std::int64_t amount, const std::string& reference,
+                    const char* kind = "transfer");
   /// Money that comes in from the account `other` of the house, or goes to it.
   void enter(const AtBank& account, const char* other, std::int64_t amount, const char* reason);
   void transfer(const char* type, const AtBank& to, std::int64_t amount);

@@ -59,10 +59,13 @@ class DemoDays {
     clerk_.record(
         "fee_schedule", "XOF-payout",
         R"({"paid_by": "sender", "bands": [{"up_to": "50000", "flat": "250"}, {"percent": "0.5", "max": "2500"}]})"_json);
-    clerk_.record(
-        "risk_rule", "large-payment",
-        R"({"check": "amount", "action": "hold", "currency": "XOF", "above": "1500000", "text": "> 1 500 000 XOF"})"_json);
     books_.top_up(employer_);
+    const json bank_account{{"name", demo_merchants.front().name},
+                            {"account_number", "CI93CI0080111301134291200589"},
+                            {"bank", "ABIDCIAB"}};
+    clerk_.record(
+        "merchant_plan", tills_.front(),
+        {{"merchant", demo_merchants.front().id}, {"currency", "XOF"}, {"bank_account", bank_account}});
   }
 
   void live(Micros day, Micros end) {
@@ -77,6 +80,8 @@ class DemoDays {
       if (hour == 0) books_.import_statements(day - one_day);
       if (weekday == 4 && hour == 9) books_.end_week();
       if (weekday == 4 && hour == 10) pay_wages(day);
+      if (office_hours && hour == 11) settle_merchants();
+      if (weekday == 2 && hour == 15) net_obligations();
       const double usual = payments_by_hour.at(hour) * weight_from_monday.at(weekday);
       pay_in_hour(at, end, std::lround(usual * spread(0.2)), office_hours);
     }
@@ -85,7 +90,11 @@ class DemoDays {
   }
 
   void leave_work(Micros first_day) {
-    books_.close(first_day, wall_time());
+    books_.close(first_day);
+    // An earlier rule would stop the merchant's settlement of a weekend, and nobody is there to review it.
+    clerk_.record(
+        "risk_rule", "large-payment",
+        R"({"check": "amount", "action": "hold", "currency": "XOF", "above": "1500000", "text": "> 1 500 000 XOF"})"_json);
     clerk_.post("/payments/initiate", {{"type", "disburse"},
                                        {"amount", "1850000"},
                                        {"currency", "XOF"},
@@ -126,6 +135,24 @@ class DemoDays {
     const auto path = "/api/v1/bulk/" + text(job, "id");
     clerk_.approve("/bulk/" + text(job, "id"), job);
     wait_until([&] { return !fetch(client_, path).at("ended_at").is_null(); });
+  }
+
+  void settle_merchants() {
+    transfer_between_stalls();  // as in `pay_in_hour`
+    clerk_.post("/jobs/merchants/run", json::object());
+    wait_until_all_have_ended();
+  }
+
+  /// Each bank owes the next one.
+  void net_obligations() {
+    json obligations;
+    for (std::size_t n = 0; n < demo_banks.size(); ++n)
+      obligations.push_back({{"obligation_id", "COMP-" + std::to_string(++serial_)},
+                             {"from_bank", demo_banks.at(n)},
+                             {"to_bank", demo_banks.at((n + 1) % demo_banks.size())},
+                             {"amount", about(2'000'000)},
+                             {"currency", "XOF"}});
+    clerk_.post("/nettings", {{"obligations", obligations}});
   }
 
   /// A refusal belongs to a believable day.
@@ -177,6 +204,7 @@ class DemoDays {
            {"account", tills_.at(who % tills_.size())},
            {"payer_msisdn", customer(shop.currency == std::string_view("XOF") ? "+22505555" : "+2332455")},
            {"reference", "CMD-" + number}});
+      if (!last_sale_.empty()) sales_.push_back(last_sale_);
     }
   }
 
@@ -203,6 +231,7 @@ class DemoDays {
   void wait_until_all_have_ended() {
     wait_until([&] { return fetch(client_, "/api/v1/activity?outcome=pending&limit=1").at("data").empty(); });
     refundable_ = std::exchange(last_sale_, "");
+    for (const std::string& sale : std::exchange(sales_, {})) books_.charge_fee(sale);
   }
 
   PastServer& server_;
@@ -211,6 +240,7 @@ class DemoDays {
   DemoBooks books_;
   std::mt19937_64 chance_;
   std::vector<std::string> tills_;  // the wallets of the merchants
+  std::vector<std::string> sales_;  // for which the operator has not taken its fee yet
   std::string employer_, last_sale_, refundable_;
   int serial_ = 1'000;
 };

@@ -54,6 +54,10 @@ with subprocess.Popen([PROGRAM, "--data-dir", "data", "--http-port", "0", "--grp
         transfers = [json.loads(line) for line in ctl("--json", "treasury", "list").splitlines()]
         assert {one["type"] for one in transfers if one["state"] == "completed"} == {"refill", "sweep"}, transfers
         assert json.loads(ctl("--json", "books", "close", str(TODAY - datetime.timedelta(days=DAYS))))["state"] == "closed"
+        assert json.loads(ctl("--json", "books", "close", str(TODAY - datetime.timedelta(days=1))))["state"] == "open"
+        assert {one["of"] for one in json.loads(ctl("--json", "books", "margin", "--from", str(TODAY - datetime.timedelta(days=DAYS))))["rows"] if int(Decimal(one["paid"]))} == {"MTN-CI"}
+        assert "COMP-" in ctl("settlement", "netting", "positions", "--bank", "DAKRSNDA")
+        assert "out_" in ctl("participant", "merchant", "settlements", "marche-cocody")
         ctl("cover")
         mtn_states_its_balance()
     finally:
