@@ -1,0 +1,169 @@
+"""What an operator charges, and disbursements that it has not paid."""
+import json
+import unittest
+
+from house import TODAY, eventually
+from merchant_case import MerchantCase
+from month_world import BankAccount
+
+
+class OperatorCase(MerchantCase):
+    def reference_of(self, payment):
+        return self.awa.get("settlements/" + payment["id"])["reference"]
+
+    def disburse(self, amount, number="+221773000002"):
+        return self.shop.post("payments/initiate", type="disburse", account=self.shop.wallet["id"], payee_msisdn=number,
+                              amount=str(amount), currency="XOF").ok()
+
+
+class Fees(OperatorCase):
+    """The operator may take 1 % of a sale."""
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.house.agree("connector_price/pawapay", prices=[{"currency": "XOF", "for": "collect", "percent": "1"},
+                                                           {"currency": "XOF", "for": "pay", "percent": "2"}])
+        cls.stated = 1_000_000
+
+    def statement(self, *lines, accepted=True):
+        """Each line is its amount, its reference, and more terms of a Line."""
+        books = BankAccount(self.operator)
+        books.book(TODAY.replace(year=2000), Fees.stated, "")
+        for amount, reference, more in lines:
+            books.book(TODAY, amount, reference, **more)
+        Fees.stated = books.balance(TODAY)
+        file = self.awa.call("POST", "bank-statements", books.statement(TODAY)).ok()
+        if accepted:
+            self.house.accept(file)
+        return file
+
+    def sales(self, count, fee):
+        return [(10_000 - fee, self.reference_of(self.sell(10_000)), {"fee": fee}) for _ in range(count)]
+
+    def costs(self):
+        return sum(int(one["balance"]) for one in self.awa.get("accounts?kind=cost")["data"])
+
+    def proof(self):
+        return self.awa.get(f"accounts/{self.operator['id']}/proof")
+
+    def test_agreed_fees_are_booked_as_one_cost_once_their_statement_is_accepted(self):
+        before, sale = self.costs(), self.reference_of(self.sell(10_000))
+        file = self.statement(*self.sales(5, 100), (10_000, sale, {}), (-100, sale, {"is_fee": True}), accepted=False)
+        self.assertEqual((self.breaks_of(self.operator), self.costs(), self.proof()["fees_not_in_books"], self.proof()["unexplained"]), ([], before, "-600", "0"))
+        self.house.accept(file)
+        self.house.start()
+        self.awa.post("reconciliations").ok()
+        self.assertEqual((self.breaks_of(self.operator), self.costs() - before, self.house.balance(self.operator)), ([], 600, Fees.stated))
+        self.assertEqual([self.proof()[name] for name in ("not_in_books", "unexplained")], ["0", "0"])
+        (own,) = (one for one in self.awa.get("margins?by=merchant")["rows"] if one["of"] == self.name)
+        self.assertEqual([own[name] for name in ("earned", "paid", "margin")], ["1200", "600", "600"])
+        self.assertIn("PAWA-SN", self.awa.ctl("books", "margin"))
+
+    def test_other_fees_are_one_proposal_for_their_statement(self):
+        before, twice = self.costs(), self.sales(1, 100)
+        self.statement(*self.sales(3, 101), *twice, (-100, twice[0][1], {"is_fee": True}), (-2_500, "ABONNEMENT", {"is_fee": True}))
+        (found,) = self.breaks_of(self.operator)
+        self.assertEqual((found["kind"], found["amount"], self.costs() - before), ("bank_charge", "2903", 100))
+        self.close(found)
+        self.assertEqual((self.breaks_of(self.operator), self.costs() - before, self.house.balance(self.operator)), ([], 3_003, Fees.stated))
+
+    def retract(self, file):
+        self.awa.post(f"bank-statements/{file['id']}/retract", reason="misread").ok()
+        self.kofi.approve("statement_retraction/" + file["id"]).ok()
+
+    def test_fees_that_people_have_booked_are_not_proposed_again_after_a_retraction(self):
+        before, opening, lines = self.costs(), Fees.stated, self.sales(2, 300)
+        file = self.statement(*lines)
+        self.close(*self.breaks_of(self.operator))
+        self.retract(file)
+        eventually(lambda: self.awa.post("reconciliations").ok() and self.breaks_of(self.operator))
+        Fees.stated = opening
+        self.statement(*lines)
+        self.assertEqual((self.breaks_of(self.operator), self.costs() - before, self.proof()["unexplained"]), ([], 600, "0"))
+
+    def test_fees_count_once_if_one_file_has_them_in_a_column_and_another_as_lines(self):
+        before, sales = self.costs(), [self.reference_of(self.sell(10_000)) for _ in range(3)]
+        rows = "".join(f"{TODAY};{sale};10000;100;{Fees.stated + 9_900 * n}\n" for n, sale in enumerate(sales, 1))
+        self.house.accept(self.awa.call("POST", "bank-statements?account=" + self.operator["id"], "Date;Reference;Amount;Fee;Balance\n" + rows).ok())
+        self.statement(*(line for sale in sales for line in ((10_000, sale, {}), (-100, sale, {"is_fee": True}))))
+        self.assertEqual((self.breaks_of(self.operator), self.costs() - before, self.house.balance(self.operator)), ([], 300, Fees.stated))
+
+    def test_the_fees_of_a_retracted_statement_are_taken_back_and_booked_once_more(self):
+        before, opening, lines = self.costs(), Fees.stated, self.sales(2, 100)
+        self.retract(self.statement(*lines))
+        eventually(lambda: self.awa.post("reconciliations").ok() and self.costs() == before)
+        Fees.stated = opening
+        self.statement(*lines)
+        self.assertEqual((self.breaks_of(self.operator), self.costs() - before, self.house.balance(self.operator)), ([], 200, Fees.stated))
+
+    def test_a_payroll_must_leave_room_for_the_operators_fees(self):
+        self.house.fund(self.shop.wallet, 9_000_000, self.name)
+        half = self.house.balance(self.operator) // 2 - 1_000
+        job = self.shop.call("POST", f"bulk?policy=all_or_nothing&account={self.shop.wallet['id']}",
+                             f"msisdn,amount\n+221773000011,{half}\n+221773000012,{half}\n", Content_Type="text/csv").ok()
+        first = self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"])
+        self.refused(self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]) if first.status == 200 else first, 422, "of the operator's fees")
+
+    def test_a_price_needs_its_connector_and_dual_approval(self):
+        self.refused(self.awa.put("connector_price/pawapai", prices=[{"currency": "XOF", "flat": "5"}]), 404, "no connector pawapai")
+        self.refused(self.awa.put("connector_price/files", prices=[{"currency": "XOF", "for": "sale"}]), 422, "collect, pay")
+        self.assertEqual(self.awa.put("connector_price/files", prices=[{"currency": "XOF", "flat": "5"}]).status, 202)
+
+
+class Disbursements(OperatorCase):
+    def unpaid(self, amount):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
+        payment = self.ended("payments/" + self.disburse(amount)["id"])
+        self.assertEqual(payment["outcome"], "failed")
+        return payment
+
+    def why_held(self, payment):
+        (held,) = (one for one in self.house.held() if one["settlement"] == payment["id"])
+        return held["why"]
+
+    def test_it_is_a_new_payment_that_names_the_old_one_and_is_paid_once(self):
+        old = self.unpaid(7_001)
+        self.assertIn("retry", self.awa.get("settlements/" + old["id"])["actions"])
+        new = self.shop.post(f"payments/{old['id']}/retry").ok(202)
+        self.assertEqual((self.ended("payments/" + new["id"])["outcome"], new["retry_of"]), ("paid", old["id"]))
+        self.assertEqual(self.shop.post(f"payments/{old['id']}/retry")["id"], new["id"])
+        self.refused(self.awa.post(f"settlements/{old['id']}/retry"), 409, new["id"])
+        self.refused(self.shop.post(f"payments/{new['id']}/retry"), 409, "ended unpaid")
+        self.assertEqual((self.shop.get("payments/" + old["id"])["outcome"], self.house.balance(self.shop.wallet)), ("failed", 100_000 - 7_001))
+        self.assertNotIn(old["id"], json.dumps(self.awa.get("settlements?still_owed=true")))
+
+    def test_it_is_reviewed_if_its_sender_has_ordered_an_equal_payment_since(self):
+        old = self.unpaid(7_002)
+        equal = self.ended("payments/" + self.disburse(7_002)["id"])
+        self.assertIn(equal["id"], self.why_held(self.awa.post(f"settlements/{old['id']}/retry").ok()))
+
+    def test_it_is_reviewed_if_its_sender_has_made_an_equal_transfer_since(self):
+        old = self.unpaid(7_005)
+        payee = self.awa.post("accounts", kind="wallet", currency="XOF", msisdn=old["payee_msisdn"]).ok()
+        equal = self.shop.transfer(self.shop.wallet, payee, 7_005).ok()
+        self.assertIn(equal["id"], self.why_held(self.shop.post(f"payments/{old['id']}/retry").ok()))
+
+    def test_an_equal_order_of_its_sender_is_reviewed_after_the_house_has_ordered_it_again(self):
+        old = self.unpaid(706)
+        new = self.ended("payments/" + self.awa.post(f"payments/{old['id']}/retry").ok()["id"])
+        self.assertIn(new["id"], self.why_held(self.disburse(706)))
+        self.assertEqual(self.ended("payments/" + self.disburse(707)["id"])["outcome"], "paid")
+
+    def test_another_merchant_cannot_order_it_again(self):
+        old, other = self.unpaid(7_003), self.house.merchant(self.name + "-other", 0)
+        for route in ("payments", "settlements"):
+            self.assertEqual(other.post(f"{route}/{old['id']}/retry").status, 404)
+
+    def test_a_row_of_a_payroll_goes_only_by_a_rerun(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
+        job = self.shop.call("POST", "bulk?account=" + self.shop.wallet["id"], "msisdn,amount\n+221773000011,7004\n", Content_Type="text/csv").ok()
+        if self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"]).status == 200:
+            self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"])
+        (row,) = eventually(lambda: self.awa.get("settlements?status=ROLLED_BACK&amount=7004&currency=XOF")["data"])
+        self.refused(self.awa.post(f"settlements/{row['id']}/retry"), 409, "re-run")
+
+
+unittest.main()
