@@ -9,13 +9,16 @@
 
 namespace settled::bench {
 namespace {
-void safeguard_with_statement(Stand& stand, const std::string& day) {
+void safeguard_with_statement(Stand& stand, const std::string& first, const std::string& day) {
+  const auto in_mt = [](const std::string& date) {
+    return date.substr(2, 2) + date.substr(5, 2) + date.substr(8);
+  };
   const auto account = stand.open_account("treasury", "SAFESNDA", "XOF");
   const auto web = stand.server().web();
   put_record(stand, "records/own_account/" + account, "own_account/" + account,
              R"({"value":{"safeguarding":true}})");
-  const auto statement = fmt::format(":20:1\n:25:SAFE\n:28C:1\n:60F:C{0}XOF7,\n:62F:C{0}XOF7,\n-\n",
-                                     day.substr(2, 2) + day.substr(5, 2) + day.substr(8));
+  const auto statement =
+      fmt::format(":20:1\n:25:SAFE\n:28C:1\n:60F:C{0}XOF7,\n:62F:C{1}XOF7,\n-\n", in_mt(first), in_mt(day));
   const auto file =
       must(web->send("POST", "/api/v1/bank-statements?account=" + account,
                      {{"X-API-Key", stand.server().api_key()}, {"Content-Type", "text/plain"}}, statement),
@@ -44,10 +47,11 @@ Result journal_memory(Stand& stand, const std::string& day) {
 }  // namespace
 
 std::vector<Result> own_books(Lab& lab) {
-  const auto day = rfc3339(wall_time()).substr(0, 10);
+  const auto day = rfc3339(wall_time()).substr(0, 10),
+             month_ago = rfc3339(wall_time() - 30 * one_day).substr(0, 10);
   Stand stand(lab, "books");
   open_named_wallets(lab, stand);
-  safeguard_with_statement(stand, day);
+  safeguard_with_statement(stand, month_ago, day);
   const auto employer = stand.open_account("vostro", "PAIESNDA", "XOF");
   int month = 0;
   const auto times_after = [&](int payrolls) {
@@ -57,13 +61,15 @@ std::vector<Result> own_books(Lab& lab) {
     const auto web = stand.server().web();
     return lab.rounds([&] {
       return Round{{"cover", ms_of_answer(*web, "cover?date=" + day, R"("held":"7")")},
+                   {"cover-month", ms_of_answer(*web, "cover?from=" + month_ago, R"("held":"7")")},
                    {"trial-balance", ms_of_answer(*web, "trial-balance?from=" + day, R"("kind":"wallet")")}};
     });
   };
   const auto early = times_after(1), late = times_after(lab.options.quick ? 0 : 9);
   std::vector<Result> results;
-  for (const std::string name : {"cover", "trial-balance"}) {
-    results.push_back(figure("books." + name, median(column(late, name)), "ms", 1'000, {}));
+  for (const std::string name : {"cover", "cover-month", "trial-balance"}) {
+    results.push_back(figure("books." + name, median(column(late, name)), "ms",
+                             name == "cover-month" ? 10'000 : 1'000, {}));
     results.back().note = fmt::format("{:.0f} ms with a tenth of the history", median(column(early, name)));
   }
   results.push_back(journal_memory(stand, day));

@@ -24,8 +24,8 @@ class Statements {
  public:
   Statements(Lab& lab, Stand& stand) : lab_(lab), stand_(stand) {}
 
-  /// Makes so many payments to a bank, and returns its MT940.
-  std::string after_paying(std::uint64_t count) {
+  /// Makes so many payments to a bank, and returns its MT940. The bank adds `fee` to each debit.
+  std::string after_paying(std::uint64_t count, std::int64_t fee = 0) {
     const int bank = --next_bank_;
     const std::string bic(bank_bic(static_cast<std::uint32_t>(bank)).data(), 8);
     const auto web = stand_.server().web();
@@ -47,11 +47,12 @@ class Statements {
                                bic + "'"));
     for (sandbox::BookedLine line{.bank = bic}; paid >> line.reference >> line.amount;
          statement.lines.push_back(line)) {
-      line.amount = -line.amount;
+      line.amount = -line.amount - fee;
+      line.fee = fee;
       line.bank_reference = 'B' + std::to_string(statement.lines.size());
     }
     const auto balance = must(web->get("/api/v1/accounts/" + nostro.text("data/0/id")), 200).text("balance");
-    statement.opening = std::stoll(balance) - statement.closing();
+    statement.opening = std::stoll(balance) - fee * std::ssize(statement.lines) - statement.closing();
     return written_as(StatementFormat::mt940, statement);
   }
 
@@ -67,6 +68,22 @@ class Statements {
       if (done.text(std::string("reports/0/") + left) != count)
         throw std::runtime_error("not matched: " + done.body);
     return took;
+  }
+
+  /// Seconds from the upload until the file is accepted and compared again, which books its agreed fees.
+  double import_and_accept_s(const std::string& file) const {
+    const auto begun = now_us();
+    const auto web = stand_.server().web(std::chrono::minutes(15));
+    const auto done = must(web->post("/api/v1/bank-statements", file), 201);
+    const auto id = done.text("id");
+    approve_record(stand_, "statement_acceptance/" + id,
+                   web->post("/api/v1/bank-statements/" + id + "/accept", R"({"reason":"bench"})"));
+    const auto compared =
+        must(web->post("/api/v1/reconciliations", R"({"account":")" + done.text("reports/0/account") + "\"}"),
+             200);
+    if (compared.text("reports/0/not_in_books") != "0" || compared.text("reports/0/unexplained") != "0")
+      throw std::runtime_error("not matched and booked: " + compared.body);
+    return seconds_since(begun);
   }
 
   Orders to_banks(int first, int count) const {
@@ -102,6 +119,18 @@ std::vector<Result> reconcile(Lab& lab) {
   auto ten_thousand = figure("reconcile", median(column(small, "ours")), "s", 2, 1);
   ten_thousand.note = "10,000 lines of MT940, from the upload until all are matched";
 
+  put_record(stand, "records/connector_price/bank", "connector_price/bank",
+             R"({"value":{"prices":[{"currency":"XOF","flat":"10"}]}})");
+  const auto with_and_without = lab.rounds([&] {
+    const auto with_fees = statements.after_paying(10'000, 10), without = statements.after_paying(10'000);
+    return Round{{"ours", statements.import_and_accept_s(with_fees)},
+                 {"reference", statements.import_and_accept_s(without)}};
+  });
+  const auto fees =
+      at_most(compared("reconcile.fees", "s", with_and_without), 1.5,
+              "10,000 lines with a fee in each, until the fees are booked; reference: without fees");
+  if (lab.options.quick) return {ten_thousand, fees};
+
   const auto large = statements.after_paying(1'000'000);
   const double medium_s = statements.import_s(statements.after_paying(100'000));
   stand.server().take_peak_mib();
@@ -127,7 +156,7 @@ std::vector<Result> reconcile(Lab& lab) {
   payments.bar = 0.7;
   payments.note = "single orders to a bank while 100,000 lines are imported; reference: without the import";
   payments.broken = stand.miscounted();
-  return {ten_thousand, growth, memory, payments.settle()};
+  return {ten_thousand, fees, growth, memory, payments.settle()};
 }
 
 std::vector<Result> statement_readers(Lab& lab) {
