@@ -128,6 +128,13 @@ const values = {
   SLICE: async () => (await paidOut()).slices[0].id,
   HELD_TRANSFER: () => idOf(transfer(suspect)),
   HELD_PAYMENT: () => idOf(collect(suspect)),
+  async UNPAID() {
+    const id = await idOf(
+      post("payments/initiate", { type: "disburse", account: await values.WALLET(), payee_msisdn: "+2250555501234", ...suspect }),
+    );
+    await post(`payments/${id}/cancel`, { reason: "Not today" });
+    return id;
+  },
   HELD_PAYOUT: () => idOf(payOut(suspect)),
   BANK_FILE: () => idOf(firstOf("bank-files")),
   BREAK: () => idOf(firstOf("breaks")),

@@ -105,7 +105,7 @@ const views = {
   audit: { group: "developers", show: Audit, scope: "events:read", house: true },
   participants: setting(settingsPage("participants", ["participant"])),
   people: setting(settingsPage("people", ["client"])),
-  fees: setting(settingsPage("fees", ["fee_schedule", "fee_tax"])),
+  fees: setting(settingsPage("fees", ["fee_schedule", "fee_tax", "connector_price"])),
   limits: setting(settingsPage("limits", ["wallet_limits", "bulk_limits", "rate_limit"])),
   fraud: setting(settingsPage("fraud", ["risk_rule"])),
   routing: setting(settingsPage("routing", ["routing"])),

@@ -295,8 +295,8 @@ export const all = {
     "{count|1 paiement attend. Il|{count} paiements attendent. Le premier} échoue dans {time}",
   ],
   waiting_safe: [
-    "{count} {count|payment waits|payments wait}. Only collections expire",
-    "{count} {count|paiement attend|paiements attendent}. Seuls les encaissements expirent",
+    "{count} {count|payment waits|payments wait}, with no cut-off. One that its bank keeps turning away expires",
+    "{count} {count|paiement attend|paiements attendent}, sans heure limite. Un paiement que sa banque ne cesse de refuser expire",
   ],
   waiting_note: [
     "They have not been sent. If you hold the bank, only collections expire.",

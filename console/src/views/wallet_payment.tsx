@@ -5,7 +5,7 @@ import { type Account, type Leg, post, type Timeline, type WalletPayment, type W
 import { add, at, grouped, money } from "../format";
 import { Grid } from "../kit/grid";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, StageWord, stageOf, Trouble } from "../kit/parts";
-import { Link, to } from "../route";
+import { go, Link, place, to } from "../route";
 import { accountName } from "../kit/fields";
 import { may, ofTheHouse, useAsked } from "../store";
 import { known, t } from "../text";
@@ -17,7 +17,7 @@ export function OneWalletPayment({ id }: { id: string }) {
   const asked = useAsked<WalletPayment>(`/api/v1/payments/${id}`, 3);
   const timeline = useAsked<Timeline>(`/api/v1/payments/${id}/timeline?limit=200`, 3);
   const routing = useAsked<{ choices: WayChoice[] }>(ofTheHouse() ? `/api/v1/payments/${id}/routing` : null, 10);
-  const [open, setOpen] = useState<"cancel" | "refund" | null>(null);
+  const [open, setOpen] = useState<"cancel" | "refund" | "retry" | null>(null);
   const account = useAsked<Account>(asked.data?.account ? `/api/v1/accounts/${asked.data.account}` : null, 0).data;
   // All sentences call the account by its name.
   const payment = asked.data && { ...withOwnLegs(asked.data), account: account ? accountName(account) : asked.data.account };
@@ -45,6 +45,11 @@ export function OneWalletPayment({ id }: { id: string }) {
           <Link class="button" href={to("payments", payment.legs.at(-1)!.id)}>
             {t("decide_about_it")}
           </Link>
+        )}
+        {payment.type === "disburse" && payment.outcome === "failed" && (
+          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("retry")}>
+            {t("retry_verb", { count: 1 })}…
+          </button>
         )}
         {refundable && (
           <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("refund")}>
@@ -86,6 +91,7 @@ export function OneWalletPayment({ id }: { id: string }) {
         />
       </Section>
       {open === "cancel" && <Cancel payment={payment} close={close} done={again} />}
+      {open === "retry" && <OrderAgain payment={payment} close={close} done={again} />}
       {open === "refund" && <Refund payment={payment} close={close} done={again} />}
     </>
   );
@@ -183,6 +189,18 @@ function Cancel({ payment, close, done }: ChangeProps) {
     >
       <Field label={t("reason")} value={reason} change={setReason} focus />
     </Dialog>
+  );
+}
+
+function OrderAgain({ payment, close }: ChangeProps) {
+  return (
+    <Dialog
+      title={t("retry_title", { count: 1 })}
+      verb={t("retry_verb", { count: 1 })}
+      close={close}
+      effects={[t("retry_new", { count: 1, sum: money(payment.amount, payment.currency) }), t("retry_once")]}
+      act={async () => go(to(place.value.view, (await post<WalletPayment>(`/api/v1/payments/${payment.id}/retry`, {})).id))}
+    />
   );
 }
 

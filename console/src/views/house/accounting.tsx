@@ -5,7 +5,7 @@ import { at, dayOf, grouped, isZero } from "../../format";
 import { type Option, optionsOf, reasonField, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
-import { Card, Empty, Filters, filtersHere, Opens, PageHead, StateLabel } from "../../kit/page";
+import { Card, Downloads, Empty, Filters, filtersHere, Opens, PageHead, StateLabel } from "../../kit/page";
 import { Trouble } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { may, useAsked } from "../../store";
@@ -15,7 +15,13 @@ import { ChartForm } from "./chart";
 
 type Balance = Shown<"TrialBalance">;
 const tones = { open: "wait", proposed: "held", closed: "good" } as const;
-const viewOfOpen: Record<string, string> = { suspense: "entries", fundings: "cover", own_transfers: "treasury" };
+const viewOfOpen: Record<string, string> = {
+  suspense: "entries",
+  fundings: "cover",
+  short_days: "cover",
+  unproved_days: "cover",
+  own_transfers: "treasury",
+};
 
 /** This month is the empty choice. */
 function months(): Option[] {
@@ -128,6 +134,7 @@ export function Accounting() {
   const today = dayOf(Date.now());
   const period = filtersHere().day || filtersHere().month || today.slice(0, 7);
   const { data, refusal } = useAsked<Balance>(`/api/v1/trial-balance${query({ period, lang: lang.value })}`, 60, ["record."]);
+  const toPrint = { period, format: "html", lang: lang.value };
   return (
     <>
       <PageHead title={t("view_accounting")} note={t("accounting_note")}>
@@ -144,6 +151,11 @@ export function Accounting() {
           { name: "day", label: "or_one_day", kind: "date" },
         ]}
       />
+      <div class="actions">
+        <Downloads path={`/api/v1/income-statement${query(toPrint)}`}>{t("income_statement")}</Downloads>
+        <Downloads path={`/api/v1/margins${query(toPrint)}`}>{t("margin_by_operator")}</Downloads>
+        <Downloads path={`/api/v1/margins${query({ ...toPrint, by: "merchant" })}`}>{t("margin_by_merchant")}</Downloads>
+      </div>
       <Trouble refusal={refusal} />
       {!!data?.chart_gaps.length && <p class="trouble">{t("chart_gaps", { accounts: data.chart_gaps.join(", ") })}</p>}
       {data && data.to < today && <Closing period={period} />}

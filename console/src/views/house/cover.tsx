@@ -7,7 +7,7 @@ import { Card, Downloads, Empty, FigureCard, Filters, filtersHere, Named, Opens,
 import { Facts, Money, PaymentLink, Trouble, When } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { may, useAsked } from "../../store";
-import { t } from "../../text";
+import { lang, t } from "../../text";
 import { NewTransfer } from "./new_transfer";
 
 type OneCover = Shown<"Cover">;
@@ -90,7 +90,18 @@ function CoverCard({ cover }: { cover: OneCover }) {
           (part) => !isZero(owed_in[part]) && [t(`owed_${part}`), sum(owed_in[part])],
         )}
       />
+      <Facts rows={cover.corrections.map(({ sentence, amount }) => [sentence, sum(amount)])} />
       <HeldAtBanks cover={cover} />
+      <div class="actions">
+        <Downloads path={`/api/v1/cover${query({ period: cover.date.slice(0, 7), currency, format: "html", lang: lang.value })}`}>
+          {t("check_to_print")}
+        </Downloads>
+        {cover.day_has_ended && (
+          <Downloads path={`/api/v1/cover/balances${query({ date: cover.date, currency, lang: lang.value })}`}>
+            {t("customers_balances")}
+          </Downloads>
+        )}
+      </div>
       {cover.unbacked_fundings.count > 0 && <Unbacked cover={cover} />}
     </Card>
   );

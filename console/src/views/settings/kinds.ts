@@ -72,6 +72,30 @@ const feeSchedule = (participants: Option[]): Kind => ({
   dated: true,
 });
 
+const connectorPrice: Kind = {
+  naming: [{ ...title, label: "f_priced_connector" }],
+  fields: [
+    {
+      name: "prices",
+      label: "f_prices",
+      kind: "rows",
+      of: [
+        currencyField,
+        { name: "for", label: "f_charged", options: optionsOf("priced", ["", "collect", "pay"]) },
+        { name: "bank", label: "f_priced_bank", kind: "code" },
+        ...(["up_to", "percent", "flat", "min", "max"] as const).map((part) => ({
+          name: part,
+          label: `f_${part}` as const,
+          kind: "amount" as const,
+        })),
+      ],
+    },
+  ],
+  columns: ["prices"],
+  start: { prices: [{ currency: "XOF" }] },
+  dated: true,
+};
+
 function riskRule(): Kind {
   const looksBack = is("check", "count", "total");
   return {
@@ -190,6 +214,7 @@ export const kindsWith = (participants: Option[] = []) =>
       start: { participant: "house", role: "operator", person: true },
     },
     fee_schedule: feeSchedule(participants),
+    connector_price: connectorPrice,
     fee_tax: {
       naming: [currencyField],
       fields: [
