@@ -110,8 +110,9 @@ void note_send(SettlementState& state, const RailAnswer& answer) {
   const bool turned_away = answer.outcome == Outcome::not_sent && !state.held_back && !answer.about_us;
   if (!turned_away) state.refused_since = 0;
   state.sent_in_outage = answer.in_outage;
-  if (turned_away && answer.reached > Reached::nowhere && !answer.busy() && !answer.in_outage)
-    ++state.refusals;
+  // A few payments that the bank will never take look like an outage, so that excuse ends with the time-out.
+  const bool is_excused = answer.busy() || (answer.in_outage && !timed_out(state));
+  if (turned_away && answer.reached > Reached::nowhere && !is_excused) ++state.refusals;
 }
 
 /// Records the step that follows from an answer of the rail. `asked_at` is a time of the steady clock.

@@ -302,6 +302,7 @@ BOOST_AUTO_TEST_CASE(a_payment_is_sent_no_more_often_than_its_connector_allows) 
 }
 
 BOOST_AUTO_TEST_CASE(sends_during_an_outage_use_up_no_attempt) {
+  settings.transaction_timeout = 1h;
   settings.attempts_max = 2;
   const auto s = row();
   rail->on_send = [] {
