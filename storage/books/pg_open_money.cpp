@@ -63,8 +63,10 @@ std::string other_side_of_journal() {
       when j.kind = 'entry' then (select case when bool_or(a.kind in ('wallet','vostro')) then 'wallet'
                                               when bool_or(a.kind = 'suspense') then 'suspense' else 'own' end
                                   from manual_lines l join accounts a on a.id = l.account_id where l.journal_id = j.id)
-      else (select case when a.kind = 'clearing' and {} or a.kind = 'suspense' and {} then 'wallet' else a.kind end
-            from breaks b join accounts a on a.id = uuid_of_id({}) where b.id = j.for_break) end)",
+      else (select case when chosen.kind = 'clearing' and {} or chosen.kind = 'suspense' and {} then 'wallet' else chosen.kind end
+            from breaks b, lateral {} named(name),  -- an account's id, or the kind of one of the house
+              lateral (select coalesce((select kind from accounts where id = uuid_of_id(named.name)), named.name)) chosen(kind)
+            where b.id = j.for_break) end)",
                      is_deposited_later(with_reference_of_journal), is_deposited_later(like_break),
                      ends_write_off, booked_to("b"));
 }
