@@ -110,7 +110,7 @@ std::optional<Refusal> check_connector_price(const ChangeRecord& change, const L
       !records.history(connector_record_type.name, change.name).empty())
     return std::nullopt;
   return Refusal{Errc::not_found, input::record_name,
-                 say_reconciliation("no_such_connector", excerpt(change.name)),
+                 say_reconciliation("price_of_nothing", excerpt(change.name)),
                  verbatim("settlectl connector list")};
 }
 

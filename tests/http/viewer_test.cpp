@@ -40,7 +40,9 @@ BOOST_AUTO_TEST_CASE(what_is_not_owed_any_more_is_not_offered_again) {
   const auto unpaid = in_state(Status::ROLLED_BACK);
   BOOST_TEST(actions_of(unpaid, {.replaced_by = {make_uuid_v7(1, 1, 1)}}) == "");
   BOOST_TEST(actions_of(unpaid, {.may_be_paid = true, .paid_late = true}) == "book");
-  BOOST_TEST(actions_of(in_state(Status::ROLLED_BACK, Flow::disbursement)) == "");
+  const auto disbursement = in_state(Status::ROLLED_BACK, Flow::disbursement);
+  BOOST_TEST(actions_of(disbursement) == "retry");
+  BOOST_TEST(actions_of(disbursement, {.replaced_by = {make_uuid_v7(1, 1, 1)}}) == "");
 }
 
 BOOST_AUTO_TEST_CASE(money_on_its_way_back_is_not_cancelled_and_a_transfer_is_not_compensated) {

@@ -127,7 +127,7 @@ class Disbursements(OperatorCase):
         old = self.unpaid(7_001)
         self.assertIn("retry", self.awa.get("settlements/" + old["id"])["actions"])
         new = self.shop.post(f"payments/{old['id']}/retry").ok(202)
-        self.assertEqual((self.ended("payments/" + new["id"])["outcome"], new["retry_of"]), ("paid", old["id"]))
+        self.assertEqual((self.ended("payments/" + new["id"])["outcome"], new["retry_of"]), ("succeeded", old["id"]))
         self.assertEqual(self.shop.post(f"payments/{old['id']}/retry")["id"], new["id"])
         self.refused(self.awa.post(f"settlements/{old['id']}/retry"), 409, new["id"])
         self.refused(self.shop.post(f"payments/{new['id']}/retry"), 409, "ended unpaid")
@@ -149,7 +149,7 @@ class Disbursements(OperatorCase):
         old = self.unpaid(706)
         new = self.ended("payments/" + self.awa.post(f"payments/{old['id']}/retry").ok()["id"])
         self.assertIn(new["id"], self.why_held(self.disburse(706)))
-        self.assertEqual(self.ended("payments/" + self.disburse(707)["id"])["outcome"], "paid")
+        self.assertEqual(self.ended("payments/" + self.disburse(707)["id"])["outcome"], "succeeded")
 
     def test_another_merchant_cannot_order_it_again(self):
         old, other = self.unpaid(7_003), self.house.merchant(self.name + "-other", 0)

@@ -199,7 +199,7 @@ inline constexpr auto reconciliation_catalogue = std::to_array<Phrase>({
     {"why_netting",
      "These are the legs of one netting that went through this account, and they add up to zero.",
      "Ce sont les règlements d'une compensation passés par ce compte, et leur somme est nulle."},
-    {"no_such_connector", "There is no connector {name}. A price has the name of its connector.",
+    {"price_of_nothing", "There is no connector {name}. A price has the name of its connector.",
      "Il n'y a pas de connecteur {name}. Un tarif porte le nom de son connecteur."},
 });
 
