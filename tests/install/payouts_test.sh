@@ -41,10 +41,10 @@ test_a_payout_is_cut_by_limits_and_funds_and_is_paid_once() {
 test_a_treasury_account_without_its_number_is_named_as_the_cause() {
   begin_payouts
   run_bank FILASNDA
-  open_account treasury FILASNDA 1000 XOF >treasury
+  open_account treasury FILASNDA 1000 XOF >unnumbered
   add_file_bank FILASNDA
   ends_with 65 payout 1
-  said "$(<treasury)" --external-id
+  said "$(<unnumbered)" --external-id
 }
 
 test_the_reason_of_a_refusal_decides_what_follows() {
