@@ -156,8 +156,10 @@ class Month:
         """Waits until each order has ended, or has been paid by a bank that says nothing."""
         def is_calm():
             waiting = self.awa.get(f"settlements?status={OPEN}&limit=200")["data"]
+            refunds = self.awa.get("refunds?outcome=pending")["data"]  # The list of settlements leaves them out.
             self.read_log()
-            return all(one["reference"] in self.paid and one["connector"] == "files" for one in waiting)
+            return (all(one["reference"] in self.paid and one["connector"] == "files" for one in waiting)
+                    and all(one["status"] == "VALIDATING" for one in refunds))
 
         eventually(is_calm)
 
