@@ -89,7 +89,11 @@ constexpr const char* open_lines = R"(
     {} left join lateral ({}
       where id = i.settlement_id and i.is_first and finalized_at is null and kind <> 'own_transfer'
         and posting_of(s, $1) between v.minor and v.minor + coalesce(v.charges * v.scale, 0) offset 0) s on true
-    where v.evidence and v.day <= $2::date and not exists (
+    where v.evidence and v.day <= $2::date and i.id not in (  -- It waits for people to match it with a funding.
+      select min(m.lines[1]) from reconciliation_matches m join ledger_entries e on e.account_id = $1 and e.version = m.entries[1]
+      where m.account_id = $1 and m.state = 'suggested' and cardinality(m.lines) = 1 and cardinality(m.entries) = 1
+        and e.at < $3::timestamptz and (select kind from journal_entries where id = e.journal_id) = 'funding' group by e.version)
+    and not exists (
       select from breaks b join accounts a on a.id = b.book_to and a.kind = 'clearing'
       where b.account_id = $1 and b.state = 'open' and b.item_kind = 'line' and b.item_id = i.id and not {})
     group by s.id, i.settlement_id, case when i.settlement_id is null then i.id end)";
