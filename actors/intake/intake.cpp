@@ -178,7 +178,7 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
   self->state.settings = std::move(settings);
   self->state.in_flight = InFlightTable(self->state.settings.rails.size());
   follow_rails(self->state);
-  self->state.recovery = Recovery(self->state.settings.clock());
+  self->state.recovery = StartRecovery(self->state.settings.clock());
   self->set_down_handler([=](const caf::down_msg& down) { ended(self, down); });
   load_rules(self);
   take_up(self);

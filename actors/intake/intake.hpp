@@ -95,7 +95,7 @@ struct IntakeState {
   IntakeSettings settings;
   std::shared_ptr<const IntakeRails> rails_seen;
   InFlightTable in_flight;
-  Recovery recovery;  // of this start
+  StartRecovery recovery;  // of this start
   TakingUp taking_up = TakingUp::no;
   bool ready = false;
 

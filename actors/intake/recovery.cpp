@@ -4,7 +4,7 @@
 
 namespace settled {
 
-void Recovery::take_up(const Settlement& s) {
+void StartRecovery::take_up(const Settlement& s) {
   ++report_.taken_up;
   bool asks = true;
   switch (s.status) {
@@ -25,22 +25,22 @@ void Recovery::take_up(const Settlement& s) {
   to_ask_ += asks;
 }
 
-void Recovery::asked(SettlementId id) {
+void StartRecovery::asked(SettlementId id) {
   const auto at = left_.find(id);
   if (at != left_.end() && std::exchange(at->second, false)) --to_ask_;
 }
 
-void Recovery::ended(SettlementId id) {
+void StartRecovery::ended(SettlementId id) {
   asked(id);
   left_.erase(id);
 }
 
-void Recovery::end(Micros now) {
+void StartRecovery::end(Micros now) {
   report_.done = true;
   report_.ended_at = now;
 }
 
-RecoveryReport Recovery::report() const {
+RecoveryReport StartRecovery::report() const {
   RecoveryReport report = report_;
   report.left = static_cast<std::int64_t>(left_.size());
   report.resolved = report.taken_up - report.left;

@@ -8,9 +8,9 @@
 
 namespace settled {
 
-class Recovery {
+class StartRecovery {
  public:
-  explicit Recovery(Micros started_at = 0) { report_.started_at = started_at; }
+  explicit StartRecovery(Micros started_at = 0) { report_.started_at = started_at; }
 
   /// For each settlement that the ledger had at the start; then `all_taken_up`.
   void take_up(const Settlement& s);

@@ -14,7 +14,7 @@ Settlement found(std::uint8_t number, Status status) {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(it_ends_when_all_are_taken_up_and_have_asked_their_banks) {
-  Recovery recovery(5);
+  StartRecovery recovery(5);
   const auto sent = found(1, Status::EXECUTING), doubtful = found(2, Status::CONFIRMING);
   recovery.take_up(sent);
   recovery.asked(sent.id);
@@ -35,7 +35,7 @@ BOOST_AUTO_TEST_CASE(it_ends_when_all_are_taken_up_and_have_asked_their_banks) {
 }
 
 BOOST_AUTO_TEST_CASE(an_order_that_waits_without_a_hold_has_no_bank_to_ask) {
-  Recovery recovery;
+  StartRecovery recovery;
   recovery.take_up(found(1, Status::PENDING));
   recovery.all_taken_up();
   BOOST_TEST(recovery.can_end());
@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(an_order_that_waits_without_a_hold_has_no_bank_to_ask) {
 }
 
 BOOST_AUTO_TEST_CASE(the_report_counts_states_as_they_were_found_and_what_is_final_by_now) {
-  Recovery recovery;
+  StartRecovery recovery;
   const auto locked = found(1, Status::FUNDS_LOCKED), sent = found(2, Status::EXECUTING);
   recovery.take_up(locked);
   recovery.take_up(sent);
