@@ -137,7 +137,8 @@ ScreenedText::ScreenedText(std::string_view text, TextKind of_kind) : written(te
   NameWords all = name_words(text);
   if (all.empty()) return;
   // A branch is listed if its bank is.
-  if (constexpr std::size_t of_bank = 8; short_bic(text).size() > of_bank && bic_from(text)) {
+  constexpr std::size_t of_bank = 8, of_branch = 11;
+  if (short_bic(text).size() == of_branch && bic_from(text)) {
     const auto bank = all.front().text.substr(0, of_bank);
     const NameWords words{{.text = bank, .sound = bank, .exact = true}};
     parts.push_back({words, index_keys(words)});
@@ -219,6 +220,8 @@ std::vector<std::uint32_t> ScreeningList::candidates(const ScreenedText::Part& p
   const auto all_ours = bits_of(part.words);
   std::erase_if(names, [&](std::uint32_t name) {
     const auto [ours, listed, all_listed] = std::exchange(by_name[name], {});
+    // Nearly all of them have several words and share only one, so they are dropped before the counting.
+    if ((listed & (listed - 1)) == 0 && (listed & all_listed) != all_listed) return true;
     const auto [our_words, more] = found_and_not(ours, all_ours);
     const auto [their_words, fewer] = found_and_not(listed, all_listed);
     if (kind == TextKind::free_text) return fewer > 0;
