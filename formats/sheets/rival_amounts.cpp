@@ -63,7 +63,10 @@ class TermSearch {
 int finality_of(const std::vector<std::string>& title) {
   if (any_listed("brut gross base basic imposable taxable cout cost", title)) return -1;
   if (any_listed("reste restant reliquat solde remaining outstanding balance", title)) return 4;
-  if (any_listed("payer verser percevoir percu payable paid home due", title)) return 3;
+  // As a title's first word, "payer" is the English noun.
+  if (any_listed("verser percevoir percu payable paid home due", title) ||
+      (any_listed("payer", title) && title.front() != "payer"))
+    return 3;
   if (any_listed("net nette", title)) return 2;
   return any_listed("total", title) ? 1 : 0;
 }
@@ -174,11 +177,13 @@ std::optional<Refusal> RivalAmounts::question(const FoundTable& table, const Tab
     if (column.differing.empty()) continue;
     auto terms = as_sum(column);
     if (!terms) terms = as_product(column);
-    // "Reste à payer" needs no arithmetic that we can follow, but "Solde de congés" counts days.
-    const bool says_so = finality(column.place) > std::max(finality(amount_), 0) &&
-                         std::ranges::any_of(column.differing, [&](const Figures& row) {
-                           return 10 * row[column.place] >= row[amount_];
-                         });
+    // "Reste à payer" needs no arithmetic that we can follow, but "Solde de congés" counts days, and
+    // "Paid by" has a phone number.
+    const bool says_so =
+        finality(column.place) > std::max(finality(amount_), 0) &&
+        std::ranges::any_of(column.differing, [&](const Figures& row) {
+          return 10 * row[column.place] >= row[amount_] && row[column.place] <= 2'000 * row[amount_];
+        });
     // Of equal titles, the last column of a calculation is its likeliest result.
     if ((says_so || (terms && !comes_before_the_amount(column, *terms, heading))) &&
         (!rival || finality(column.place) >= finality(*rival)))

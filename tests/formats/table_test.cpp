@@ -88,6 +88,8 @@ BOOST_AUTO_TEST_CASE(an_unread_column_that_follows_from_the_amount_is_a_question
                            with("Zz", "80000", "45000"), with("Reste à payer", "71300", "41900")})
     BOOST_TEST(read_payroll(file).refusal.field == "amount_column", file);
   BOOST_TEST(read_payroll(with("Ancienneté;Poste", "12;Chef", "3;Aide")).refusal.field == "");
+  BOOST_TEST(read_payroll(with("payer_identifier", "7700001", "7700001")).refusal.field == "");
+  BOOST_TEST(read_payroll(with("Paid by", "221770000000", "221770000000")).refusal.field == "");
 }
 
 BOOST_AUTO_TEST_CASE(the_columns_from_which_the_net_is_computed_are_no_question) {
