@@ -50,6 +50,7 @@ void go_on(SettlementSelf self) {
     case Status::EXECUTING:
       return next_step(self);
     case Status::FUNDS_LOCKED:
+      state.tries = std::max(state.tries, state.absences_in_outages);  // The pause grows with the outage.
       return wait(self, state.context->settings.resend);
     case Status::CONFIRMING:
       if (std::exchange(state.called_back, false)) return next_step(self);

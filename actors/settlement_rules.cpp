@@ -124,7 +124,7 @@ void after_absence(AdvanceSettlement& step, const SettlementState& state) {
   // One long doubt is no reason to give up: the bank may have been away for all that time.
   if (!hold.held() && absences > 1 && timed_out(state))
     return expire(step, state, say_rail("lost_too_often", state.settlement->connector, absences));
-  const int counted = absences - state.absences_in_outages - (state.sent_in_outage ? 1 : 0);
+  const int counted = absences - state.absences_in_outages;
   const bool is_spent = counted >= state.context->settings.absences_max || attempts_spent(state, counted);
   // During an outage the next send comes after a pause, and only if the breaker allows it.
   if (!hold.held() && (is_spent || state.sent_in_outage)) return;  // see `wait_for_bank`

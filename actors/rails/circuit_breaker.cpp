@@ -52,6 +52,11 @@ bool healthy(const RailAnswer& answer) {
   return false;
 }
 
+/// REQUIRES: the answer is not healthy. So an unknown outcome means no answer, or a 5xx.
+bool seems_down(const RailAnswer& answer) {
+  return answer.outcome == Outcome::unknown || answer.unavailable();
+}
+
 void count_answer(CircuitBreakerState& state, BreakerTicket ticket, const Settlement& payment) {
   state.breaker.succeeded(ticket, now(state));
   if (ticket.kind == CallKind::payment) return state.suspects.payment_answered(payment);
@@ -304,7 +309,7 @@ void pass_on(BreakerSelf self, BreakerTicket ticket, const Call& call, CircuitBr
             hear(self, ticket, call.settlement, answer, self->state.settings.clock() - began);
             answer.in_outage = ticket.kind == CallKind::payment && !healthy(answer) && !answer.about_us &&
                                answer.reached != Reached::held_back &&
-                               self->state.suspects.is_in_outage(call.settlement, answer.unavailable());
+                               self->state.suspects.is_in_outage(call.settlement, seems_down(answer));
             promise.deliver(std::move(answer));
             go_on(self);
           },

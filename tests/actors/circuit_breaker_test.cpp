@@ -88,6 +88,15 @@ struct Fixture {
 
 BOOST_FIXTURE_TEST_SUITE(circuit_breaker_actor, Fixture)
 
+BOOST_AUTO_TEST_CASE(a_lone_payment_in_doubt_is_in_an_outage_until_its_bank_answers_another_one) {
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  BOOST_TEST(send(1).in_outage);
+  rail->on_send = [] { return reply(Outcome::completed); };
+  send(2);
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  BOOST_TEST(!send(1).in_outage);
+}
+
 BOOST_AUTO_TEST_CASE(a_bank_is_asked_no_more_often_than_it_allows) {
   breaker = caf::actor_cast<RailActor>(world.system().spawn(
       circuit_breaker, connector,
