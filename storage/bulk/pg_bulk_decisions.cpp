@@ -102,7 +102,7 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
     return Refusal{Errc::insufficient_funds, "",
                    say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),
                    say_bulk("bulk_fund")};
-  return job.policy == BulkPolicy::all_or_nothing ? refuse_short_float(tx, job, q) : std::nullopt;
+  return refuse_short_float(tx, job, q);
 }
 
 std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
