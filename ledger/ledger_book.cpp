@@ -28,7 +28,8 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       risk_(dated_for(settings_, std::move(snapshot.recent_payments))),
       sums_(snapshot.daily_sums),
       customer_book_(core_.accounts(), std::move(snapshot.customers)),
-      reopened_(snapshot.netting_runs) {
+      reopened_(snapshot.netting_runs),
+      retries(snapshot.recent_retries) {
   settings_.has_recovery_hold = [this] { return records_.has_recovery_hold(); };
   compliance.load(snapshot.list_contents, snapshot.epoch);
   for (const SettlementPtr& s : snapshot.open) {

@@ -148,7 +148,6 @@ NewOrder new_order(const SettlementOrder& order, bool in_payroll_of_orders) {
 }
 
 bool may_have_equal(const NewOrder& fresh) {
-  if (fresh.order->flow == Flow::disbursement) return !fresh.order->job;
   return !fresh.order->obligation_id.empty() && (is_slice(*fresh.order) || fresh.of_order_file);
 }
 
@@ -158,11 +157,6 @@ std::int64_t whole_amount(const SettlementOrder& order) {
 
 bool is_equal(const NewOrder& fresh, const SettlementOrder& known) {
   const SettlementOrder& order = *fresh.order;
-  // The sender of an unpaid disbursement may not know that somebody else has ordered it again.
-  if (order.flow == Flow::disbursement)
-    return known.flow == order.flow && known.first_try && known.payer.account == order.payer.account &&
-           known.amount == order.amount && known.payee.phone == order.payee.phone &&
-           known.payee.id == order.payee.id;
   if (order.obligation_id != known.obligation_id || order.amount.currency != known.amount.currency ||
       whole_amount(order) != whole_amount(known))
     return false;
@@ -171,13 +165,6 @@ bool is_equal(const NewOrder& fresh, const SettlementOrder& known) {
   const auto& [row, other] = order.job ? std::tie(order, known) : std::tie(known, order);
   return fresh.of_order_file && row.job && row.payee.id && other.flow == Flow::between_banks &&
          bare_reference(other.metadata).find(bare_reference(row.payee.id.id)) != std::string::npos;
-}
-
-bool may_replace_disbursement(const Settlement& later, const Settlement& unpaid) {
-  const SettlementOrder& order = unpaid.order;
-  return later.id > first_try_of(unpaid) && first_try_of(later) != first_try_of(unpaid) &&
-         later.debit_account == unpaid.debit_account && later.order.amount == order.amount &&
-         later.order.payee.phone == order.payee.phone && later.order.payee.id == order.payee.id;
 }
 
 Refusal refusal_of(Stop why) {

@@ -22,9 +22,6 @@ SettlementId id_of_whole(const Settlement& s);
 SettlementId first_try_of(const Settlement& s);
 /// False for money that a customer or the transit account has: a late success of that finds its own way back.
 bool has_tries(const SettlementOrder& order);
-/// Returns true if `later` was ordered after `unpaid` and apart from it, and sends the same amount from the
-/// same account to the same payee.
-bool may_replace_disbursement(const Settlement& later, const Settlement& unpaid);
 
 /// Those of `all` that pay the same money as `one`, and the netting that has taken its place. Slices that
 /// were cut beside one another do not.
@@ -61,8 +58,8 @@ struct NewOrder {
 NewOrder new_order(const SettlementOrder& order, bool in_payroll_of_orders);
 /// False if no payment can be equal to it.
 bool may_have_equal(const NewOrder& fresh);
-/// Two payouts with one account, reference, amount and beneficiary; a disbursement and an equal retry of
-/// another; or the order and the row of a payroll that one transfer of a pain.001 has become.
+/// Two payouts with one account, reference, amount and beneficiary; or the order and the row of a payroll
+/// that one transfer of a pain.001 has become.
 bool is_equal(const NewOrder& fresh, const SettlementOrder& known);
 /// Of a slice: that of all that were cut together with it.
 std::int64_t whole_amount(const SettlementOrder& order);

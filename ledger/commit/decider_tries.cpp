@@ -118,49 +118,61 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
   return opened;
 }
 
-SettlementId OrderDecider::equal_disbursement_since(const Settlement& unpaid) {
-  SettlementId found;
+FoundReasons OrderDecider::equal_payment_since(const Settlement& unpaid) {
+  const SettlementId first = first_try_of(unpaid);
+  SettlementPtr found;
   each_pending([&](const RequestBatch& pending) {
     for (const OpenedRow& row : pending.rows.opened)
-      if (may_replace_disbursement(row.settlement, unpaid) && row.settlement->status != Status::FAILED)
-        found = row.settlement->id;
+      if (const Settlement& s = row.settlement; s.status != Status::FAILED && first_try_of(s) != first &&
+                                                may_be_same_payment(s.order, s.debit_account, unpaid))
+        found = row.settlement;
   });
-  return found ? found : store_.paid_since(unpaid, {}).value_or(SettlementPtr())->id;
+  if (!found->id) found = store_.paid_since(unpaid, {}).value_or(SettlementPtr());
+  if (!found->id) return {};
+  const auto id = is_slice(found->order) ? found->order.payout.id.text() : found->id.text();
+  return may_repeat(id, say_try("equal_payment_since", id));
+}
+
+FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, SettlementId own_first_try) {
+  if (book_.retries.empty() || !is_spending(order)) return {};
+  AccountId payer = order.payer.account;
+  if (const auto* wallet = book_.facts.core.accounts().wallet(order.payer.phone, order.amount.currency);
+      wallet && !payer)
+    payer = wallet->id;
+  for (const SettlementPtr& retry : book_.retries.equal_to(order, payer, book_.settings().clock()))
+    if (const SettlementId first = first_try_of(retry);
+        first != own_first_try && std::ranges::any_of(tries_of(first), may_have_paid))
+      return may_repeat(retry->id.text(), say_try("equal_to_retry", retry->id.text()));
+  return {};
 }
 
 Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::Item& asked,
                                   const SettlementPtr& original) {
   if (asked.order.covers) return settle_merchant(caller, asked);
   const SettlementOrder& order = asked.order.order;
-  const bool disburses = order.flow == Flow::disbursement;
-  KnownPayment known = earlier_payment(asked.order);
-  if (disburses && known.pays && !asked.order.earlier_try) {
-    const auto id = known.settlement->id.text();
-    return open_cleared(caller, asked, {}, {.review = may_repeat(id, say_try("equal_to_retry", id))},
-                        original);
-  }
-  if (disburses) known = {};  // An equal disbursement is no try of the same obligation.
+  const KnownPayment known = earlier_payment(asked.order);
   // An order that was netted in its window says itself whether it still pays.
   if (auto refusal = netted_before(order);
       refusal && !known.pays && known.settlement->connector != netting_connector)
     return {.refusal = std::move(*refusal)};
-  if (!known.settlement->id && !asked.order.earlier_try) return record(caller, asked, original);
+  const auto earlier = asked.order.earlier_try ? recorded(asked.order.earlier_try) : std::nullopt;
+  SettlementId first = earlier ? first_try_of(*earlier) : SettlementId();
+  FoundReasons likeness = equal_retry(order, first);
+  if (!known.settlement->id && !asked.order.earlier_try && likeness.empty())
+    return record(caller, asked, original);
 
+  if (earlier && order.flow == Flow::disbursement && !order.job && likeness.empty())
+    likeness = equal_payment_since(*earlier);
   OpenSettlements::Item item = asked;
+  std::ranges::move(likeness, std::back_inserter(item.admission.reasons));
   // The facts say whether one that has ended unpaid is still paid at its bank.
   SettlementPtr paying = known.pays && !ended_unpaid(known.settlement) ? known.settlement : SettlementPtr();
-  SettlementId first;
   Clearance clearance;
-  if (const auto earlier = asked.order.earlier_try ? recorded(asked.order.earlier_try) : std::nullopt) {
-    first = first_try_of(*earlier);
+  if (earlier) {
     auto tries = tries_of(first);
     const auto own =
         std::ranges::find(tries, (*earlier)->id, [](const Try& one) { return one.settlement->id; });
     clearance = clearance_to_repeat(*own, rivals_of(*own, tries));
-    if (disburses && !clearance.refusal)
-      if (const auto id = equal_disbursement_since(*earlier))
-        std::ranges::move(may_repeat(id.text(), say_try("equal_disbursement_since", id.text())),
-                          std::back_inserter(clearance.review));
   }
   if (known.settlement->id && !paying->id && (known.pays || matters_later(known.settlement)) &&
       first_try_of(known.settlement) != first) {

@@ -77,6 +77,8 @@ struct LedgerSnapshot {
   std::vector<Incident> open_incidents = {};
   /// Those of the last 24 hours that rules against fraud count. Empty if there is no such rule.
   std::vector<RiskPayment> recent_payments = {};
+  /// At least the disbursements that were ordered again within `RecentRetries::days`.
+  std::vector<SettlementPtr> recent_retries = {};
   std::vector<DailySumRow> daily_sums = {};
   TransitLegs in_transit = {};
   /// Slices that banks have refused for compliance, as long as payouts to their beneficiaries are held.
@@ -168,7 +170,8 @@ class LedgerStore : public BatchStore {
   /// For each order in its place: a payment that `is_equal` to it, or an empty one. One statement for all.
   virtual std::vector<KnownPayment> find_equal(std::span<const NewOrder> orders) = 0;
   /// A later payout that pays, and may be meant in place of this dead letter: it has its account, amount and
-  /// reference. Without a reference, it also has its beneficiary or that of the replay.
+  /// reference. Without a reference, it also has its beneficiary or that of the replay. For a disbursement: a
+  /// later payment of any kind that pays, is no try of it, and of which `may_be_same_payment` is true.
   virtual std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) = 0;
   /// All settlements that have this one as their first try.
   virtual std::vector<SettlementPtr> tries_of(SettlementId first) = 0;

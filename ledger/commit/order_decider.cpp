@@ -228,9 +228,9 @@ Submission OrderDecider::record(const Caller& caller, const OpenSettlements::Ite
   if (has_transfer_id(s.order)) transfers_.emplace(s.order.obligation_id, result.settlement);
   if (pays_obligation(s.order) && s.status != Status::FAILED)
     batch_.paid.emplace(obligation_of(s.order), place);
-  if (may_have_equal(new_order(s.order, item.order.of_order_file)) && s.status != Status::FAILED &&
-      (s.order.flow != Flow::disbursement || s.order.first_try))
+  if (may_have_equal(new_order(s.order, item.order.of_order_file)) && s.status != Status::FAILED)
     batch_.may_be_equal.emplace(s.order.obligation_id, place);
+  if (is_retried_disbursement(s.order)) book_.retries.add(result.settlement);
   return result;
 }
 

@@ -25,8 +25,10 @@ class OrderDecider : BatchView {
   Submission record(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// Sends a dead letter again, once.
   Submission replay(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& dead);
-  /// Returns a disbursement that pays, and that its sender may have ordered in place of this one.
-  SettlementId equal_disbursement_since(const Settlement& unpaid);
+  /// Returns the reason to review the retry of `unpaid`, if an equal payment was ordered since.
+  FoundReasons equal_payment_since(const Settlement& unpaid);
+  /// Returns the reason to review an order, if an equal retry of another payment pays or may pay.
+  FoundReasons equal_retry(const SettlementOrder& order, SettlementId own_first_try);
   /// Opens an order whose key is new, as far as the other tries of its obligation allow.
   Submission open_try(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// Opens it as a try of the obligation that `first` has begun, unless the clearance refuses it.

@@ -1,6 +1,7 @@
 #include "storage/write/pg_known_orders.hpp"
 
 #include "domain/reconciliation/open_items.hpp"
+#include "domain/settlements/retries.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_filter.hpp"
@@ -106,13 +107,6 @@ void prepare_known_orders(pqxx::connection_base& db) {
                                                        same, has_an_obligation(), still_pays)));
   db.prepare("find_equal",
              with_its_row(fmt::format(equal_payments, has_obligation("obligation"), still_pays)));
-  // A retry may have gone on to another operator.
-  db.prepare("find_retried", fmt::format(R"(
-    select {} from (select * from settlement_transactions where first_try > first_id_at(now() - interval '90 days')
-                    order by first_try offset 0) t
-    where flow = 'disbursement' and debit_account = any($1::uuid[]) and created_at > now() - interval '7 days'
-      and ({} or exists (select from settlement_transactions next where next.parent = t.id offset 0)))",
-                                         settlement_columns, still_pays));
   db.prepare("find_transfers", with_its_row(fmt::format(R"(
     select its, obligation, a.msisdn as wallet_phone, a.currency as wallet_currency, a.owner as wallet_owner
     from (select unnest($1::text[]) as obligation) wanted,
@@ -150,21 +144,6 @@ std::set<std::string, std::less<>> known_obligations(pqxx::transaction_base& tx,
       known.insert(row[0].c_str());
   return known;
 }
-
-/// Compares new disbursements with those that were ordered again during the last week, which are few.
-void find_equal_retries(pqxx::transaction_base& tx, std::span<const NewOrder> orders,
-                        std::span<KnownPayment> found) {
-  const auto disburses = [](const NewOrder& one) { return one.order->flow == Flow::disbursement; };
-  PgArray payers(PgArray::Of::uuid);
-  for (const NewOrder& one : orders)
-    if (disburses(one)) payers.uuid_or_null(one.order->payer.account.uuid);
-  if (payers.size() == 0) return;
-  for (const auto& row : tx.exec_prepared("find_retried", pqxx::binarystring(payers.bytes()))) {
-    const Settlement retry = settlement_from_row(row);
-    for (std::size_t place = 0; place < orders.size(); ++place)
-      if (disburses(orders[place]) && is_equal(orders[place], retry.order)) found[place] = {retry, true};
-  }
-}
 }  // namespace
 
 std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const NameFilter* filter,
@@ -174,9 +153,7 @@ std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const 
       places(int8);
   for (std::size_t place = 0; place < orders.size(); ++place) {
     const SettlementOrder& order = *orders[place].order;
-    if (!may_have_equal(orders[place]) || order.flow == Flow::disbursement ||
-        (filter && !filter->may_have(order.obligation_id)))
-      continue;
+    if (!may_have_equal(orders[place]) || (filter && !filter->may_have(order.obligation_id))) continue;
     obligations.text(order.obligation_id);
     parties.text(order.payee.id.text());
     totals.int8(order.amount.minor);
@@ -187,7 +164,6 @@ std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const 
     places.int8(static_cast<std::int64_t>(place));
   }
   std::vector<KnownPayment> found(orders.size());
-  find_equal_retries(tx, orders, found);
   if (places.size() == 0) return found;
   const auto bytes = [](PgArray& values) { return pqxx::binarystring(values.bytes()); };
   tx.exec0("set enable_sort = off");
@@ -199,23 +175,38 @@ std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const 
   return found;
 }
 
-std::optional<SettlementPtr> read_disbursement_since(pqxx::transaction_base& tx, const Settlement& unpaid) {
+std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx) {
+  std::vector<SettlementPtr> retries;
+  for (const auto& row : tx.exec(fmt::format(R"(
+         select {} from settlement_transactions
+         where first_try is not null and id > first_id_at(now() - interval '{} days')
+           and flow = 'disbursement' and parent is null and job is null)",
+                                             settlement_columns, RecentRetries::days)))
+    retries.emplace_back(settlement_from_row(row));
+  return retries;
+}
+
+// As may_be_same_payment in domain/settlements/retries.cpp.
+std::optional<SettlementPtr> read_equal_payment_since(pqxx::transaction_base& tx, const Settlement& unpaid) {
   const Party& payee = unpaid.order.payee;
   const auto rows = tx.exec_params(
       fmt::format(R"(
         select {} from (
             select * from settlement_transactions where {} and id > $1
+          union all
+            select * from settlement_transactions where $6 <> '' and {} and id > $1
           union all  -- A transfer to one of our own wallets does not store its number.
             select s.* from accounts a join ledger_entries e on e.account_id = a.id,
               lateral (select * from settlement_transactions where id = e.journal_id and id > $1 offset 0) s
             where a.kind = 'wallet' and a.msisdn = $4 and e.amount < 0 and e.version > version_before(a.id, $5::timestamptz::date)) t
-        where first_try is distinct from $1 and debit_account = $2 and amount = $3 and {} limit 1)",
+        where first_try is distinct from $1 and debit_account = $2 and $3 = case when payout is null then amount else payout_amount end
+          and {} limit 1)",
                   settlement_columns,
                   payee.phone ? fmt::format("payee_msisdn = {}", payee.phone.digits())
                               : "payee_party = " + tx.quote(payee.id.text()),
-                  still_pays),
+                  has_obligation("$6::text"), still_pays),
       to_string(first_try_of(unpaid).uuid), to_string(unpaid.debit_account.uuid), unpaid.order.amount.minor,
-      payee.phone.digits(), rfc3339(time_of_id(first_try_of(unpaid).uuid)));
+      payee.phone.digits(), rfc3339(time_of_id(first_try_of(unpaid).uuid)), unpaid.order.obligation_id);
   return rows.empty() ? std::nullopt : std::optional<SettlementPtr>(settlement_from_row(rows[0]));
 }
 

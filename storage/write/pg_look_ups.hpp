@@ -24,7 +24,7 @@ class PgLookUps : public LedgerStore {
  public:
   std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) override {
     return look_up([&](pqxx::transaction_base& tx) {
-      return dead.order.flow == Flow::disbursement ? read_disbursement_since(tx, dead)
+      return dead.order.flow == Flow::disbursement ? read_equal_payment_since(tx, dead)
                                                    : read_payout_since(tx, dead, corrected);
     });
   }

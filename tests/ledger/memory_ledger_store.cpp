@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/retries.hpp"
 #include "security/digest.hpp"
 #include "text/encoding/hex.hpp"
 
@@ -396,6 +397,8 @@ class MemoryLedgerStore final : public LedgerStore {
       if (one.open) snapshot.open_breaks.push_back({id, one.row.kind, one.row.subject});
     for (const auto& [id, beneficiary] : books_.refused_slices)
       snapshot.refused_slices.emplace_back(beneficiary, id);
+    for (const auto& [id, row] : books_.settlements)
+      if (is_retried_disbursement(row.settlement->order)) snapshot.recent_retries.push_back(row.settlement);
     snapshot.in_transit = books_.in_transit();
     snapshot.after_restore = books_.statements.after_restore;
     for (const auto& [key, sum] : books_.daily_sums) snapshot.daily_sums.push_back(sum);
@@ -456,7 +459,10 @@ class MemoryLedgerStore final : public LedgerStore {
     settings_.on_read();
     if (dead.order.flow == Flow::disbursement) {
       for (const auto& [id, row] : books_.settlements)
-        if (may_replace_disbursement(row.settlement, dead) && books_.pays(id)) return row.settlement;
+        if (const Settlement& s = row.settlement;
+            id > first_try_of(dead) && first_try_of(s) != first_try_of(dead) &&
+            may_be_same_payment(s.order, s.debit_account, dead) && books_.pays(id))
+          return row.settlement;
       return std::nullopt;
     }
     const SettlementOrder& first = books_.settlements.at({dead.order.payout.id.uuid}).settlement->order;

@@ -1,6 +1,8 @@
 // Payments from and to wallets at operators: the way that the ledger chooses, what it books, and what becomes
 // of money that comes too late. Each commit passes the rules of the database (MemoryBooks::check).
 #include "domain/settlements/kinds.hpp"
+#include "domain/settlements/retries.hpp"
+#include "domain/settlements/tries.hpp"
 #include "security/digest.hpp"
 #include "tests/ledger/payments_by_hand.hpp"
 
@@ -145,6 +147,29 @@ BOOST_AUTO_TEST_CASE(a_number_that_moved_to_another_operator_is_paid_there) {
   BOOST_TEST(!ends(second, false, true)->id);  // no operator is left
   BOOST_TEST(balance(shop) == 1'000);
   BOOST_TEST(state_of(first) == "FAILED");
+}
+
+BOOST_AUTO_TEST_CASE(a_disbursement_that_the_next_operator_has_paid_cannot_be_ordered_again) {
+  ends(collect(1'000), true);
+  const auto first = taken(pay(500));
+  const auto second = ends(first, false, true);
+  BOOST_TEST(!is_retried_disbursement(second->order));
+  BOOST_TEST((first_try_of(second) == first->id));
+  ends(second, true);
+  const Try refused{recorded(first)};
+  const auto found = clearance_to_repeat(refused, rivals_of(refused, {refused, {recorded(second)}}));
+  BOOST_TEST_REQUIRE(found.refusal.has_value());
+  BOOST_TEST(to_string(found.refusal->code) == "already_resolved");
+}
+
+BOOST_AUTO_TEST_CASE(an_order_is_compared_with_a_retry_for_one_week) {
+  ends(collect(1'000), true);
+  const auto retry = taken(pay(500));
+  const RecentRetries retries({retry});
+  const auto after = [&](int days) { return retry->created_at + micros(std::chrono::days(days)); };
+  BOOST_TEST(retries.equal_to(retry->order, shop, after(6)).size() == 1U);
+  BOOST_TEST(retries.equal_to(retry->order, mtn, after(6)).empty());
+  BOOST_TEST(retries.equal_to(retry->order, shop, after(7)).empty());
 }
 
 BOOST_AUTO_TEST_CASE(no_other_operator_is_tried_if_the_client_has_named_one) {

@@ -121,16 +121,16 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
     {"kind_has_no_retry",
      "{id} cannot be sent again. That is possible only for an order between banks, and for a disbursement.",
      "{id} ne peut pas être renvoyé. Seuls un ordre entre banques et un décaissement peuvent l'être."},
-    {"equal_disbursement_since",
-     "{id} pays the same amount to the same wallet, and was ordered since. Its sender may have meant it in "
-     "place of this one.",
-     "{id} verse le même montant au même portefeuille, et a été ordonné depuis. Son émetteur l'a peut-être "
-     "voulu à la place de celui-ci."},
+    {"equal_payment_since",
+     "{id} was ordered since, with the same amount and the same payee or reference. Its sender may have "
+     "meant it in place of this payment.",
+     "{id} a été ordonné depuis, avec le même montant et le même bénéficiaire ou la même référence. Son "
+     "émetteur l'a peut-être voulu à la place de ce paiement."},
     {"equal_to_retry",
-     "{id} pays the same amount to the same wallet, in place of a payment that had ended unpaid. The sender "
-     "of this one may not know that.",
-     "{id} verse le même montant au même portefeuille, à la place d'un paiement resté impayé. L'émetteur de "
-     "celui-ci l'ignore peut-être."},
+     "{id} has the same amount and the same payee or reference, and replaces a payment that had ended "
+     "unpaid. The sender of this payment may not know that.",
+     "{id} a le même montant et le même bénéficiaire ou la même référence, et remplace un paiement resté "
+     "impayé. L'émetteur de ce paiement l'ignore peut-être."},
     {"retry_needs_scope", "Only a client that may order this payment can send it again.",
      "Seul un client autorisé à ordonner ce paiement peut le renvoyer."},
 });

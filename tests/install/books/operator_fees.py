@@ -2,8 +2,8 @@
 import json
 import unittest
 
-from house import TODAY, eventually
-from merchant_case import MerchantCase
+from house import IBAN, TODAY, eventually
+from merchant_case import MerchantCase, slice_of
 from month_world import BankAccount
 
 
@@ -11,9 +11,9 @@ class OperatorCase(MerchantCase):
     def reference_of(self, payment):
         return self.awa.get("settlements/" + payment["id"])["reference"]
 
-    def disburse(self, amount, number="+221773000002"):
+    def disburse(self, amount, number="+221773000002", **terms):
         return self.shop.post("payments/initiate", type="disburse", account=self.shop.wallet["id"], payee_msisdn=number,
-                              amount=str(amount), currency="XOF").ok()
+                              amount=str(amount), currency="XOF", **terms).ok()
 
 
 class Fees(OperatorCase):
@@ -100,10 +100,11 @@ class Fees(OperatorCase):
     def test_a_payroll_must_leave_room_for_the_operators_fees(self):
         self.house.fund(self.shop.wallet, 9_000_000, self.name)
         half = self.house.balance(self.operator) // 2 - 1_000
-        job = self.shop.call("POST", f"bulk?policy=all_or_nothing&account={self.shop.wallet['id']}",
-                             f"msisdn,amount\n+221773000011,{half}\n+221773000012,{half}\n", Content_Type="text/csv").ok()
-        first = self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"])
-        self.refused(self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]) if first.status == 200 else first, 422, "of the operator's fees")
+        for more, policy in enumerate(("all_or_nothing", "continue")):
+            job = self.shop.call("POST", f"bulk?policy={policy}&account={self.shop.wallet['id']}",
+                                 f"msisdn,amount\n+221773000011,{half}\n+221773000012,{half + more}\n", Content_Type="text/csv").ok()
+            first = self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"])
+            self.refused(self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]) if first.status == 200 else first, 422, "of the operator's fees")
 
     def test_a_price_needs_its_connector_and_dual_approval(self):
         self.refused(self.awa.put("connector_price/pawapai", prices=[{"currency": "XOF", "flat": "5"}]), 404, "no connector pawapai")
@@ -112,16 +113,25 @@ class Fees(OperatorCase):
 
 
 class Disbursements(OperatorCase):
-    def unpaid(self, amount):
+    def unpaid(self, amount, **terms):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
-        payment = self.ended("payments/" + self.disburse(amount)["id"])
+        payment = self.ended("payments/" + self.disburse(amount, **terms)["id"])
         self.assertEqual(payment["outcome"], "failed")
         return payment
 
     def why_held(self, payment):
         (held,) = (one for one in self.house.held() if one["settlement"] == payment["id"])
         return held["why"]
+
+    def payout(self, amount, reference):
+        return self.shop.post("payouts", account=self.shop.wallet["id"], amount=str(amount), currency="XOF", reference=reference,
+                              beneficiary={"name": "Aminata Sow", "iban": IBAN, "bank": "DAKRSNDA"}).ok()
+
+    def payroll(self, row):
+        job = self.shop.call("POST", "bulk?account=" + self.shop.wallet["id"], f"msisdn,amount\n{row}\n", Content_Type="text/csv").ok()
+        if self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"]).status == 200:
+            self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"])
 
     def test_it_is_a_new_payment_that_names_the_old_one_and_is_paid_once(self):
         old = self.unpaid(7_001)
@@ -151,6 +161,44 @@ class Disbursements(OperatorCase):
         self.assertIn(new["id"], self.why_held(self.disburse(706)))
         self.assertEqual(self.ended("payments/" + self.disburse(707)["id"])["outcome"], "succeeded")
 
+    def test_it_is_reviewed_if_its_sender_has_paid_its_reference_to_a_bank_account_since(self):
+        old = self.unpaid(7_006, reference="INV-6")
+        equal = self.payout(7_006, "INV-6")
+        self.assertIn(equal["id"], self.why_held(self.awa.post(f"payments/{old['id']}/retry").ok()))
+
+    def test_it_is_reviewed_if_its_sender_has_paid_its_reference_to_another_number_since(self):
+        old = self.unpaid(7_007, reference="INV-7")
+        equal = self.disburse(7_007, "+221773000003", reference="INV-7")
+        self.assertIn(equal["id"], self.why_held(self.awa.post(f"payments/{old['id']}/retry").ok()))
+
+    def test_it_is_reviewed_if_a_payroll_has_paid_its_payee_since(self):
+        old = self.unpaid(7_008)
+        self.payroll(old["payee_msisdn"] + ",7008")
+        (row,) = eventually(lambda: self.awa.get("settlements?status=COMPLETED&amount=7008&currency=XOF")["data"])
+        self.assertIn(row["id"], self.why_held(self.shop.post(f"payments/{old['id']}/retry").ok()))
+
+    def test_it_is_paid_if_the_same_amount_went_to_somebody_else_since(self):
+        old = self.unpaid(7_009, reference="INV-9")
+        self.payout(7_009, "INV-10")
+        self.disburse(7_009, "+221773000003", reference="INV-11")
+        self.assertEqual(self.ended("payments/" + self.shop.post(f"payments/{old['id']}/retry").ok()["id"])["outcome"], "succeeded")
+
+    def test_equal_payments_of_each_kind_are_reviewed_after_a_retry_also_after_a_restart(self):
+        old = self.unpaid(710, number="+221773000010", reference="INV-12")
+        new = self.ended("payments/" + self.shop.post(f"payments/{old['id']}/retry").ok()["id"])
+        self.house.start()
+        self.assertIn(new["id"], self.why_held({"id": slice_of(self.payout(710, "INV-12")["id"])}))
+        self.payroll("+221773000010,710")
+        eventually(lambda: sum(new["id"] in one["why"] for one in self.house.held()) == 2)
+        payee = self.awa.post("accounts", kind="wallet", currency="XOF", msisdn=old["payee_msisdn"]).ok()
+        self.assertIn(new["id"], self.why_held(self.shop.transfer(self.shop.wallet, payee, 710).ok()))
+
+    def test_an_equal_order_needs_no_review_after_a_retry_that_has_failed_too(self):
+        old = self.unpaid(711)
+        self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
+        self.assertEqual(self.ended("payments/" + self.shop.post(f"payments/{old['id']}/retry").ok()["id"])["outcome"], "failed")
+        self.assertEqual(self.ended("payments/" + self.disburse(711)["id"])["outcome"], "succeeded")
+
     def test_another_merchant_cannot_order_it_again(self):
         old, other = self.unpaid(7_003), self.house.merchant(self.name + "-other", 0)
         for route in ("payments", "settlements"):
@@ -159,9 +207,7 @@ class Disbursements(OperatorCase):
     def test_a_row_of_a_payroll_goes_only_by_a_rerun(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
-        job = self.shop.call("POST", "bulk?account=" + self.shop.wallet["id"], "msisdn,amount\n+221773000011,7004\n", Content_Type="text/csv").ok()
-        if self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"]).status == 200:
-            self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"])
+        self.payroll("+221773000011,7004")
         (row,) = eventually(lambda: self.awa.get("settlements?status=ROLLED_BACK&amount=7004&currency=XOF")["data"])
         self.refused(self.awa.post(f"settlements/{row['id']}/retry"), 409, "re-run")
 

@@ -1,0 +1,44 @@
+#include "domain/settlements/retries.hpp"
+
+#include "domain/settlements/tries.hpp"
+
+#include <chrono>
+
+namespace settled {
+namespace {
+bool is_recent(const Settlement& retry, Micros now) {
+  return std::chrono::microseconds(now - retry.created_at) < std::chrono::days(RecentRetries::days);
+}
+}  // namespace
+
+bool may_be_same_payment(const SettlementOrder& order, AccountId payer, const Settlement& other) {
+  const SettlementOrder& known = other.order;
+  if (payer != other.debit_account || whole_amount(order) != whole_amount(known)) return false;
+  return (order.payee.phone && order.payee.phone == known.payee.phone) ||
+         (order.payee.id && order.payee.id == known.payee.id) ||
+         (!order.obligation_id.empty() && order.obligation_id == known.obligation_id);
+}
+
+bool is_retried_disbursement(const SettlementOrder& order) {
+  return order.flow == Flow::disbursement && order.first_try && !order.parent && !order.job;
+}
+
+RecentRetries::RecentRetries(const std::vector<SettlementPtr>& retries) {
+  for (const SettlementPtr& one : retries) by_amount_.emplace(one->order.amount.minor, one);
+}
+
+void RecentRetries::add(const SettlementPtr& retry) {
+  std::erase_if(by_amount_, [&](const auto& one) { return !is_recent(one.second, retry->created_at); });
+  by_amount_.emplace(retry->order.amount.minor, retry);
+}
+
+std::vector<SettlementPtr> RecentRetries::equal_to(const SettlementOrder& order, AccountId payer,
+                                                   Micros now) const {
+  std::vector<SettlementPtr> found;
+  for (auto [at, end] = by_amount_.equal_range(whole_amount(order)); at != end; ++at)
+    if (is_recent(at->second, now) && may_be_same_payment(order, payer, at->second))
+      found.push_back(at->second);
+  return found;
+}
+
+}  // namespace settled
