@@ -16,6 +16,13 @@
 
 namespace settled {
 namespace {
+/// Returns true if both are attempts at one payment, or if each was ordered before the other had ended.
+bool were_open_together(const Settlement& a, const Settlement& b) {
+  const auto ordered_at = [](const Settlement& s) { return time_of_id(first_try_of(s).uuid); };
+  return first_try_of(a) == first_try_of(b) ||
+         (ordered_at(a) < b.finalized_at && ordered_at(b) < a.finalized_at);
+}
+
 Submission paid_before(const SettlementPtr& first) {
   const Settlement& s = first;
   const auto& order = s.order;
@@ -124,6 +131,7 @@ FoundReasons OrderDecider::equal_payment_since(const Settlement& unpaid) {
   each_pending([&](const RequestBatch& pending) {
     for (const OpenedRow& row : pending.rows.opened)
       if (const Settlement& s = row.settlement; s.status != Status::FAILED && first_try_of(s) != first &&
+                                                !is_retried_disbursement(s.order) &&
                                                 may_be_same_payment(s.order, s.debit_account, unpaid))
         found = row.settlement;
   });
@@ -133,16 +141,19 @@ FoundReasons OrderDecider::equal_payment_since(const Settlement& unpaid) {
   return may_repeat(id, say_try("equal_payment_since", id));
 }
 
-FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, SettlementId own_first_try) {
+FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settlement& unpaid) {
   if (book_.retries.empty() || !is_spending(order)) return {};
   AccountId payer = order.payer.account;
   if (const auto* wallet = book_.facts.core.accounts().wallet(order.payer.phone, order.amount.currency);
       wallet && !payer)
     payer = wallet->id;
-  for (const SettlementPtr& retry : book_.retries.equal_to(order, payer, book_.settings().clock()))
-    if (const SettlementId first = first_try_of(retry);
-        first != own_first_try && std::ranges::any_of(tries_of(first), may_have_paid))
+  for (const SettlementPtr& retry : book_.retries.equal_to(order, payer, book_.settings().clock())) {
+    // Two payments that were open at the same time are two debts, however alike they are.
+    const auto other = recorded(first_try_of(retry));
+    if (other && unpaid.id && were_open_together(*other, unpaid)) continue;
+    if (std::ranges::any_of(tries_of(first_try_of(retry)), may_have_paid))
       return may_repeat(retry->id.text(), say_try("equal_to_retry", retry->id.text()));
+  }
   return {};
 }
 
@@ -157,7 +168,7 @@ Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::I
     return {.refusal = std::move(*refusal)};
   const auto earlier = asked.order.earlier_try ? recorded(asked.order.earlier_try) : std::nullopt;
   SettlementId first = earlier ? first_try_of(*earlier) : SettlementId();
-  FoundReasons likeness = equal_retry(order, first);
+  FoundReasons likeness = equal_retry(order, earlier.value_or(SettlementPtr()));
   if (!known.settlement->id && !asked.order.earlier_try && likeness.empty())
     return record(caller, asked, original);
 

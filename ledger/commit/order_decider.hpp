@@ -27,8 +27,9 @@ class OrderDecider : BatchView {
   Submission replay(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& dead);
   /// Returns the reason to review the retry of `unpaid`, if an equal payment was ordered since.
   FoundReasons equal_payment_since(const Settlement& unpaid);
-  /// Returns the reason to review an order, if an equal retry of another payment pays or may pay.
-  FoundReasons equal_retry(const SettlementOrder& order, SettlementId own_first_try);
+  /// Returns the reason to review an order, if an equal retry of another payment pays or may pay. `unpaid` is
+  /// the payment that the order itself retries, or an empty one.
+  FoundReasons equal_retry(const SettlementOrder& order, const Settlement& unpaid);
   /// Opens an order whose key is new, as far as the other tries of its obligation allow.
   Submission open_try(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// Opens it as a try of the obligation that `first` has begun, unless the clearance refuses it.

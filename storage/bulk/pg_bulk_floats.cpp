@@ -62,8 +62,9 @@ std::optional<Refusal> refuse_short_float(pqxx::transaction_base& tx, const Bulk
   for (const BulkTotal& total : job.totals) {
     if (total.operator_code == in_house) continue;
     Total there = 0, fees = fees_of_rows(tx, job, total.operator_code, approval);
-    // Without fees our books know the float, and the job pauses before it is empty.
-    if (fees == 0 && job.policy != BulkPolicy::all_or_nothing) continue;
+    // Without fees our books know the float, and the job pauses before it is empty. For a later day, the
+    // float is not needed yet.
+    if ((fees == 0 || job.choices.pay_at != 0) && job.policy != BulkPolicy::all_or_nothing) continue;
     for (const auto& row : tx.exec_params(
              "select " + account_columns +
                  " from accounts where kind = 'nostro' and status = 'open' and bank = $1 and currency = $2",

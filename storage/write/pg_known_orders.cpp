@@ -200,13 +200,16 @@ std::optional<SettlementPtr> read_equal_payment_since(pqxx::transaction_base& tx
               lateral (select * from settlement_transactions where id = e.journal_id and id > $1 offset 0) s
             where a.kind = 'wallet' and a.msisdn = $4 and e.amount < 0 and e.version > version_before(a.id, $5::timestamptz::date)) t
         where first_try is distinct from $1 and debit_account = $2 and $3 = case when payout is null then amount else payout_amount end
+          and not (flow = 'disbursement' and exists (  -- It is the retry of a payment that was open beside this one.
+            select from settlement_transactions retry where first_try = t.first_try and parent is null and first_try < first_id_at($7::timestamptz)))
           and {} limit 1)",
                   settlement_columns,
                   payee.phone ? fmt::format("payee_msisdn = {}", payee.phone.digits())
                               : "payee_party = " + tx.quote(payee.id.text()),
                   has_obligation("$6::text"), still_pays),
       to_string(first_try_of(unpaid).uuid), to_string(unpaid.debit_account.uuid), unpaid.order.amount.minor,
-      payee.phone.digits(), rfc3339(time_of_id(first_try_of(unpaid).uuid)), unpaid.order.obligation_id);
+      payee.phone.digits(), rfc3339(time_of_id(first_try_of(unpaid).uuid)), unpaid.order.obligation_id,
+      rfc3339(unpaid.finalized_at));
   return rows.empty() ? std::nullopt : std::optional<SettlementPtr>(settlement_from_row(rows[0]));
 }
 

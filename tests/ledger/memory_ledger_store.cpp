@@ -461,6 +461,7 @@ class MemoryLedgerStore final : public LedgerStore {
       for (const auto& [id, row] : books_.settlements)
         if (const Settlement& s = row.settlement;
             id > first_try_of(dead) && first_try_of(s) != first_try_of(dead) &&
+            !(is_retried_disbursement(s.order) && time_of_id(s.order.first_try.uuid) < dead.finalized_at) &&
             may_be_same_payment(s.order, s.debit_account, dead) && books_.pays(id))
           return row.settlement;
       return std::nullopt;

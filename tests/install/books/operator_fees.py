@@ -1,6 +1,7 @@
 """What an operator charges, and disbursements that it has not paid."""
 import json
 import unittest
+import uuid
 
 from house import IBAN, TODAY, eventually
 from merchant_case import MerchantCase, slice_of
@@ -114,7 +115,7 @@ class Fees(OperatorCase):
 
 class Disbursements(OperatorCase):
     def unpaid(self, amount, **terms):
-        self.house.fund(self.shop.wallet, 100_000, self.name)
+        self.house.fund(self.shop.wallet, 100_000, uuid.uuid4().hex)
         self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
         payment = self.ended("payments/" + self.disburse(amount, **terms)["id"])
         self.assertEqual(payment["outcome"], "failed")
@@ -192,6 +193,22 @@ class Disbursements(OperatorCase):
         eventually(lambda: sum(new["id"] in one["why"] for one in self.house.held()) == 2)
         payee = self.awa.post("accounts", kind="wallet", currency="XOF", msisdn=old["payee_msisdn"]).ok()
         self.assertIn(new["id"], self.why_held(self.shop.transfer(self.shop.wallet, payee, 710).ok()))
+
+    def test_equal_payments_that_were_open_together_are_all_retried_without_a_review(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        self.awa.post("connectors/pawapay/hold", reason="an outage").ok()
+        waiting = [self.disburse(712, reference="Bonus") for _ in range(3)]
+        for one in waiting:
+            self.shop.post(f"payments/{one['id']}/cancel").ok()
+        self.awa.post("connectors/pawapay/release", reason="it is back").ok()
+        for one in waiting:
+            self.assertEqual(self.ended("payments/" + self.shop.post(f"payments/{one['id']}/retry").ok()["id"])["outcome"], "succeeded")
+
+    def test_the_second_retry_is_reviewed_if_its_sender_had_ordered_an_unpaid_payment_anew(self):
+        for amount, order in ((713, 1), (714, -1)):
+            first, second = [self.unpaid(amount), self.unpaid(amount)][::order]
+            paid = self.ended("payments/" + self.shop.post(f"payments/{first['id']}/retry").ok()["id"])
+            self.assertIn(paid["id"], self.why_held(self.shop.post(f"payments/{second['id']}/retry").ok()))
 
     def test_an_equal_order_needs_no_review_after_a_retry_that_has_failed_too(self):
         old = self.unpaid(711)
