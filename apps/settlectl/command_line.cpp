@@ -13,8 +13,8 @@ CLI::App* command(CLI::App& parent, const char* name, const char* what, const st
   return app->fallthrough();
 }
 
-void add_list(CLI::App& noun, Line& line, const std::function<int()>& list) {
-  auto* verb = command(noun, "list", "List them", "  " + full_name(noun) + " list\n");
+void add_list(CLI::App& noun, Line& line, const char* what, const std::function<int()>& list) {
+  auto* verb = command(noun, "list", what, "  " + full_name(noun) + " list\n");
   noun.require_subcommand(0, 1)->callback([&noun, &line, list, verb] {
     if (noun.get_subcommands().empty() || verb->parsed()) line.run = list;
   });

@@ -25,7 +25,7 @@ struct Line {
 /// any shows those of its verbs.
 CLI::App* command(CLI::App& parent, const char* name, const char* what, const std::string& examples = {});
 /// Gives a noun the verb "list", which is also what the noun does alone.
-void add_list(CLI::App& noun, Line& line, const std::function<int()>& list);
+void add_list(CLI::App& noun, Line& line, const char* what, const std::function<int()>& list);
 
 std::vector<const CLI::App*> commands_below(const CLI::App& parent);
 /// Null: it has none of this name.

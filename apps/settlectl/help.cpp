@@ -20,7 +20,7 @@ constexpr Noun nouns[] = {
     {"Every day", "status", "what needs attention"},
     {"Every day", "find", "by id, name or number"},
     {"Every day", "verify", "check the books"},
-    {"Every day", "cover", "is customers' money safe"},
+    {"Every day", "cover", "the safeguarding check"},
     {"Every day", "screen", "try names against lists"},
     {"Every day", "doctor", "check the installation"},
     {"Every day", "demo", "fill a trial server"},
@@ -30,13 +30,13 @@ constexpr Noun nouns[] = {
     {"Payments", "payout", "to bank accounts"},
     {"Payments", "bulk", "payrolls and other files"},
     {"Payments", "hub", "a Mojaloop hub's cycles"},
-    {"Two people", "doubt", "outcomes nobody knows"},
-    {"Two people", "action", "decisions to approve"},
-    {"Two people", "compliance", "lists, hits, freezes"},
+    {"Approvals", "doubt", "payments in doubt"},
+    {"Approvals", "action", "decisions to approve"},
+    {"Approvals", "compliance", "lists, matches, freezes"},
     {"Books", "account", "balances and entries"},
     {"Books", "statement", "what the banks booked"},
     {"Books", "break", "where a bank disagrees"},
-    {"Books", "treasury", "the house's own money"},
+    {"Books", "treasury", "your own bank accounts"},
     {"Books", "books", "entries, journal, closing"},
     {"Books", "report", "a shift, a day, exports"},
     {"Books", "evidence", "for auditors"},
@@ -89,6 +89,32 @@ std::string first_example(const CLI::App& command) {
   return lines.size() > 1 && !lines[1].ends_with('\\') ? lines[1] + '\n' : "";
 }
 
+/// Returns the commands below this one, each followed by its own.
+std::vector<const CLI::App*> all_commands(const CLI::App& parent) {
+  std::vector<const CLI::App*> all;
+  for (std::vector left{&parent}; !left.empty();) {
+    const auto* one = left.back();
+    left.pop_back();
+    const auto below = commands_below(*one);
+    left.insert(left.end(), below.rbegin(), below.rend());
+    if (one != &parent) all.push_back(one);
+  }
+  return all;
+}
+
+/// The options of a noun are those of its list, and a group of options is a command without a name.
+std::vector<const CLI::Option*> options_of(const CLI::App& command) {
+  std::vector<const CLI::App*> owners =
+      command.get_subcommands([](const CLI::App* one) { return one->get_name().empty(); });
+  owners.insert(owners.begin(), &command);
+  if (command.get_name() == "list") owners.push_back(command.get_parent());
+  std::vector<const CLI::Option*> all;
+  for (const auto* owner : owners)
+    for (const auto* option : owner->get_options())
+      if (option != owner->get_help_ptr() && !option->get_group().empty()) all.push_back(option);
+  return all;
+}
+
 class HelpPages : public CLI::Formatter {
  public:
   std::string make_help(const CLI::App* app, std::string name, CLI::AppFormatMode mode) const override {
@@ -134,12 +160,25 @@ std::string whole_help(const CLI::App& app) {
   auto text =
       "Finds the server by SETTLED_URL and SETTLED_API_KEY, else by endpoint.json of the data folder.\n" +
       CLI::Formatter().make_groups(&app, CLI::AppFormatMode::Normal) + '\n' + exit_codes + "\nCommands:\n";
-  for (std::vector left{&app}; !left.empty();) {
-    const auto* one = left.back();
-    left.pop_back();
-    const auto below = commands_below(*one);
-    left.insert(left.end(), below.rbegin(), below.rend());
-    if (one != &app) text += fmt::format("  {:<40}  {}\n", full_name(*one), one->get_description());
+  for (const auto* one : all_commands(app))
+    text += fmt::format("  {:<40}  {}\n", full_name(*one), one->get_description());
+  return text;
+}
+
+std::string help_as_markdown(const CLI::App& app) {
+  std::string text;
+  for (const auto* one : all_commands(app)) {
+    auto what = one->get_description();
+    what[0] = static_cast<char>(std::toupper(what[0]));
+    text += fmt::format("{} {}\n\n{}.\n\n", one->get_parent() == &app ? "##" : "###", full_name(*one), what);
+    if (const auto options = options_of(*one); !options.empty() && !command_named(*one, "list")) {
+      text += "| Argument | Meaning |\n|---|---|\n";
+      for (const auto* option : options)
+        text += fmt::format("| `{}` | {} |\n", option->get_name(), option->get_description());
+      text += '\n';
+    }
+    if (!one->get_footer().empty())
+      text += fmt::format("```text\n{}\n```\n\n", CLI::detail::trim_copy(one->get_footer()));
   }
   return text;
 }

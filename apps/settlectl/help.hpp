@@ -12,6 +12,8 @@ namespace settled::ctl {
 void add_nouns(CLI::App& app);
 /// The options of the whole program, its exit codes, and a line for each command.
 std::string whole_help(const CLI::App& app);
+/// Every command with its arguments and examples, for the manual.
+std::string help_as_markdown(const CLI::App& app);
 /// After a wrong command line: prints the nearest flag for each that was not understood.
 void suggest_flags(const CLI::App& app);
 

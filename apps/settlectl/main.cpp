@@ -65,6 +65,12 @@ int run_line(std::vector<std::string> words, const Context* inherited) {
         throw CLI::Success();
       },
       "All options, exit codes and commands");
+  app.add_flag_callback("--help-markdown",
+                        [&app] {
+                          std::fputs(help_as_markdown(app).c_str(), stdout);
+                          throw CLI::Success();
+                        })
+      ->group("");
   const auto* data_dir = app.add_option("--data-dir", line.context.data_dir, "The server's data folder")
                              ->envname("SETTLED_DATA_DIR")
                              ->capture_default_str();
@@ -92,7 +98,7 @@ int run_line(std::vector<std::string> words, const Context* inherited) {
                      "A key, or @FILE with one. Everybody on the machine can read a command line: prefer "
                      "@FILE, or SETTLED_API_KEY");
   app.add_flag("--as-approver", line.context.as_approver,
-               "With the second person's key of endpoint.json (development only)")
+               "Use the approver's key from endpoint.json (development only)")
       ->excludes(given);
   add_commands(app, line);
 

@@ -12,21 +12,21 @@
 namespace settled::ctl {
 namespace {
 struct PlainShow {
-  const char *noun, *example;
+  const char *noun, *thing, *example;
   /// Before the id. With a query, it is a list that has the thing.
   std::string_view path;
 };
 constexpr PlainShow plain_shows[] = {
-    {"transfer", "set_01j9…", "transfers/"},
-    {"doubt", "set_01j9…", "settlements/"},
-    {"action", "act_01j9…", "actions?state=all&limit=200"},
-    {"break", "brk_01j9…", "breaks?state=all&limit=200"},
-    {"bank", "sandbox", "connectors/"},
-    {"bank incident", "inc_01j9…", "incidents/"},
-    {"participant", "bookshop", "records/participant/"},
-    {"client", "awa", "records/client/"},
-    {"key", "06j8zb5s", "keys?"},
-    {"webhook", "whk_01j9…", "webhooks/"},
+    {"transfer", "a transfer", "set_01j9…", "transfers/"},
+    {"doubt", "a payment in doubt", "set_01j9…", "settlements/"},
+    {"action", "a requested decision", "act_01j9…", "actions?state=all&limit=200"},
+    {"break", "a break", "brk_01j9…", "breaks?state=all&limit=200"},
+    {"bank", "the connection to a bank", "sandbox", "connectors/"},
+    {"bank incident", "an outage", "inc_01j9…", "incidents/"},
+    {"participant", "a participant", "bookshop", "records/participant/"},
+    {"client", "a client", "awa", "records/client/"},
+    {"key", "a key, without its secret", "06j8zb5s", "keys?"},
+    {"webhook", "a webhook", "whk_01j9…", "webhooks/"},
 };
 
 json fetch_shown(ApiClient& client, const PlainShow& show, const std::string& id) {
@@ -58,9 +58,9 @@ void add_plain_shows(CLI::App& app, Line& line) {
   const auto id = std::make_shared<std::string>();
   for (const PlainShow& show : plain_shows) {
     const auto name = std::string(show.noun) + " show";
-    auto* c = command(app, name.c_str(), "One of them, with all its fields",
-                      "  settlectl " + name + ' ' + show.example + '\n');
-    c->add_option("ID", *id)->required();
+    const auto what = std::string("Show all fields of ") + show.thing;
+    auto* c = command(app, name.c_str(), what.c_str(), "  settlectl " + name + ' ' + show.example + '\n');
+    c->add_option("ID", *id, "Its id or its name, as the list shows it")->required();
     run_with(c, line, id, [&show](const Context& context, const std::string& one) {
       return show_fields(context, show, one);
     });

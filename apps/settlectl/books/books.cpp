@@ -218,37 +218,42 @@ int close_books(const Context& context, Parameters& given) {
 void add_entry_commands(CLI::App& books, Line& line) {
   const auto o = std::make_shared<EntryFlags>();
   auto* add =
-      run_with(command(books, "add", "Ask for a journal entry",
+      run_with(command(books, "add", "Request a journal entry; needs dual approval",
                        "  settlectl books add XOF --debit cost=2500 --credit acc_01j9…=2500 --reason rent\n\n"
                        "An account is its id, or cost, income, tax, equity or clearing.\nA second "
                        "person approves the entry.\n"),
                line, o, add_entry);
-  add->add_option("CURRENCY", o->fields["currency"])->required();
+  add->add_option("CURRENCY", o->fields["currency"], "The currency of all its lines, such as XOF")
+      ->required();
   add->add_option("--debit", o->debits, "ACCOUNT=AMOUNT; may be repeated")
       ->required()
       ->allow_extra_args(false);
-  add->add_option("--credit", o->credits, "The same")->required()->allow_extra_args(false);
-  add->add_option("--reference", o->fields["reference"], "Of its voucher, or as a statement shows it");
+  add->add_option("--credit", o->credits, "The same for an account that is credited")
+      ->required()
+      ->allow_extra_args(false);
+  add->add_option("--reference", o->fields["reference"],
+                  "The reference of its voucher, or the one that a statement shows");
   add->add_option("--item", o->fields["item"], "The item that it takes out of suspense");
   auto* clear =
-      run_with(command(books, "clear", "Ask to give an item in suspense to its owner",
+      run_with(command(books, "clear", "Book an item in suspense to its owner; needs dual approval",
                        "  settlectl books clear brk_01j9… --to acc_01j9… --reason 'deposit slip 4471'\n"),
                line, o, clear_item);
   clear->add_option("ITEM", o->id, "brk_…")->required();
   clear->add_option("--to", o->to, "An account, or cost, income, equity or clearing")->required();
-  auto* reverse = run_with(command(books, "reverse", "Ask for the opposite of an entry",
+  auto* reverse = run_with(command(books, "reverse", "Reverse a journal entry; needs dual approval",
                                    "  settlectl books reverse ent_01j9… --reason 'wrong account'\n"),
                            line, o, reverse_entry);
   reverse->add_option("ID", o->id, "ent_…")->required();
   for (auto* c : {add, clear, reverse}) {
-    c->add_option("--reason", o->fields["reason"], "For the journal and the second person")->required();
-    c->add_option("--date", o->fields["date"], "The open day in whose figures it counts");
+    c->add_option("--reason", o->fields["reason"], "Why, for the journal and the approver")->required();
+    c->add_option("--date", o->fields["date"], "The accounting date, which must be in an open period");
   }
   add->add_flag("--no-transfer", o->no_transfer, "It is recorded, and has no effect");
   for (auto* c : {add, clear}) {
-    c->add_option("--value-date", o->fields["value_date"], "The day that it is about");
+    c->add_option("--value-date", o->fields["value_date"], "The value date, which changes no figure");
     c->add_option("--payment", o->fields["payment"], "The payment of which it gives money back");
-    c->add_flag("--unrelated", o->unrelated, "It only looks like the refund of a payment");
+    c->add_flag("--unrelated", o->unrelated,
+                "Confirm that it is no refund, although it equals a recent payment");
     c->add_flag("--preview", o->preview, "Show the balances after it, and ask for nothing");
     c->add_option("--key", o->key, "The idempotency key (default: a new one)");
   }
@@ -257,42 +262,46 @@ void add_entry_commands(CLI::App& books, Line& line) {
 
 void add_books(CLI::App& app, Line& line) {
   auto& books = *command(app, "books", "Journal entries, suspense, trial balance and closing");
-  add_list(books, line, [&line] { return list_manual_entries(line.context); });
-  with_options(command(books, "show", "One journal entry", "  settlectl books show ent_01j9…\n"), line,
+  add_list(books, line, "List the journal entries that people have requested",
+           [&line] { return list_manual_entries(line.context); });
+  with_options(command(books, "show", "Show a journal entry", "  settlectl books show ent_01j9…\n"), line,
                show_entry, {{"ID", "ent_…"}});
   add_entry_commands(books, line);
-  with_options(command(books, "suspense", "The open items in suspense, with their age",
+  with_options(command(books, "suspense", "List the open items in suspense, with their age",
                        "  settlectl books suspense\n"),
                line, list_suspense);
 
   std::vector<std::pair<std::string, std::string>> options{
       {"period", "A day or a month (default: this month)"},
-      {"from", "Or the first day"},
-      {"to", "And the last one"},
+      {"from", "The first day, in place of --period"},
+      {"to", "The last day"},
       {"format", "csv, xlsx or hledger, to standard output"}};
-  with_options(command(books, "balance", "The trial balance", "  settlectl books balance --period 2026-12\n"),
+  with_options(command(books, "balance", "Show or export the trial balance",
+                       "  settlectl books balance --period 2026-12\n"),
                line, show_trial_balance, options);
   auto of_report = options;
   of_report.back().second = "csv, or html to print, to standard output";
-  with_options(
-      command(books, "income", "The income statement", "  settlectl books income --period 2026-12\n"), line,
-      show_income, of_report);
+  with_options(command(books, "income", "Show or export the income statement",
+                       "  settlectl books income --period 2026-12\n"),
+               line, show_income, of_report);
   of_report.emplace_back("by", "operator (default) or merchant");
-  with_options(command(books, "margin", "Fees earned, fees paid and the margin",
+  with_options(command(books, "margin", "Show the fees earned, the fees paid and the margin",
                        "  settlectl books margin --period 2026-12 --by merchant\n"),
                line, show_margins, of_report);
-  with_options(command(books, "customers", "Export the customers' balances of a past day as CSV",
-                       "  settlectl books customers --date 2026-12-31 --currency XOF > balances.csv\n"),
-               line, export_customers, {{"date", "In UTC (default: yesterday)"}, {"currency", "Required"}});
+  with_options(
+      command(books, "customers", "Export the customers' balances of a past day as CSV",
+              "  settlectl books customers --date 2026-12-31 --currency XOF > balances.csv\n"),
+      line, export_customers,
+      {{"date", "The day, in UTC (default: yesterday)"}, {"currency", "The currency, which is required"}});
   options.emplace_back("by", "entry (default) or day");
   with_options(command(books, "journal", "Export the journal",
                        "  settlectl books journal --period 2026-12 --format hledger > december.journal\n"),
                line, export_journal, options);
   with_options(
-      command(books, "close", "Close a day or a month",
+      command(books, "close", "Show what is open in a day or a month, or close it with dual approval",
               "  settlectl books close 2026-12 --reason 'month end'\n\nA second person approves it.\n"),
       line, close_books,
       {{"PERIOD", "2026-12-31 or 2026-12"},
-       {"reason", "Without it, the command only shows what is still open"}});
+       {"reason", "Request the closing, for this reason. Without it, the command only shows what is open"}});
 }
 }  // namespace settled::ctl

@@ -93,21 +93,24 @@ int export_cover(const Context& context, Parameters& given) {
 }  // namespace
 
 void add_cover(CLI::App& app, Line& line) {
-  constexpr auto about_date = "In UTC (default: the last business day)";
-  with_options(command(app, "cover", "Compare what we owe customers with what banks hold for them",
-                       "  settlectl cover\n  settlectl cover --date 2026-12-31 --currency XOF\n"
-                       "  settlectl cover --period 2026-12 --format html > december.html\n\n"
-                       "settlectl evidence cover writes the signed proof.\nExit codes: 0 covered, 1 a "
-                       "shortfall, 2 a statement is missing.\n"),
-               line, show_cover,
-               {{"date", about_date},
-                {"period", "Each day of this month"},
-                {"from", "Or from this day"},
-                {"to", "Until this day"},
-                {"currency", "Only this one"},
-                {"format", "csv, or html to print, to standard output"}});
-  with_options(command(app, "evidence cover", "Write the signed proof of a day's cover to standard output",
+  constexpr auto about_date = "The day to check, in UTC (default: the last business day)";
+  with_options(
+      command(app, "cover",
+              "Run the safeguarding check: compare what you owe customers with what banks hold for them",
+              "  settlectl cover\n  settlectl cover --date 2026-12-31 --currency XOF\n"
+              "  settlectl cover --period 2026-12 --format html > december.html\n\n"
+              "settlectl evidence cover writes the signed proof.\nExit codes: 0 covered, 1 a "
+              "shortfall, 2 a statement is missing.\n"),
+      line, show_cover,
+      {{"date", about_date},
+       {"period", "Check each day of this month, such as 2026-12"},
+       {"from", "Check each day from this one on"},
+       {"to", "The last day to check"},
+       {"currency", "Only this currency"},
+       {"format", "csv, or html to print, to standard output"}});
+  with_options(command(app, "evidence cover", "Write a day's signed safeguarding check to standard output",
                        "  settlectl evidence cover --date 2026-12-31 > cover.evidence\n"),
-               line, export_cover, {{"date", about_date}, {"version", "An earlier one of that day"}});
+               line, export_cover,
+               {{"date", about_date}, {"version", "The number of an earlier version of that day's check"}});
 }
 }  // namespace settled::ctl

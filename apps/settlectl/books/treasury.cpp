@@ -109,44 +109,47 @@ void add_transfer_options(CLI::App& c, TreasuryFlags& o) {
   c.add_option("--to", o.to, "The account that gets it")->required();
   c.add_flag("--outside", o.outside, "You have made it at the bank: record it, and send nothing");
   c.add_option("--reference", o.reference, "With --outside: as the statements will show it");
-  c.add_option("--purpose", o.purpose, "For the bank and for the second person");
+  c.add_option("--purpose", o.purpose, "A text for the bank and for the approver");
   c.add_option("--method", o.method, "LOCAL_ACH, SEPA or SWIFT");
-  c.add_flag("--again", o.again, "Although an equal one is under way, or was made today");
+  c.add_flag("--again", o.again, "Send it although an equal transfer is under way, or was made today");
   c.add_option("--key", o.key, "The idempotency key (default: a new one)");
 }
 }  // namespace
 
 void add_treasury(CLI::App& app, Line& line) {
   const auto o = std::make_shared<TreasuryFlags>();
-  auto* treasury = command(app, "treasury", "Transfers between the house's own accounts");
-  treasury->add_option("--account", o->id, "Only to or from this one");
-  add_list(*treasury, line, [&line, o] {
+  auto* treasury =
+      command(app, "treasury", "Treasury transfers between your own accounts at banks and operators");
+  treasury->add_option("--account", o->id, "Only transfers to or from this account");
+  add_list(*treasury, line, "List the treasury transfers", [&line, o] {
     ApiClient client(line.context);
     print_own_transfers(line.context,
                         all_pages(client, "/api/v1/own-transfers?limit=200" + filter("account", o->id)));
     return exit_ok;
   });
 
-  auto* send = run_with(command(*treasury, "send", "Move money between two of our accounts",
-                                "  settlectl treasury send 5000000 XOF --from acc_01j9… --to acc_01j8…\n"),
-                        line, o, send_own_transfer);
-  send->add_option("AMOUNT", o->amount)->required();
-  send->add_option("CURRENCY", o->currency)->required();
+  auto* send = run_with(
+      command(*treasury, "send", "Move money between two of your own accounts, or record such a transfer",
+              "  settlectl treasury send 5000000 XOF --from acc_01j9… --to acc_01j8…\n"),
+      line, o, send_own_transfer);
+  send->add_option("AMOUNT", o->amount, "The amount, such as 2000000")->required();
+  send->add_option("CURRENCY", o->currency, "Its currency, such as XOF")->required();
   send->add_option("--type", o->type, "transfer (default) or refill");
   add_transfer_options(*send, *o);
 
-  auto* sweep = run_with(command(*treasury, "sweep", "Move earned fees to the house's own account",
+  auto* sweep = run_with(command(*treasury, "sweep", "Move earned fees out of a safeguarding account",
                                  "  settlectl treasury sweep --from acc_01j9… --to acc_01j8…\n"),
                          line, o, sweep_fees);
-  sweep->add_option("AMOUNT", o->amount, "Default: all that are not swept");
+  sweep->add_option("AMOUNT", o->amount, "The amount (default: all fees that are not swept yet)");
   add_transfer_options(*sweep, *o);
 
-  auto* show =
-      run_with(command(*treasury, "show", "One own transfer", "  settlectl treasury show set_01j9…\n"), line,
-               o, show_own_transfer);
-  auto* confirm = run_with(command(*treasury, "confirm", "Book its arrival before a statement shows it",
-                                   "  settlectl treasury confirm set_01j9… --reason 'seen in the portal'\n"),
-                           line, o, confirm_own_arrival);
+  auto* show = run_with(
+      command(*treasury, "show", "Show a treasury transfer", "  settlectl treasury show set_01j9…\n"), line,
+      o, show_own_transfer);
+  auto* confirm =
+      run_with(command(*treasury, "confirm", "Book a treasury transfer's arrival before a statement shows it",
+                       "  settlectl treasury confirm set_01j9… --reason 'seen in the portal'\n"),
+               line, o, confirm_own_arrival);
   for (auto* c : {show, confirm}) c->add_option("ID", o->id, "set_…")->required();
   confirm->add_option("--reason", o->reason, "Where you have seen the money")->required();
 
@@ -155,12 +158,12 @@ void add_treasury(CLI::App& app, Line& line) {
               "  settlectl treasury set acc_01j9… --safeguarding yes\n\nA second person approves it.\n"),
       line, o, set_own_account);
   set->add_option("ACCOUNT", o->id, "A nostro, float or treasury account")->required();
-  set->add_option("--safeguarding", o->safeguarding, "It holds customers' money")
+  set->add_option("--safeguarding", o->safeguarding, "Whether the account holds customers' money: yes or no")
       ->check(CLI::IsMember({"yes", "no"}));
   set->add_option("--refill-from", o->refill_from, "The account from which refills are proposed, or none");
   set->add_option("--pay-in-number", o->pay_in["account_number"],
                   "The IBAN or number to which a bank pays money for it");
   for (const std::string part : {"name", "bank", "town", "country"})
-    set->add_option("--pay-in-" + part, o->pay_in[part], "Of that account");
+    set->add_option("--pay-in-" + part, o->pay_in[part], "The holder's name of that bank account");
 }
 }  // namespace settled::ctl

@@ -175,8 +175,9 @@ int order_freeze(const Context& context, const ComplianceFlags& o) {
 void add_compliance(CLI::App& app, Line& line) {
   using Flags = const ComplianceFlags&;
   const auto flags = std::make_shared<ComplianceFlags>();
-  auto* noun = command(app, "compliance", "Sanctions lists, their hits, and freezes");
-  add_list(*noun, line, [&line] { return list_screening_lists(line.context); });
+  auto* noun = command(app, "compliance", "Sanctions lists, their matches, and freezes");
+  add_list(*noun, line, "List the sanctions lists that are loaded",
+           [&line] { return list_screening_lists(line.context); });
   const auto verb = [&](const char* name, const char* what, const char* example, auto run) {
     return run_with(
         command(*noun, name, what, std::string("  settlectl compliance ") + name + example + '\n'), line,
@@ -184,11 +185,12 @@ void add_compliance(CLI::App& app, Line& line) {
   };
   auto* load = verb("load", "Load a whole list, or its next version",
                     " ofac sdn.csv alt.csv sdn_comments.csv", load_screening_list);
-  auto* remove = verb("remove", "Propose to screen against a list no more", " ofac",
+  auto* remove = verb("remove", "Remove a sanctions list; needs dual approval", " ofac",
                       [](const Context& context, Flags o) {
                         return delete_for_compliance(context, "screening-lists/" + percent_encoded(o.name));
                       });
-  for (auto* c : {load, remove}) c->add_option("NAME", flags->name, "Of the list, such as un")->required();
+  for (auto* c : {load, remove})
+    c->add_option("NAME", flags->name, "Your name for the list, such as un")->required();
   load->add_option("FILE", flags->files, "The UN's XML, OFAC's CSV files, or a sheet")->required();
   load->add_option("--sheet", flags->reading.sheet, "The sheet of a workbook");
   load->add_option("--column", flags->reading.columns,
@@ -196,9 +198,10 @@ void add_compliance(CLI::App& app, Line& line) {
       ->type_name("FIELD=TITLE")
       ->allow_extra_args(false);
 
-  verb("hits", "Our parties beside the entries that they match", " set_01j9…", show_hits)
+  verb("hits", "Show the sanctions matches, with each party beside its entry of the list", " set_01j9…",
+       show_hits)
       ->add_option("OF", flags->subject, "An open payment, an account or a name (default: all wallets)");
-  auto* clear = verb("clear", "Propose that a hit is a namesake",
+  auto* clear = verb("clear", "Mark a match as a false positive; needs dual approval",
                      " 9f2c… --of acc_01j9… --reason 'born in 1994'", [](const Context& context, Flags o) {
                        return print_story(
                            context, post_for_compliance(context, "namesakes",
@@ -206,32 +209,34 @@ void add_compliance(CLI::App& app, Line& line) {
                                                          {field_of_subject(o.subject, "account"), o.subject},
                                                          {"reason", o.reason}}));
                      });
-  clear->add_option("--of", flags->subject, "The payment or the account that has it")->required();
-  auto* revoke =
-      verb("revoke", "Let a cleared hit hold again", " 9f2c…", [](const Context& context, Flags o) {
-        return delete_for_compliance(context, "namesakes/" + percent_encoded(o.id));
-      });
+  clear->add_option("--of", flags->subject, "The payment or the wallet that has the match")->required();
+  auto* revoke = verb("revoke", "Revoke a false positive, so that the match stops payments again", " 9f2c…",
+                      [](const Context& context, Flags o) {
+                        return delete_for_compliance(context, "namesakes/" + percent_encoded(o.id));
+                      });
 
   auto* freeze = verb("freeze", "Freeze an account or a customer, at once",
                       " acc_01j9… --reason 'order 2026-14'", order_freeze);
   freeze->add_option("ID", flags->subject, "acc_… or cus_…")->required();
-  freeze->add_flag("--both-ways", flags->both_ways, "No money comes in, either");
-  freeze->add_option("--sum", flags->sum, "Only so much must stay")
+  freeze->add_flag("--both-ways", flags->both_ways, "Refuse incoming money too");
+  freeze->add_option("--sum", flags->sum, "Freeze only this amount; the rest stays free")
       ->type_name("AMOUNT CURRENCY")
       ->expected(2)
       ->allow_extra_args(false);
-  verb("freezes", "The freezes in force", "", [](const Context& context, Flags) {
+  verb("freezes", "List the freezes in force", "", [](const Context& context, Flags) {
     ApiClient client(context);
     return print_freezes(context, all_pages(client, "/api/v1/freezes?limit=200"));
   });
-  auto* lift = verb("lift", "Propose to lift a freeze", " frz_9f2c… --reason 'order withdrawn'",
+  auto* lift = verb("lift", "Lift a freeze; needs dual approval", " frz_9f2c… --reason 'order withdrawn'",
                     [](const Context& context, Flags o) {
                       return print_story(
                           context, post_for_compliance(context, "freezes/" + percent_encoded(o.id) + "/lift",
                                                        {{"reason", o.reason}}));
                     });
-  for (auto* c : {clear, revoke, lift}) c->add_option("ID", flags->id)->required();
-  for (auto* c : {clear, freeze, lift}) c->add_option("--reason", flags->reason)->required();
+  for (auto* c : {clear, revoke, lift})
+    c->add_option("ID", flags->id, "The id of the match, or for lift that of the freeze")->required();
+  for (auto* c : {clear, freeze, lift})
+    c->add_option("--reason", flags->reason, "Why, for the approver and the audit log")->required();
 }
 
 }  // namespace settled::ctl

@@ -74,10 +74,11 @@ int send_customer(const Context& context, const CustomerFlags& o) {
 
 void add_customers(CLI::App& app, Line& line) {
   const auto o = std::make_shared<CustomerFlags>();
-  auto* noun = command(app, "customer", "Customers, over whose wallets ceilings and freezes count");
+  auto* noun =
+      command(app, "customer", "Customers: limits and freezes apply to all wallets of a customer together");
   noun->add_option("--reference", o->reference, "Only with this reference");
   noun->add_option("--account", o->account, "Only with this wallet");
-  add_list(*noun, line, [&line, o] {
+  add_list(*noun, line, "List the customers", [&line, o] {
     ApiClient client(line.context);
     print_customers(line.context,
                     all_pages(client, "/api/v1/customers?limit=200" + filter("reference", o->reference) +
@@ -87,23 +88,25 @@ void add_customers(CLI::App& app, Line& line) {
   auto* add = run_with(command(*noun, "add", "Record a customer",
                                "  settlectl customer add KYC-20481 'Awa Diop' --wallet acc_01j9…\n"),
                        line, o, send_customer);
-  add->add_option("REFERENCE", o->reference, "In your own file of customers")->required();
-  add->add_option("NAME", o->name)->required();
-  auto* show = run_with(command(*noun, "show", "A customer, and what it has used of its ceilings",
+  add->add_option("REFERENCE", o->reference, "The customer's id in your own KYC system")->required();
+  add->add_option("NAME", o->name, "The customer's full name, which is screened")->required();
+  auto* show = run_with(command(*noun, "show", "Show a customer, and what it has used of its limits",
                                 "  settlectl customer show cus_01j9…\n"),
                         line, o, show_customer);
   auto* set = run_with(command(*noun, "set", "Correct a customer, or change its tier or its wallets",
                                "  settlectl customer set cus_01j9… --tier 2\n"),
                        line, o, send_customer);
   for (auto* c : {show, set}) c->add_option("ID", o->id, "cus_…")->required();
-  set->add_option("--name", o->name);
-  set->add_option("--reference", o->reference, "In your own file of customers");
+  set->add_option("--name", o->name, "The corrected name. The former one is kept, and still screened");
+  set->add_option("--reference", o->reference, "The customer's id in your own KYC system");
   for (auto* c : {add, set}) {
     c->add_option("--born", o->born, "YYYY-MM-DD, or none");
-    c->add_option("--tier", o->tier, "0 to 9");
-    c->add_option("--wallet", o->wallets, "One that it gets; may be repeated")->allow_extra_args(false);
+    c->add_option("--tier", o->tier, "The tier, 0 to 9, which chooses the limits");
+    c->add_option("--wallet", o->wallets, "A wallet that belongs to the customer; may be repeated")
+        ->allow_extra_args(false);
   }
-  set->add_option("--remove-wallet", o->removed, "One that is not its own")->allow_extra_args(false);
+  set->add_option("--remove-wallet", o->removed, "A wallet that does not belong to the customer")
+      ->allow_extra_args(false);
   set->add_flag("--anonymous", o->anonymous, "After the retention: erase its name and numbers for good");
 }
 

@@ -82,14 +82,15 @@ void add_certify(CLI::App& connector, Line& line) {
       command(connector, "certify",
               "Try a connector in the status testing with duplicates, lost answers and late effects",
               "  settlectl connector certify dakar-test\n\nExit codes: 0 it has passed, 1 it has not.\n");
-  c->add_option("NAME", o->name)->required();
+  c->add_option("NAME", o->name, "The connector's name")->required();
   c->add_option("--bank", o->payment["bank"],
                 "The payee's bank or operator (default: the connector's first)");
   c->add_option("--from-bank", o->payment["from_bank"], "The payer's bank");
   c->add_option("--payee", o->payment["payee"], "A test number, alias or account");
   c->add_option("--account", o->payment["account"], "Our account, at a bank that takes files");
-  c->add_option("--amount", o->payment["amount"], "Of each of the six payments (default: 100)");
-  c->add_option("--currency", o->payment["currency"]);
+  c->add_option("--amount", o->payment["amount"],
+                "The amount of each of the six test payments (default: 100)");
+  c->add_option("--currency", o->payment["currency"], "The currency of the test payments");
   c->add_flag("--last", o->last, "Show the last report, and send nothing");
   c->callback([&line, o] { line.run = [&line, o] { return certify_connector(line.context, *o); }; });
 }

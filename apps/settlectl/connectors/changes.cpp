@@ -147,24 +147,27 @@ void add_connector_changes(CLI::App& connector, Line& line) {
         });
   };
   const auto with_settings = [&](CLI::App* one) {
-    one->add_option("NAME", o->name)->required();
+    one->add_option("NAME", o->name, "The connector's name")->required();
     one->add_option("SETTINGS", o->settings, "NAME=VALUE, a list with commas; NAME= takes the default")
         ->required();
-    one->add_option("--reason", o->reason);
+    one->add_option("--reason", o->reason, "Why, for the approver and the audit log");
     return one;
   };
-  add("types", "The types of connector, or the settings of one", " rest_bank", list_types)
-      ->add_option("TYPE", o->type);
+  add("types", "List the types of connector, or the settings of one type", " rest_bank", list_types)
+      ->add_option("TYPE", o->type, "A type, such as rest_bank, whose settings are then listed");
   with_settings(
-      add("add", "Propose a new connector",
+      add("add", "Add a connector; needs dual approval",
           " dakar banks=DAKRSNDA url=https://bank.example/api key_id=settled secret=vault:bank/dakar#hmac",
           add_connector))
-      ->add_option("--type", o->type, "Default: rest_bank");
-  with_settings(add("set", "Propose other settings; the rest stay", " dakar status=draining", set_connector));
-  add("remove", "Propose its removal", " dakar", remove_connector)->add_option("NAME", o->name)->required();
+      ->add_option("--type", o->type, "The type of connector (default: rest_bank)");
+  with_settings(add("set", "Change some settings of a connector; needs dual approval",
+                    " dakar status=draining", set_connector));
+  add("remove", "Remove a connector; needs dual approval", " dakar", remove_connector)
+      ->add_option("NAME", o->name, "The connector's name")
+      ->required();
   auto* profile = add("profile", "Show the profiles of banks, or propose one",
                       " DAKRSNDA supported_rails=LOCAL_ACH,SWIFT currencies=XOF", bank_profile);
-  profile->add_option("BIC", o->name);
+  profile->add_option("BIC", o->name, "The bank's BIC. Without it, all profiles are listed");
   profile->add_option("SETTINGS", o->settings, "name=, status=, supported_rails=, currencies=");
 }
 }  // namespace settled::ctl

@@ -145,22 +145,23 @@ void add_connectors(CLI::App& app, Line& line) {
         ->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
   };
   const auto named = [&](CLI::App* one) {
-    one->add_option("NAME", o->name)->required();
+    one->add_option("NAME", o->name, "The connector's name")->required();
     return one;
   };
-  add("list", "All connectors", "", list_connectors);
-  named(add("show", "Its settings, and the age of its secrets", " dakar", show_connector));
+  add("list", "List the connectors", "", list_connectors);
+  named(add("show", "Show a connector's settings, and the age of its secrets", " dakar", show_connector));
   add_connector_changes(*connector, line);
   add_certify(*connector, line);
   named(add("health", "Check its bank now; exit code 1 if it does not work", " dakar", check_connector));
-  named(add("logs", "Its last calls", " dakar --limit 100", show_logs))
-      ->add_option("--limit", o->limit)
+  named(add("logs", "List a connector's last calls to its bank", " dakar --limit 100", show_logs))
+      ->add_option("--limit", o->limit, "The largest number of calls to list")
       ->check(CLI::Range(1, 100'000));
-  named(add("stats", "Calls, failures and answer times", " dakar", show_stats));
-  auto* reset = add("reset", "Close its breakers", " dakar --reason \"the bank is back\"", reset_breakers);
+  named(add("stats", "Show a connector's calls, failures and answer times", " dakar", show_stats));
+  auto* reset = add("reset", "Close a connector's circuit breakers, so that it tries its bank at once",
+                    " dakar --reason \"the bank is back\"", reset_breakers);
   auto* which = reset->add_option_group("which")->require_option(1);
-  which->add_option("NAME", o->name);
-  which->add_flag("--all")->description("Of all connectors");
-  reset->add_option("--reason", o->reason);
+  which->add_option("NAME", o->name, "The connector's name");
+  which->add_flag("--all")->description("Close the breakers of all connectors");
+  reset->add_option("--reason", o->reason, "Why, for the audit log");
 }
 }  // namespace settled::ctl

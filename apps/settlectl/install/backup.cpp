@@ -357,7 +357,8 @@ void add_backup(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BackupFlags>();
   const auto add = [&](CLI::App* c, const char* file, int (*run)(const Context&, const BackupFlags&)) {
     if (file) c->add_option("FILE", o->file, file)->required();
-    c->add_option("--database-url", o->database_url, "Default: that of the server, or of its configuration");
+    c->add_option("--database-url", o->database_url,
+                  "The database (default: that of the server, or of its configuration)");
     c->callback([&line, o, run] { line.run = [&line, o, run] { return run(line.context, *o); }; });
     return c;
   };
@@ -379,7 +380,7 @@ void add_backup(CLI::App& app, Line& line) {
               "  settlectl server restore books.dump --nothing-lost\n\n"
               "All of it is restored, or nothing. A database that has tables is refused.\n"
               "settled then starts in quarantine, because the banks may have made later payments.\n"),
-      "Of settlectl server backup, or of pg_dump -Fc", restore)
+      "A file that settlectl server backup or pg_dump -Fc has written", restore)
       ->add_flag("--nothing-lost", o->nothing_lost,
                  "No quarantine: settled was stopped before this backup, and has not run since");
   add(command(app, "server quarantine",

@@ -88,7 +88,7 @@ void add_doctor(CLI::App& app, Line& line) {
               "Exit codes: 0 no failure, perhaps warnings; 1 a failure.\n");
   run_with(c, line, bundle, doctor)
       ->add_option("--bundle", *bundle,
-                   "Also write this file for a supporter, without secrets, names or numbers")
+                   "Also write a report for support to this file, without secrets, names or numbers")
       ->expected(0, 1)
       ->default_str("settled-support.json");
   command(app, "server ready",

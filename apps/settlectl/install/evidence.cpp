@@ -214,7 +214,7 @@ void add_evidence(CLI::App& app, Line& line) {
   auto* out = command(app, "evidence export", "Export a payment or a period for an auditor",
                       "  settlectl evidence export set_01j9…\n  settlectl evidence export --from 2026-11-01 "
                       "--to 2026-11-30\n");
-  auto* id = out->add_option("ID", o->id, "Of a settlement, payment, transfer or payout");
+  auto* id = out->add_option("ID", o->id, "The id of a settlement, payment, transfer or payout");
   out->add_option("--from", o->from, "The first day or moment, in UTC")->excludes(id);
   out->add_option("--to", o->to, "The last day, or a moment")->excludes(id);
   out->add_option("--out", o->file, "A new file. If its name ends in .zst, it is compressed");
@@ -222,13 +222,16 @@ void add_evidence(CLI::App& app, Line& line) {
   auto* check =
       command(*evidence, "check",
               "Check evidence, or the manifest of an archive with its files. Needs no server", checking);
-  check->add_option("FILE", o->file)->required()->check(CLI::ExistingFile);
+  check->add_option("FILE", o->file, "The exported evidence, or the manifest of an archive")
+      ->required()
+      ->check(CLI::ExistingFile);
   check->add_option("--key", o->key, "The public key that must have signed it");
   auto* key = command(*evidence, "key", "Print the public key that signs seals and evidence",
                       "  settlectl evidence key\n");
   auto* again = command(*evidence, "reseal", "Accept a history whose seals were replaced. Needs SECRET_KEY",
                         "  settlectl evidence reseal --reason 'rows corrected, see report 12'\n");
-  again->add_option("--reason", o->reason, "Is kept with the former seal, in the table reseals")->required();
+  again->add_option("--reason", o->reason, "Why. It is kept with the former seal, in the table reseals")
+      ->required();
   // A release took them before any verb.
   for (const auto& [flag, value] : {std::pair("--from", &o->from),
                                     {"--to", &o->to},
@@ -236,7 +239,7 @@ void add_evidence(CLI::App& app, Line& line) {
                                     {"--database-url", &o->database_url}})
     evidence->add_option(flag, *value)->group("");
   for (auto* c : {out, again})
-    c->add_option("--database-url", o->database_url, "Default: that of endpoint.json");
+    c->add_option("--database-url", o->database_url, "The database (default: the one in endpoint.json)");
   evidence->callback([=, &line] {
     if (evidence->got_subcommand("cover")) return;
     line.run = [=, &line] {

@@ -207,9 +207,11 @@ void add_load(CLI::App& app, Line& line) {
       ->check(CLI::Range(0.01, 1e6));
   c->add_option("--clients", o->clients, "Requests at a time (default: 16, or up to 128 for a rate)")
       ->check(CLI::Range(1, 1'000));
-  c->add_option("--duration", o->seconds, "Seconds")->check(CLI::Range(0.1, 86'400.0))->capture_default_str();
-  c->add_option("--amount", o->amount, "Of each payment")->capture_default_str();
-  c->add_option("--currency", o->currency)->capture_default_str();
+  c->add_option("--duration", o->seconds, "How long to send, in seconds")
+      ->check(CLI::Range(0.1, 86'400.0))
+      ->capture_default_str();
+  c->add_option("--amount", o->amount, "The amount of each payment")->capture_default_str();
+  c->add_option("--currency", o->currency, "The currency of the payments")->capture_default_str();
   c->add_option("--from-bank", o->from_bank, "settlement: the bank whose vostro pays");
   c->add_option("--to-bank", o->to_bank, "settlement: the payee's bank");
   c->add_option("--from-wallet", o->from_wallet, "transfer: the sender's number");

@@ -70,7 +70,7 @@ void add_xml(CLI::App& app, Line& line) {
   xml->require_subcommand(1);
   const auto o = std::make_shared<XmlFlags>();
   const auto add = [&](CLI::App* one, void (*work)(const Context&, const XmlFlags&)) {
-    one->add_option("FILE", o->file)->required()->check(CLI::ExistingFile);
+    one->add_option("FILE", o->file, "The XML document")->required()->check(CLI::ExistingFile);
     return one->callback([&line, o, work] {
       line.run = [&line, o, work] {
         try {
@@ -87,8 +87,11 @@ void add_xml(CLI::App& app, Line& line) {
   for (const auto one : signature_algorithms) algorithms.emplace_back(to_string(one));
   auto* sign = add(command(*xml, "sign", "Print the document with its signature", signing), sign_document);
   sign->add_option("--key", o->key, "hsm:LABEL; in development also a PEM file")->required();
-  sign->add_option("--algorithm", o->algorithm)->check(CLI::IsMember(algorithms))->capture_default_str();
-  sign->add_option("--certificate", o->certificate, "Of the key, to be shown in the signature")
+  sign->add_option("--algorithm", o->algorithm, "The signature algorithm")
+      ->check(CLI::IsMember(algorithms))
+      ->capture_default_str();
+  sign->add_option("--certificate", o->certificate,
+                   "The key's certificate, which the signature then contains")
       ->check(CLI::ExistingFile);
   add(command(*xml, "verify", "Check that this certificate has signed the whole document", verifying),
       verify_document)

@@ -251,13 +251,13 @@ void add_restore_flags(CLI::App& c, BulkFlags& o) {
 }
 
 void add_approval_flags(CLI::App& c, BulkFlags& o) {
-  c.add_flag("--no-wait", o.no_wait, "End when it is approved");
-  c.add_flag("--allow-repeat", o.allow_repeat, "Although approved files pay the same");
+  c.add_flag("--no-wait", o.no_wait, "Return once it is approved, without waiting for the payments");
+  c.add_flag("--allow-repeat", o.allow_repeat, "Approve it although an approved file pays the same rows");
   add_restore_flags(c, o);
 }
 
 void add_result_flags(CLI::App& c, BulkFlags& o) {
-  c.add_flag("--watch", o.watch, "Follow it to the end");
+  c.add_flag("--watch", o.watch, "Show its progress until it has finished");
   c.add_option("--out", o.out, "Write the result: all rows in their order, as CSV");
 }
 
@@ -267,22 +267,22 @@ void add_verbs_of_a_job(CLI::App& noun, Line& line, const std::shared_ptr<BulkFl
     bool BulkFlags::*deed = nullptr;
     void (*add_flags)(CLI::App&, BulkFlags&) = nullptr;
   } verbs[] = {
-      {"show", "One file, with the rows that have a problem", " --out result.csv"},
+      {"show", "Show a payroll, with the rows that have a problem", " --out result.csv"},
       {"set", "Correct a draft", " --set 7 amount 150000 --drop 9", nullptr, add_correction_flags},
       {"submit", "Ask for the approval of a draft", "", &BulkFlags::submit},
-      {"approve", "Have exactly the file that is shown paid, and wait for the end", "", &BulkFlags::approve,
+      {"approve", "Approve a payroll, and wait until it is paid", "", &BulkFlags::approve,
        add_approval_flags},
-      {"pause", "Send no further row until it is resumed", "", &BulkFlags::pause},
-      {"resume", "Go on after a pause", "", &BulkFlags::resume, add_restore_flags},
-      {"stop", "Send no further row, for good, and cancel those that have not left", "", &BulkFlags::stop},
-      {"rerun", "Make a new job of the rows that have provably paid nothing", "", &BulkFlags::rerun}};
+      {"pause", "Pause a payroll: send no further row until it is resumed", "", &BulkFlags::pause},
+      {"resume", "Resume a paused payroll", "", &BulkFlags::resume, add_restore_flags},
+      {"stop", "Stop a payroll for good, and cancel the rows that have not been sent", "", &BulkFlags::stop},
+      {"rerun", "Make a new draft of the rows that are provably unpaid", "", &BulkFlags::rerun}};
   const auto is_job = [](const std::string& id) {
     return std::string(id.starts_with("blk_") ? "" : "begins with blk_. See: settlectl bulk list");
   };
   for (const auto& verb : verbs) {
     auto* c = command(noun, verb.name, verb.what,
                       std::string("  settlectl bulk ") + verb.name + " blk_01j9…" + verb.example + '\n');
-    c->add_option("ID", o->file)->required()->check(is_job);
+    c->add_option("ID", o->file, "The file's id, blk_…")->required()->check(is_job);
     if (verb.add_flags) verb.add_flags(*c, *o);
     add_result_flags(*c, *o);
     run_with(c, line, o, [deed = verb.deed](const Context& context, BulkFlags& flags) {
@@ -296,20 +296,21 @@ void add_verbs_of_a_job(CLI::App& noun, Line& line, const std::shared_ptr<BulkFl
 void add_bulk(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BulkFlags>();
   auto* noun = command(app, "bulk", "Files of salaries or other payments");
-  add_list(*noun, line, [&line] { return list_files(line.context); });
+  add_list(*noun, line, "List the payrolls and other files of payments",
+           [&line] { return list_files(line.context); });
   auto* c = command(
       *noun, "send", "Upload a file, and have it checked",
       "  settlectl bulk send salaries.xlsx --account acc_01j9…\n\n"
       "The file is checked first, and all errors of all rows are shown. Nothing is paid before a\n"
       "person has approved it. It is .xlsx, CSV or pain.001, with at most 250,000 rows and 128 MiB. Its\n"
       "titles are English or French: msisdn, amount, id_type, currency, reference, purpose, name.\n");
-  c->add_option("FILE", o->file)->required();
+  c->add_option("FILE", o->file, "The payroll, as .xlsx, CSV or pain.001")->required();
   c->add_option("--account", o->account, "The account that pays: acc_…, or the number of its wallet");
   c->add_option("--policy", o->policy, "If a row cannot be paid: continue, stop_on_error or all_or_nothing");
   c->add_option("--country", o->country, "The country code of numbers that have none, such as 221");
   c->add_option("--pay-to", o->pay_to, "Which one is paid in a row that has both: msisdn or bank_account");
   c->add_option("--replaces", o->replaces, "The file that this one corrects: blk_…. It is stopped");
-  c->add_flag("--draft", o->draft, "Nobody can approve it before you have submitted it");
+  c->add_flag("--draft", o->draft, "Keep it as a draft, which cannot be approved until you submit it");
   c->add_flag("--approve", o->approve, "Approve it at once, and wait for the end");
   for (const auto add_flags : {add_correction_flags, add_approval_flags, add_result_flags}) add_flags(*c, *o);
   add_reading_flags(*c, o->reading, false);

@@ -97,12 +97,14 @@ int show(const Context& context, const HubFlags& o) {
 
 void add_hub(CLI::App& app, Line& line) {
   const auto o = std::make_shared<HubFlags>();
-  auto* list = command(app, "hub list", "The open settlements of the hub", "  settlectl hub list --all\n");
-  list->add_option("ID", o->id)->group("");  // for the released "hub ID"
-  list->add_flag("--all", o->all, "Also those that are over");
-  auto* one = command(app, "hub show", "Who has settled, who is missing, how much time is left",
+  auto* list =
+      command(app, "hub list", "List the open settlements of the hub", "  settlectl hub list --all\n");
+  list->add_option("ID", o->id, "The settlement's number at the hub")
+      ->group("");  // for the released "hub ID"
+  list->add_flag("--all", o->all, "Also list the settlements that are closed");
+  auto* one = command(app, "hub show", "Show who has settled, who is missing, and how much time is left",
                       "  settlectl hub show 32\n");
-  one->add_option("ID", o->id, "The hub's number")->required();
+  one->add_option("ID", o->id, "The settlement's number at the hub")->required();
   for (auto* c : {list, one})
     c->callback([&line, o] { line.run = [&line, o] { return show(line.context, *o); }; });
 }

@@ -199,7 +199,7 @@ int net(const Context& context, const NettingFlags& o) {
 void add_netting(CLI::App& app, Line& line) {
   const auto o = std::make_shared<NettingFlags>();
   auto* c = command(
-      app, "settlement net", "Settle a file of obligations, or the orders that wait, by their net",
+      app, "settlement net", "Settle a file of obligations, or the orders that wait, by their net amounts",
       "  settlectl settlement net obligations.csv --dry-run\n"
       "  settlectl settlement net obligations.csv --dry-run --without NIAMNENE\n"
       "  settlectl settlement net obligations.csv\n"
@@ -213,18 +213,20 @@ void add_netting(CLI::App& app, Line& line) {
   c->add_option("--window-currency", o->currency, "Instead of a file: the orders that wait in this currency");
   c->add_option("--value-date", o->value_date, "Only those with this value date, YYYY-MM-DD");
   c->add_option("--method", o->method, "Only those by SWIFT, SEPA, LOCAL_ACH or MOCK");
-  c->add_option("--bank", o->banks, "Only those between these banks; stands several times");
+  c->add_option("--bank", o->banks, "Only orders between these banks; repeat the flag for each bank");
   c->add_flag("--dry-run", o->dry_run, "Show who would pay what and who could not; change nothing");
-  c->add_option("--without", o->without, "Compare with this bank left out; may stand several times");
+  c->add_option("--without", o->without, "Compare with this bank left out; may be repeated");
   c->add_option("--key", o->key,
-                "Idempotency key (default: made of the file's content; of a window, of chance)");
+                "Idempotency key (default: derived from the file's content, or random for a window)");
   c->add_flag("--partial", o->partial, "Settle what the funds allow; the rest stays owed");
   c->add_flag("--any-order", o->any_order, "A part may pass over obligations, for a larger sum");
-  c->add_flag("--decide", o->decide, "If a bank is short, wait for two people");
+  c->add_flag("--decide", o->decide,
+              "If a bank is short, settle nothing and wait for a decision with dual approval");
   c->add_option("--message", o->settlement_bank["message"],
                 "Settle at a settlement bank: pacs.029, pacs.009 or sheet");
-  c->add_option("--connector", o->settlement_bank["connector"], "That takes the message");
-  c->add_option("--settlement-bank", o->settlement_bank["bank"], "With sheet: its BIC");
+  c->add_option("--connector", o->settlement_bank["connector"], "The connector that sends the message");
+  c->add_option("--settlement-bank", o->settlement_bank["bank"],
+                "With --message sheet: the BIC of the settlement bank");
   c->add_option("--through", o->settlement_bank["account"],
                 "With pacs.009: the account there that the legs go through");
   add_netting_runs(app, line);

@@ -143,9 +143,10 @@ int print_netting_run(const Context& context, const json& run) {
 
 void add_netting_runs(CLI::App& app, Line& line) {
   const auto o = std::make_shared<RunFlags>();
-  auto* runs = command(app, "settlement netting", "Nettings that are held up, or at a settlement bank");
+  auto* runs = command(app, "settlement netting",
+                       "Follow the nettings that a bank cannot pay, or that go to a settlement bank");
   runs->add_flag("--open", o->only_open, "Only those that have not ended");
-  add_list(*runs, line, [&line, o] {
+  add_list(*runs, line, "List the netting runs", [&line, o] {
     ApiClient client(line.context);
     print_list(
         line.context,
@@ -158,9 +159,9 @@ void add_netting_runs(CLI::App& app, Line& line) {
          {say_netting("col_owed_since"), "at", moment}});
     return exit_ok;
   });
-  with_options(command(*runs, "positions", "One bank's obligations in its last ten nettings",
+  with_options(command(*runs, "positions", "Show one bank's obligations in its last ten nettings",
                        "  settlectl settlement netting positions --bank DAKRSNDA\n"),
-               line, list_own_obligations, {{"bank", "The house names the bank; a bank gets its own"}});
+               line, list_own_obligations, {{"bank", "The bank's BIC. A bank's own key needs none"}});
   const auto verb = [&](const char* name, const char* what, const char* more, auto run) {
     auto* c =
         run_with(command(*runs, name, what,
@@ -169,11 +170,13 @@ void add_netting_runs(CLI::App& app, Line& line) {
     c->add_option("ID", o->id, "jrn_…; for show and sheet also the number of a hub's settlement")->required();
     return c;
   };
-  auto* show = verb("show", "What holds it up, and the options", "", show_netting_run);
-  auto* decide = verb("decide", "Choose an option; a second person approves",
+  auto* show = verb("show", "Show which bank blocks a netting, and what each option would settle", "",
+                    show_netting_run);
+  auto* decide = verb("decide", "Choose how a netting goes on; needs dual approval",
                       " partial --reason 'the cut-off is near'", decide_netting_run);
-  verb("retry", "Settle what its request allows, with the funds of now", "", retry_netting_run);
-  verb("sheet", "Its instruction as CSV", " >netting.csv", print_netting_sheet);
+  verb("retry", "Try a netting again with the funds that the banks have now", "", retry_netting_run);
+  verb("sheet", "Export a netting's instruction to the settlement bank as CSV", " >netting.csv",
+       print_netting_sheet);
   for (auto* c : {show, decide}) {
     c->add_option("--without", o->without, "A bank to leave out; default: those that are short");
     c->add_option("--funds", o->funds, "BIC=AMOUNT: what it can pay at the settlement bank");
@@ -182,7 +185,7 @@ void add_netting_runs(CLI::App& app, Line& line) {
       ->add_option("OPTION", o->choice["option"],
                    "all, wait, partial, without, release, executed or not_executed")
       ->required();
-  decide->add_option("--reason", o->choice["reason"], "For the second person")->required();
+  decide->add_option("--reason", o->choice["reason"], "Why, for the approver")->required();
   decide->add_option("--until", o->choice["until"], "With wait: a time, such as 2027-01-04T16:00Z");
   decide->add_option("--instruction", o->choice["instruction"], "With executed or not_executed: SN…");
   decide->add_option("--bank-reference", o->choice["bank_reference"],

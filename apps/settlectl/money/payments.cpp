@@ -187,9 +187,10 @@ int list_payments(const Context& context, const PaymentFlags& o) {
 void add_refund_and_list(CLI::App& parent, Line& line, const std::shared_ptr<PaymentFlags>& o) {
   auto* back = command(parent, "refund", "Give a collection or a transfer back, in full or in part",
                        "  settlectl payment refund set_01j9… --amount 10 --wait\n");
-  back->add_option("ID", o->id)->required();
-  const auto* amount = back->add_option("--amount", o->amount, "Without it: all that is left");
-  back->add_option("--reason", o->reason, "For the record");
+  back->add_option("ID", o->id, "The payment's id, set_…")->required();
+  const auto* amount =
+      back->add_option("--amount", o->amount, "The amount to give back (default: all that is left)");
+  back->add_option("--reason", o->reason, "Why, for the audit log");
   back->add_option("--key", o->key, "Idempotency key: the same key never refunds twice");
   back->add_flag("--wait", o->wait, "Wait for the end. Exit codes: 0 paid, 1 not paid, 2 still open");
   back->callback([&line, o, amount] {
@@ -198,23 +199,23 @@ void add_refund_and_list(CLI::App& parent, Line& line, const std::shared_ptr<Pay
     };
   });
 
-  auto* many = command(parent, "list", "The newest payments",
+  auto* many = command(parent, "list", "List the newest mobile money payments",
                        "  settlectl payment list --outcome failed --since 2026-12-01\n");
   many->add_option("--outcome", o->outcome, "pending, in_doubt, succeeded, failed or reversed");
   many->add_option("--type", o->type, "collect, disburse or transfer");
-  many->add_option("--since", o->since, "A day or a time");
-  many->add_option("--until", o->until, "A day or a time");
-  many->add_option("--limit", o->limit, "At most so many")->capture_default_str();
+  many->add_option("--since", o->since, "Only from this day or time on");
+  many->add_option("--until", o->until, "Only from this day or time on");
+  many->add_option("--limit", o->limit, "The largest number to list")->capture_default_str();
   many->callback([&line, o] { line.run = [&line, o] { return list_payments(line.context, *o); }; });
 }
 
 CLI::App* add_way_to_pay(CLI::App& parent, Line& line, const std::shared_ptr<PaymentFlags>& o,
                          const char* name, const char* type, const char* what, const char* example) {
   auto* c = command(parent, name, what, example);
-  c->add_option("AMOUNT", o->amount)->required();
-  c->add_option("CURRENCY", o->currency)->required();
-  c->add_option("--reference", o->reference, "Your own name of the payment");
-  c->add_option("--description", o->description, "For the customer");
+  c->add_option("AMOUNT", o->amount, "The amount, such as 25.50")->required();
+  c->add_option("CURRENCY", o->currency, "Its currency, such as GHS")->required();
+  c->add_option("--reference", o->reference, "Your own reference for the payment");
+  c->add_option("--description", o->description, "A text that the customer reads");
   c->add_option("--key", o->key, "Idempotency key: the same key never pays twice");
   c->add_flag("--wait", o->wait, "Wait for the end. Exit codes: 0 paid, 1 not paid, 2 still open");
   c->callback([&line, o, type] { line.run = [&line, o, type] { return pay(line.context, *o, type); }; });
@@ -230,35 +231,37 @@ void add_payments(CLI::App& app, Line& line) {
                     "  settlectl payment send 50 GHS +233241234567 +233201234567 --wait\n\n"
                     "To send money between two wallets of this ledger: settlectl transfer send\n");
   p->require_subcommand(1);
-  auto* collect = add_way_to_pay(*p, line, o, "collect", "collect", "A customer pays to an account here",
+  auto* collect = add_way_to_pay(*p, line, o, "collect", "collect",
+                                 "Collect money from a customer's mobile wallet into an account here",
                                  "  settlectl payment collect 50 GHS +233241234567 --account acc_01j9…\n");
   collect->add_option("FROM", o->from, "The customer's phone number with its country code, or alias:ALIAS")
       ->required();
   collect->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
-  auto* disburse = add_way_to_pay(*p, line, o, "disburse", "disburse", "An account here pays a customer",
+  auto* disburse = add_way_to_pay(*p, line, o, "disburse", "disburse",
+                                  "Pay from an account here to a customer's mobile wallet",
                                   "  settlectl payment disburse 50 GHS +233201234567 --account acc_01j9…\n");
   disburse->add_option("TO", o->to, "The customer's phone number with its country code, or alias:ALIAS")
       ->required();
   disburse->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
-  auto* send =
-      add_way_to_pay(*p, line, o, "send", "transfer", "One customer pays another one, over their operators",
-                     "  settlectl payment send 50 GHS +233241234567 +233201234567\n");
+  auto* send = add_way_to_pay(*p, line, o, "send", "transfer",
+                              "Move money from one mobile wallet to another, over their operators",
+                              "  settlectl payment send 50 GHS +233241234567 +233201234567\n");
   send->add_option("FROM", o->from, "The payer's phone number with its country code")->required();
-  send->add_option("TO", o->to, "The payee's")->required();
+  send->add_option("TO", o->to, "The payee's phone number with its country code")->required();
   for (CLI::App* from : {collect, send})
     from->add_option("--from-operator", o->payer_operator,
-                     "Such as MTN-GH. Without it, the best one is chosen");
+                     "The payer's operator, such as MTN-GH (default: the best one)");
   for (CLI::App* to : {disburse, send})
     to->add_option("--to-operator", o->payee_operator,
-                   "Such as TELECEL-GH. Without it, the best one is chosen");
+                   "The payee's operator, such as TELECEL-GH (default: the best one)");
 
   add_refund_and_list(*p, line, o);
 
-  auto* one = command(app, "payment show",
-                      "A payment over operators: its state, where the money went, and why that way",
-                      "  settlectl payment show set_01j9…\n\n"
-                      "Exit codes: 0 paid or given back, 1 not paid, 2 still open.\n");
-  one->add_option("ID", o->id)->required();
+  auto* one =
+      command(app, "payment show", "Show a payment's state, where its money went, and why it took that route",
+              "  settlectl payment show set_01j9…\n\n"
+              "Exit codes: 0 paid or given back, 1 not paid, 2 still open.\n");
+  one->add_option("ID", o->id, "The payment's id, set_…")->required();
   one->callback([&line, o] { line.run = [&line, o] { return show(line.context, *o); }; });
 }
 }  // namespace settled::ctl

@@ -76,24 +76,26 @@ void add_reading(CLI::App& app, Line& line, const std::shared_ptr<SettlementFlag
   auto* settlement = command(app, "settlement", "Orders between banks, and any payment by its set_ id");
   settlement->require_subcommand(1)->fallthrough();
   auto& o = options->settlements;
-  auto* list = command(*settlement, "list", "The latest settlements",
+  auto* list = command(*settlement, "list", "List the latest settlements",
                        "  settlectl settlement list --status CONFIRMING\n"
                        "  settlectl settlement list --from ABIDCIAB --limit 200 --json\n");
-  list->add_option("--status", o.status);
-  list->add_option("--from", o.from_bank);
-  list->add_option("--to", o.to_bank);
-  list->add_option("--currency", o.currency);
-  list->add_option("--obligation", o.obligation_id);
-  list->add_option("--connector", o.connector);
-  list->add_option("--bank", o.bank, "Payer or payee");
+  list->add_option("--status", o.status, "Only these statuses, such as FAILED,ROLLED_BACK");
+  list->add_option("--from", o.from_bank,
+                   "Only orders that this bank pays, by its BIC. For a day, see --since");
+  list->add_option("--to", o.to_bank, "Only orders to this bank, by its BIC. For a day, see --until");
+  list->add_option("--currency", o.currency, "Only orders in this currency");
+  list->add_option("--obligation", o.obligation_id, "Only orders with this obligation_id");
+  list->add_option("--connector", o.connector, "Only orders that this connector sends");
+  list->add_option("--bank", o.bank, "Only orders from or to this bank");
   list->add_option("--amount", o.amount, "Exactly this amount");
-  list->add_option("--reference", o.reference, "Ours at the bank");
-  list->add_option("--bank-reference", o.bank_reference, "The bank's own");
-  list->add_option("--failure", o.failure_code, "Such as expired");
+  list->add_option("--reference", o.reference, "Only the order that has this reference of ours, ST…");
+  list->add_option("--bank-reference", o.bank_reference,
+                   "Only the order that has this reference of the bank");
+  list->add_option("--failure", o.failure_code, "Only orders that failed with this code, such as expired");
   list->add_option("--since", o.created_from, "Recorded from this day or time on (UTC)");
   list->add_option("--until", o.created_to, "Recorded until this day or time");
   list->add_flag("--in-doubt", o.in_doubt, "Only payments that the bank may have made");
-  list->add_option("--limit", o.limit, "How many at most")
+  list->add_option("--limit", o.limit, "The largest number to list")
       ->check(CLI::Range(1, 1'000'000'000))
       ->capture_default_str();
   list->callback([&, options] { line.run = [&] { return settlement_list(line.context, o); }; });
@@ -101,21 +103,22 @@ void add_reading(CLI::App& app, Line& line, const std::shared_ptr<SettlementFlag
   const struct {
     const char *name, *what;
     int (*run)(const Context&, const std::string&);
-  } by_id[] = {{"show", "One settlement with all its fields", settlement_show},
-               {"timeline", "What happened to a settlement, step by step", timeline}};
+  } by_id[] = {{"show", "Show all fields of a settlement", settlement_show},
+               {"timeline", "Show what happened to a settlement, step by step", timeline}};
   for (const auto& entry : by_id) {
     const auto example = std::string("  settlectl settlement ") + entry.name + " set_01j9…\n";
     auto* c = command(*settlement, entry.name, entry.what, example);
-    c->add_option("ID", options->id)->required();
+    c->add_option("ID", options->id, "The settlement's id, set_…")->required();
     c->callback(
         [&, options, run = entry.run] { line.run = [&, run] { return run(line.context, options->id); }; });
   }
-  auto* status = command(app, "status", "The situation on one screen, or the state of one settlement",
+  auto* status = command(app, "status", "Show what needs attention, or the state of one settlement",
                          "  settlectl status\n"
                          "  settlectl status set_01j9…\n\n"
                          "Exit codes without an id: 0 all is well, 1 something needs attention.\n"
                          "With an id: 0 COMPLETED, 1 failed, 2 open.\n");
-  status->add_option("ID", options->id, "A settlement; left out: banks, money in doubt, books, signatures");
+  status->add_option("ID", options->id,
+                     "A settlement's id. Without it: banks, payments in doubt, books and approvals");
   status->callback([&, options] {
     line.run = [&] {
       return options->id.empty() ? situation(line.context) : settlement_status(line.context, options->id);

@@ -95,10 +95,10 @@ void add_transfers(CLI::App& app, Line& line) {
   auto* s = command(app, "transfer send", "Send money from one wallet to another",
                     "  settlectl transfer send 5000 XOF +221771234567 +2250701020304\n"
                     "  settlectl transfer send 5000 XOF +221771234567 +2250701020304 --quote\n");
-  s->add_option("AMOUNT", o->amount)->required();
-  s->add_option("CURRENCY", o->currency)->required();
+  s->add_option("AMOUNT", o->amount, "The amount, such as 2500")->required();
+  s->add_option("CURRENCY", o->currency, "Its currency, such as XOF")->required();
   s->add_option("FROM", o->from, "The sender's phone number with its country code")->required();
-  s->add_option("TO", o->to, "The receiver's")->required();
+  s->add_option("TO", o->to, "The receiver's phone number with its country code")->required();
   s->add_option("--purpose", o->purpose, "Why it is paid");
   s->add_option("--key", o->key, "Idempotency key: the same key never pays twice");
   s->add_flag("--quote", o->quote, "Only say what it would cost");
@@ -109,9 +109,9 @@ void add_transfers(CLI::App& app, Line& line) {
               "  settlectl transfer refund set_01j9…\n"
               "  settlectl transfer refund set_01j9… --amount 1000 --currency XOF --reason 'wrong number'\n");
   r->add_option("ID", o->id, "The transfer: its id, or its transfer_id")->required();
-  r->add_option("--amount", o->amount, "Without it: all that is left")
-      ->needs(r->add_option("--currency", o->currency));
-  r->add_option("--reason", o->reason, "For the record");
+  r->add_option("--amount", o->amount, "The amount to give back (default: all that is left)")
+      ->needs(r->add_option("--currency", o->currency, "The currency of --amount"));
+  r->add_option("--reason", o->reason, "Why, for the audit log");
   r->add_option("--key", o->key, "Idempotency key: the same key never refunds twice");
   does(r, refund);
 
@@ -119,7 +119,7 @@ void add_transfers(CLI::App& app, Line& line) {
                     "  settlectl transfer list --from +221771234567\n");
   l->add_option("--from", o->from, "Only of this sender");
   l->add_option("--to", o->to, "Only to this receiver");
-  l->add_option("--currency", o->currency);
+  l->add_option("--currency", o->currency, "Only transfers in this currency");
   does(l, list);
 }
 }  // namespace settled::ctl

@@ -189,7 +189,7 @@ struct ActionFlags {
 };
 
 void need_reason(CLI::App* c, const std::shared_ptr<ActionFlags>& o) {
-  c->add_option("--reason", o->reason, "For the record and for the second person; 1 to 500 characters")
+  c->add_option("--reason", o->reason, "Why, for the approver and the audit log; 1 to 500 characters")
       ->required();
 }
 
@@ -203,7 +203,8 @@ void add_approve(CLI::App& parent, Line& line) {
               "key of another person than the one who asked. Exit codes: 0 approved, 1 not confirmed,\n"
               "65 refused (nothing waits, another digest), 77 the same person.\n");
   c->add_option("ID", o->id, "The action, act_…, or its settlement, set_…")->required();
-  c->add_option("--digest", o->digest, "Of what you have read: approves without asking");
+  c->add_option("--digest", o->digest,
+                "The digest of the request that you have read. With it, nothing is asked");
   c->callback([&line, o] { line.run = [&line, o] { return approve(line.context, o->id, o->digest); }; });
 }
 }  // namespace
@@ -211,7 +212,7 @@ void add_approve(CLI::App& parent, Line& line) {
 void add_actions(CLI::App& app, Line& line) {
   const auto u = std::make_shared<ActionFlags>();
   auto* unknowns = command(
-      app, "doubt", "Settlements whose outcome nobody knows; resolve them with a second person",
+      app, "doubt", "Payments in doubt: they were sent, and the bank has not said whether it paid",
       "  settlectl doubt\n"
       "  settlectl doubt resolve set_01j9… --verdict executed --reason 'statement of 21 Nov, line 14'\n"
       "  settlectl doubt approve set_01j9… --as-approver\n");
@@ -219,13 +220,14 @@ void add_actions(CLI::App& app, Line& line) {
   unknowns->callback([&line, u, unknowns] {
     if (unknowns->get_subcommands().empty()) line.run = [&line] { return list_unknowns(line.context, ""); };
   });
-  auto* list = command(*unknowns, "list", "List them", "  settlectl doubt list --settlement set_01j9…\n");
-  list->add_option("--settlement", u->settlement, "Only this one");
+  auto* list = command(*unknowns, "list", "List the payments in doubt",
+                       "  settlectl doubt list --settlement set_01j9…\n");
+  list->add_option("--settlement", u->settlement, "Only this settlement");
   list->callback(
       [&line, u] { line.run = [&line, u] { return list_unknowns(line.context, u->settlement); }; });
   const auto r = std::make_shared<ActionFlags>();
   auto* resolve = command(
-      *unknowns, "resolve", "Say what became of one; takes effect when a second person approves",
+      *unknowns, "resolve", "Record whether the bank has paid a payment in doubt; needs dual approval",
       "  settlectl doubt resolve set_01j9… --verdict executed --reason 'on the statement' \\\n"
       "    --bank-reference BP-7719\n"
       "  settlectl doubt resolve set_01j9… --verdict not_executed --reason 'the bank says so in "
@@ -235,7 +237,8 @@ void add_actions(CLI::App& app, Line& line) {
   resolve->add_option("ID", r->id, "The settlement")->required();
   resolve->add_option("--verdict", r->verdict, "executed or not_executed")->required();
   need_reason(resolve, r);
-  resolve->add_option("--bank-reference", r->bank_reference, "Of executed, where the bank told one");
+  resolve->add_option("--bank-reference", r->bank_reference,
+                      "With executed: the bank's own reference, if it gave one");
   resolve->callback([&line, r] {
     line.run = [&line, r] {
       json body{{"verdict", r->verdict}, {"reason", r->reason}};
@@ -246,13 +249,14 @@ void add_actions(CLI::App& app, Line& line) {
   add_approve(*unknowns, line);
 
   const auto a = std::make_shared<ActionFlags>();
-  auto* actions = command(app, "action", "What one person asked for and a second one approves",
+  auto* actions = command(app, "action", "Decisions about payments that need dual approval",
                           "  settlectl action\n"
                           "  settlectl action --state all --settlement set_01j9…\n"
                           "  settlectl action approve act_01j9… --as-approver\n");
   actions->add_option("--state", a->state, "pending (default), approved, superseded, rejected or all");
-  actions->add_option("--settlement", a->settlement, "Only about this one");
-  add_list(*actions, line, [&line, a] { return list_actions(line.context, a->state, a->settlement); });
+  actions->add_option("--settlement", a->settlement, "Only requests about this settlement");
+  add_list(*actions, line, "List the decisions about payments that wait for approval",
+           [&line, a] { return list_actions(line.context, a->state, a->settlement); });
   add_approve(*actions, line);
   auto* reject = command(*actions, "reject", "Reject a request, or withdraw your own",
                          "  settlectl action reject act_01j9… --reason 'not on the statement'\n");
@@ -261,14 +265,13 @@ void add_actions(CLI::App& app, Line& line) {
   reject->callback(
       [&line, a] { line.run = [&line, a] { return reject_action(line.context, a->id, a->reason); }; });
 
-  auto* held = command(app, "settlement held",
-                       "Orders that wait for two people: a blocked party, or a rule against fraud",
+  auto* held = command(app, "settlement held", "List the payments that are in review, each with its reason",
                        "  settlectl settlement held\n");
   held->callback([&line] { line.run = [&line] { return list_held(line.context); }; });
 
   const auto d = std::make_shared<ActionFlags>();
   auto* decide = command(
-      app, "settlement decide", "Release or reject an order held for compliance, with a second person",
+      app, "settlement decide", "Release or reject a payment that is in review; needs dual approval",
       "  settlectl settlement decide set_01j9… --verdict release --reason 'another person of this name'\n\n"
       "Exit codes: 0 asked for, 65 refused (not held, decided already).\n");
   decide->add_option("ID", d->id, "The settlement")->required();
@@ -282,11 +285,12 @@ void add_actions(CLI::App& app, Line& line) {
   });
 
   const auto c = std::make_shared<ActionFlags>();
-  auto* back = command(
-      app, "settlement compensate", "Give the money of a COMPLETED settlement back, with a second person",
-      "  settlectl settlement compensate set_01j9… --reason 'paid to the wrong bank'\n\n"
-      "Moves money in our books only: the bank is not asked to give anything back. Exit codes:\n"
-      "0 asked for, 65 refused (not COMPLETED, compensated already).\n");
+  auto* back =
+      command(app, "settlement compensate",
+              "Reverse a paid settlement in the ledger, without telling the bank; needs dual approval",
+              "  settlectl settlement compensate set_01j9… --reason 'paid to the wrong bank'\n\n"
+              "Moves money in our books only: the bank is not asked to give anything back. Exit codes:\n"
+              "0 asked for, 65 refused (not COMPLETED, compensated already).\n");
   back->add_option("ID", c->id, "The settlement")->required();
   need_reason(back, c);
   back->callback([&line, c] {
@@ -296,10 +300,10 @@ void add_actions(CLI::App& app, Line& line) {
   });
 
   auto* recall =
-      command(app, "settlement recall", "Ask a bank to send a payment back, with a second person",
+      command(app, "settlement recall", "Ask a bank to send a payment back; needs dual approval",
               "  settlectl settlement recall set_01j9… --code DUPL --reason 'the invoice was paid twice'\n\n"
               "The payer gets what comes back, when it comes back. Exit codes: 0 asked for, 65 refused.\n");
-  recall->add_option("ID", c->id, "The settlement, such as a slice of a payout")->required();
+  recall->add_option("ID", c->id, "The settlement, such as a part of a payout")->required();
   recall->add_option("--code", c->verdict, "For the bank: CUST, DUPL, TECH, FRAD, AC03 or AM09")
       ->default_val("CUST");
   need_reason(recall, c);
@@ -311,7 +315,7 @@ void add_actions(CLI::App& app, Line& line) {
   });
 
   const auto k = std::make_shared<ActionFlags>();
-  auto* stop = command(app, "settlement cancel", "Cancel an order of which nothing has left",
+  auto* stop = command(app, "settlement cancel", "Cancel an order that has not been sent",
                        "  settlectl settlement cancel set_01j9… --reason 'sent twice by the client'\n\n"
                        "Exit codes: 0 cancelled, 65 refused (its bank may have seen it, or it has ended).\n");
   stop->add_option("ID", k->id, "The settlement")->required();

@@ -53,7 +53,8 @@ void add_actors(CLI::App& app, Line& line) {
               "  settlectl server actor\n"
               "  settlectl server actor restart bank_watch\n\n"
               "Exit codes: 0 none is parked, 1 one is parked.\n");
-  add_list(*actors, line, [&line] { return list_actors(line.context); });
+  add_list(*actors, line, "List the actors, with their restarts and last errors",
+           [&line] { return list_actors(line.context); });
   const auto add = [&](const std::string& verb, CLI::App* one) {
     const auto name = std::make_shared<std::string>();
     one->add_option("NAME", *name, "An actor of the list")->required();

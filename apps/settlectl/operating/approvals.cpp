@@ -63,21 +63,23 @@ int reject_own(const Context& context, const OwnApprovalFlags& o) {
 
 void add_approvals(CLI::App& app, Line& line) {
   const auto o = std::make_shared<OwnApprovalFlags>();
-  auto* group =
-      command(app, "participant approval", "Payments that wait for a participant's own second person");
+  auto* group = command(app, "participant approval",
+                        "Payments that wait for an approver of the participant's own team");
   group->require_subcommand(1)->fallthrough();
   const auto add = [&](const char* name, const char* what, const char* example, auto run) {
     return run_with(command(*group, name, what, example), line, o, run);
   };
-  add("list", "Oldest first, in words", "  settlectl participant approval list\n", list_own_approvals);
-  auto* approve =
-      add("approve", "Let one go", "  settlectl participant approval approve set_01j9…\n", approve_own);
-  approve->add_option("ID", o->id)->required();
-  approve->add_option("--digest", o->digest, "Of what you have read: approves without asking");
+  add("list", "List the payments that wait for the team's approver, oldest first",
+      "  settlectl participant approval list\n", list_own_approvals);
+  auto* approve = add("approve", "Approve such a payment",
+                      "  settlectl participant approval approve set_01j9…\n", approve_own);
+  approve->add_option("ID", o->id, "The payment, as the list shows it")->required();
+  approve->add_option("--digest", o->digest,
+                      "The digest of the request that you have read. With it, nothing is asked");
   auto* reject =
-      add("reject", "End one",
+      add("reject", "Reject such a payment",
           "  settlectl participant approval reject set_01j9… --reason 'not our supplier'\n", reject_own);
-  reject->add_option("ID", o->id)->required();
-  reject->add_option("--reason", o->reason)->required();
+  reject->add_option("ID", o->id, "The payment, as the list shows it")->required();
+  reject->add_option("--reason", o->reason, "Why, for the audit log")->required();
 }
 }  // namespace settled::ctl

@@ -90,39 +90,40 @@ int list_locks(const Context& context, const BreakFlags& o) {
 
 void add_breaks(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BreakFlags>();
-  auto* breaks = command(app, "break", "Where the books and a bank disagree, or a doubt lasts too long",
-                         "  settlectl break\n"
-                         "  settlectl break --state all --json\n"
-                         "  settlectl break close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n");
+  auto* breaks =
+      command(app, "break", "Breaks: where the books and a bank disagree, or a payment is in doubt too long",
+              "  settlectl break\n"
+              "  settlectl break --state all --json\n"
+              "  settlectl break close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n");
   breaks->add_option("--state", o->state, "open (default), closed or all");
-  breaks->add_option("--settlement", o->settlement, "Only of this one");
-  add_list(*breaks, line, [&line, o] { return list_breaks(line.context, *o); });
+  breaks->add_option("--settlement", o->settlement, "Only the holds of this settlement");
+  add_list(*breaks, line, "List the breaks", [&line, o] { return list_breaks(line.context, *o); });
   auto* close = command(
-      *breaks, "close", "Close one, and book its difference",
+      *breaks, "close", "Close a break, and book its difference; needs dual approval",
       "  settlectl break close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n\n"
       "A second person approves the booking of a statement's break, and in production the end of any\n"
       "break about money.\n"
       "Exit codes: 0 closed or asked for, 65 refused.\n");
   close->add_option("ID", o->id, "brk_…")->required();
-  close->add_option("--reason", o->reason, "For the record; 1 to 500 characters")->required();
+  close->add_option("--reason", o->reason, "Why, for the audit log; 1 to 500 characters")->required();
   close->add_option("--book-to", o->book_to,
                     "suspense, clearing, cost, income, equity, nothing, or an account (default: the proposed "
                     "booking). Of a closed "
                     "break: the account that gets its item in suspense");
   close->callback([&line, o] { line.run = [&line, o] { return close_break(line.context, *o); }; });
-  auto* note = command(*breaks, "note", "Add a note to an open one, for colleagues",
+  auto* note = command(*breaks, "note", "Add a note for colleagues",
                        "  settlectl break note brk_01j9… --text 'called the bank, case 7719'\n\n"
                        "Exit codes: 0 noted, 65 refused (not open).\n");
   note->add_option("ID", o->id, "brk_…")->required();
-  note->add_option("--text", o->text, "1 to 500 characters")->required();
+  note->add_option("--text", o->text, "The note, 1 to 500 characters")->required();
   note->callback([&line, o] { line.run = [&line, o] { return note_break(line.context, *o); }; });
 
   const auto l = std::make_shared<BreakFlags>();
-  auto* locks = command(app, "account holds", "Who holds what on which account, and why",
+  auto* locks = command(app, "account holds", "List the holds: the money that is reserved for payments",
                         "  settlectl account holds\n"
                         "  settlectl account holds --account acc_01j9… --state all\n");
   locks->add_option("--state", l->state, "held (default), posted, released, expired or all");
-  locks->add_option("--settlement", l->settlement, "Only of this one");
+  locks->add_option("--settlement", l->settlement, "Only the holds of this settlement");
   locks->add_option("--account", l->account, "Only on this account");
   locks->callback([&line, l] { line.run = [&line, l] { return list_locks(line.context, *l); }; });
 }

@@ -138,25 +138,27 @@ int recovery(const Context& context) {
 }  // namespace
 
 void add_checks(CLI::App& app, Line& line) {
-  auto* books = command(app, "server invariants", "The last check of the books by the service itself",
-                        "  settlectl server invariants\n\n"
-                        "Exit codes: 0 all hold, 1 one is broken and nothing is sent, or the\n"
-                        "last check is missing, too old or could not run.\n");
+  auto* books =
+      command(app, "server invariants", "Show the result of the server's own last check of the books",
+              "  settlectl server invariants\n\n"
+              "Exit codes: 0 all hold, 1 one is broken and nothing is sent, or the\n"
+              "last check is missing, too old or could not run.\n");
   books->callback([&line] { line.run = [&line] { return invariants(line.context); }; });
 
-  auto* jobs = command(app, "server job", "What the service does again and again, and its last runs",
+  auto* jobs = command(app, "server job", "Background jobs, and their last runs",
                        "  settlectl server job\n"
                        "  settlectl server job run check_invariants\n");
-  add_list(*jobs, line, [&line] { return list_jobs(line.context); });
+  add_list(*jobs, line, "List the background jobs, with their last runs",
+           [&line] { return list_jobs(line.context); });
   const auto name = std::make_shared<std::string>();
-  auto* now = command(*jobs, "run", "Run one now and wait for it",
+  auto* now = command(*jobs, "run", "Run a background job now, and wait for it",
                       "  settlectl server job run check_invariants\n\n"
                       "Exit codes: 0 it ran, 1 it ran and failed, 65 there is no such job.\n");
   now->add_option("NAME", *name, "A job of the list")->required();
   now->callback([&line, name] { line.run = [&line, name] { return run_job(line.context, *name); }; });
 
   auto* start =
-      command(app, "server recovery", "What the last start found unfinished, and what is left of it",
+      command(app, "server recovery", "Show what the last start found unfinished, and what is left of it",
               "  settlectl server recovery --json\n\n"
               "Exit codes: 0 done, 2 under way.\n");
   start->callback([&line] { line.run = [&line] { return recovery(line.context); }; });

@@ -86,7 +86,7 @@ int hand_ledger_over(const Context& context, const std::string& to) {
 }  // namespace
 
 void add_cluster(CLI::App& app, Line& line) {
-  auto* cluster = command(app, "server cluster", "The nodes with their roles, versions and lag",
+  auto* cluster = command(app, "server cluster", "List the nodes with their roles, versions and lag",
                           "  settlectl server cluster\n"
                           "  settlectl server cluster handover\n\n"
                           "Exit codes: 0 there are an owner and a standby, 1 one of them is missing.\n");

@@ -143,45 +143,52 @@ void add_office(CLI::App& app, Line& line) {
       line, show_activity,
       {{"type", "Such as collect, payout or refund"},
        {"outcome", "Such as pending, succeeded or failed"},
-       {"created_from", "A day or a time"},
-       {"created_to", "A day or a time"},
-       {"currency", "Such as XOF"},
-       {"amount_min", "At least"},
-       {"amount_max", "At most"},
-       {"msisdn", "Of payer or payee"},
-       {"bank", "Of payer or payee"},
-       {"reference", "Your own"},
-       {"limit", "1 to 200"},
+       {"created_from", "Only from this day or time on"},
+       {"created_to", "Only until this day or time"},
+       {"currency", "Only payments in this currency"},
+       {"amount_min", "Only payments of at least this amount"},
+       {"amount_max", "Only payments of at most this amount"},
+       {"msisdn", "Only payments from or to this phone number"},
+       {"bank", "Only payments from or to this bank"},
+       {"reference", "Only payments with this reference of yours"},
+       {"limit", "The largest number to list, 1 to 200"},
        {"format", "csv or xlsx: write all that match to standard output"}});
-  with_options(command(app, "report day", "Volume, fees and successes of a day",
+  with_options(command(app, "report day", "Show the volume, the fees and the success rate of a day",
                        "  settlectl report day --date 2026-12-17\n"),
-               line, show_overview, {{"date", "In UTC (default: today)"}});
-  with_options(command(app, "account beneficiaries", "Whom an account has paid at banks",
-                       "  settlectl account beneficiaries acc_01j9… --name mbour\n"),
-               line, show_beneficiaries, {{"ACCOUNT", "acc_…"}, {"name", "A part of it"}});
-  with_options(command(app, "report volume", "Volume, fees and successes of a week or a month",
-                       "  settlectl report volume --days 7 --by participant\n"),
-               line, show_volumes,
-               {{"by", "day (default), bank or participant"},
-                {"days", "1 to 366 (default: 30)"},
-                {"date", "The last day, in UTC (default: today)"}});
+               line, show_overview, {{"date", "The day, in UTC (default: today)"}});
   with_options(
-      command(app, "account liquidity", "When each account at a bank or an operator will run dry",
+      command(app, "account beneficiaries", "List the bank accounts that an account has paid",
+              "  settlectl account beneficiaries acc_01j9… --name mbour\n"),
+      line, show_beneficiaries,
+      {{"ACCOUNT", "The account's id, acc_…"}, {"name", "Only beneficiaries whose name contains this text"}});
+  with_options(
+      command(app, "report volume", "Show the volume, the fees and the success rate of a week or a month",
+              "  settlectl report volume --days 7 --by participant\n"),
+      line, show_volumes,
+      {{"by", "day (default), bank or participant"},
+       {"days", "The number of days, 1 to 366 (default: 30)"},
+       {"date", "The last day, in UTC (default: today)"}});
+  with_options(
+      command(app, "account liquidity",
+              "Forecast when each of your accounts at a bank or an operator will run dry",
               "  settlectl account liquidity\n\nExit code 1: an account needs money within two hours.\n"),
       line, show_liquidity);
-  with_options(command(app, "account balances", "The balance of an account over the last days",
-                       "  settlectl account balances acc_01j9… --days 7\n"),
-               line, show_balances, {{"ACCOUNT", "acc_…"}, {"days", "1 to 366 (default: 30)"}});
-  with_options(command(app, "report audit", "Who has changed or decided what",
+  with_options(
+      command(app, "account balances", "Show the balance of an account over the last days",
+              "  settlectl account balances acc_01j9… --days 7\n"),
+      line, show_balances,
+      {{"ACCOUNT", "The account's id, acc_…"}, {"days", "The number of days, 1 to 366 (default: 30)"}});
+  with_options(command(app, "report audit", "Show the audit log: who has changed or decided what",
                        "  settlectl report audit --kind record.\n"),
                line, show_audit,
                {{"kind", "Only kinds that begin so"},
                 {"client", "Only what this client did"},
-                {"created_from", "A day or a time"},
-                {"created_to", "A day or a time"},
-                {"limit", "1 to 200"}});
-  with_options(command(app, "payment preview", "Which route a payment or a payout would take",
-                       "  settlectl payment preview < order.json\n"),
-               line, show_preview);
+                {"created_from", "Only from this day or time on"},
+                {"created_to", "Only until this day or time"},
+                {"limit", "The largest number to list, 1 to 200"}});
+  with_options(
+      command(app, "payment preview", "Show which route a payment or a payout would take, and send nothing",
+              "  settlectl payment preview < order.json\n"),
+      line, show_preview);
 }
 }  // namespace settled::ctl

@@ -203,7 +203,7 @@ void add_resolve(CLI::App& app, Line& line) {
   c->add_option("--connector", o->name, "All that are in doubt over this connector");
   c->add_option("--list", o->file, "A file with their ids, one per line");
   c->add_option("--outcome", o->outcome, "executed or not_executed")->required();
-  c->add_option("--reason", o->reason, "For the record and for the second person; 1 to 500 characters")
+  c->add_option("--reason", o->reason, "Why, for the approver and the audit log; 1 to 500 characters")
       ->required();
   c->callback([&line, o] { line.run = [&line, o] { return resolve(line.context, *o); }; });
 }
@@ -216,14 +216,15 @@ void add_bank(CLI::App& app, Line& line) {
               "  settlectl bank hold DAKAR --reason 'the bank changes its servers'\n"
               "  settlectl bank release DAKAR --reason 'the bank is ready'\n\n"
               "A name is that of the connector in settled.toml. To suspend a bank: settlectl bank status\n");
-  add_list(*bank, line, [&line] { return list_connectors(line.context); });
+  add_list(*bank, line, "List the connections to banks, with their state and what waits",
+           [&line] { return list_connectors(line.context); });
   const struct {
     const char *name, *what, *more;
     bool reason;
   } levers[] = {{"check", "Ask the bank now about a payment", "", false},
-                {"hold", "Send nothing to this bank, and let none of its orders expire",
+                {"hold", "Pause a connector: send nothing to its bank, and let none of its orders expire",
                  " --reason 'the bank changes its servers'", true},
-                {"release", "Send payments to a held bank again", " --reason 'the bank is ready'", true}};
+                {"release", "Resume a paused connector", " --reason 'the bank is ready'", true}};
   for (const auto& lever : levers) {
     const auto o = std::make_shared<OutageFlags>();
     auto* c = command(*bank, lever.name, lever.what,
@@ -247,18 +248,19 @@ void add_incidents(CLI::App& app, Line& line) {
                             "  settlectl bank incident note inc_01j9… --text 'called the bank, case 7719'\n");
   incidents->add_option("--state", o->state, "open (default), closed or all");
   incidents->add_option("--connector", o->name, "Only of this connector");
-  add_list(*incidents, line, [&line, o] { return list_incidents(line.context, *o); });
-  auto* own = command(*incidents, "own", "Say who looks after an open one",
+  add_list(*incidents, line, "List the outages of banks",
+           [&line, o] { return list_incidents(line.context, *o); });
+  auto* own = command(*incidents, "own", "Name the person who looks after an outage",
                       "  settlectl bank incident own inc_01j9… --owner awa\n");
   own->add_option("ID", o->id, "inc_…")->required();
-  own->add_option("--owner", o->owner, "A person; without it nobody");
+  own->add_option("--owner", o->owner, "The person's name. Without it, the outage has no owner");
   own->callback([&line, o] {
     line.run = [&line, o] { return change_incident(line.context, o->id, "owner", {{"owner", o->owner}}); };
   });
-  auto* note = command(*incidents, "note", "Add a note to an open one, for colleagues",
+  auto* note = command(*incidents, "note", "Add a note for colleagues",
                        "  settlectl bank incident note inc_01j9… --text 'called the bank, case 7719'\n");
   note->add_option("ID", o->id, "inc_…")->required();
-  note->add_option("--text", o->note, "1 to 500 characters")->required();
+  note->add_option("--text", o->note, "The note, 1 to 500 characters")->required();
   note->callback([&line, o] {
     line.run = [&line, o] { return change_incident(line.context, o->id, "notes", {{"text", o->note}}); };
   });

@@ -158,7 +158,7 @@ int request_sign_off(const Context& context) {
 
 void add_recovery(CLI::App& app, Line& line) {
   const auto o = std::make_shared<RecoveryFlags>();
-  auto* lost = command(app, "server lost", "What a restore has left unexplained, and the next step",
+  auto* lost = command(app, "server lost", "List what a restore has left unexplained, and name the next step",
                        "  settlectl server lost\n"
                        "  settlectl server lost --items --json\n\n"
                        "Exit codes: 0 no transfer is missing, 2 one is.\n");
@@ -168,19 +168,20 @@ void add_recovery(CLI::App& app, Line& line) {
     if (lost->get_subcommands().empty()) line.run = [&line, o] { return list_lost(line.context, *o); };
   });
 
-  auto* decide = command(*lost, "decide", "Ask to replay the kept transfers, and to book the lines",
-                         "  settlectl server lost decide --reason 'restore of 5 January'\n"
-                         "  settlectl server lost decide --book brk_…=acc_… --reason 'funding'\n\n"
-                         "It includes each transfer that can be replayed, and each line whose account\n"
-                         "is known. A second person approves it.\n");
+  auto* decide =
+      command(*lost, "decide", "Replay the kept transfers and book the banks' lines; needs dual approval",
+              "  settlectl server lost decide --reason 'restore of 5 January'\n"
+              "  settlectl server lost decide --book brk_…=acc_… --reason 'funding'\n\n"
+              "It includes each transfer that can be replayed, and each line whose account\n"
+              "is known. A second person approves it.\n");
   decide->add_option("--book", o->book, "ITEM=ACCOUNT books a line to that account, or to suspense");
   decide->add_option("--waive", o->waive, "These lost payments or settings need not come again");
   decide->add_option("--cancel", o->cancel, "These orders of the backup must not be sent");
-  decide->add_option("--reason", o->reason, "Why, for the second person")->required();
+  decide->add_option("--reason", o->reason, "Why, for the approver")->required();
   decide->callback([&line, o] { line.run = [&line, o] { return request_decision(line.context, *o); }; });
 
   auto* sign_off =
-      command(*lost, "sign-off", "Ask to end the recovery",
+      command(*lost, "sign-off", "Sign the recovery off, so that payments go on; needs dual approval",
               "  settlectl server lost sign-off\n\n"
               "What is still open is frozen, or goes to suspense. A second person approves it.\n");
   sign_off->callback([&line] { line.run = [&line] { return request_sign_off(line.context); }; });

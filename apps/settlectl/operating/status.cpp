@@ -351,14 +351,14 @@ void add_status(CLI::App& app, Line& line) {
               "  settlectl find bp_b46ad189143512acb91fc393\n"
               "  settlectl find +221771234567\n\n"
               "Exit codes: 0 found, 1 nothing found.\n");
-  c->add_option("TEXT", o->words, "What a customer, a statement or the log says")->required();
+  c->add_option("TEXT", o->words, "An id, a reference, an amount, a phone number or a name")->required();
   c->callback([&line, o] { line.run = [&line, o] { return find(line.context, *o); }; });
-  auto* r = command(app, "report shift", "What happened in a shift, and what is open now",
+  auto* r = command(app, "report shift", "Show what happened in a shift, and what is open now",
                     "  settlectl report shift --since 20:00\n"
                     "  settlectl report shift --since 2026-12-17T06:00 --until 2026-12-17T14:00 --json\n");
   r->add_option("--since", o->since,
                 "A time of today or yesterday, or a day and a time (default: 12 hours ago)");
-  r->add_option("--until", o->until, "The same (default: now)");
+  r->add_option("--until", o->until, "The end of the shift, in the same form (default: now)");
   r->callback([&line, o] { line.run = [&line, o] { return report(line.context, *o); }; });
 }
 }  // namespace settled::ctl

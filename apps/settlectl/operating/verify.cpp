@@ -318,7 +318,8 @@ void add_verify(CLI::App& app, Line& line) {
       "Reads the database and the banks' logs, not the program: a database of your own can be checked\n"
       "while settled is down. Each payment is compared with the log of the bank that its connector leads\n"
       "to. Payments whose bank's log is not there are counted as not compared.\n");
-  c->add_option("--database-url", o->database_url, "Default: that of endpoint.json");
+  c->add_option("--database-url", o->database_url,
+                "The database to check (default: the one in endpoint.json)");
   c->add_flag("--replica", o->replica, "The database may be a standby, which lacks the last commits")
       ->needs("--database-url");
   c->add_option("--sandbox", o->sandbox,

@@ -71,17 +71,18 @@ int show_bank_files(const Context& context, const BankFileFlags& o) {
 void add_bank_files(CLI::App& app, Line& line) {
   const auto o = std::make_shared<BankFileFlags>();
   auto* noun = command(app, "bank file", "Files to and from banks")->require_subcommand(1);
-  auto* c = command(*noun, "list", "The newest ones", "  settlectl bank file list --state quarantined\n");
-  auto* one = command(*noun, "show", "One file, with the bank's answers and its payments",
+  auto* c = command(*noun, "list", "List the newest files to and from banks",
+                    "  settlectl bank file list --state quarantined\n");
+  auto* one = command(*noun, "show", "Show a file, with the bank's answers and its payments",
                       "  settlectl bank file show fil_01j9… --content >pain001.xml\n");
-  one->add_option("ID", o->id)->required();
-  one->add_flag("--content", o->content, "Print its bytes");
+  one->add_option("ID", o->id, "The file's id, as the list shows it")->required();
+  one->add_flag("--content", o->content, "Print the file itself");
   run_with(one, line, o, show_bank_files);
   // For the released "bank-files ID".
   c->add_flag("--content", o->content)->needs(c->add_option("ID", o->id)->group(""))->group("");
   c->add_option("--connector", o->connector, "Only of this connector");
   c->add_option("--state", o->state, "written, in_doubt, delivered, withdrawn, read or quarantined");
-  c->add_option("--limit", o->limit, "So many files at most")->capture_default_str();
+  c->add_option("--limit", o->limit, "The largest number of files to list")->capture_default_str();
   c->callback([&line, o] { line.run = [&line, o] { return show_bank_files(line.context, *o); }; });
 }
 }  // namespace settled::ctl

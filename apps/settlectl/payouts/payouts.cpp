@@ -144,16 +144,18 @@ CLI::Option* add_field(CLI::App* c, const char* flag, std::map<std::string, std:
 }
 
 void add_beneficiary(CLI::App* c, PayoutFlags& o) {
-  add_field(c, "--name", o.beneficiary, "name", "Of the beneficiary");
-  add_field(c, "--iban", o.beneficiary, "iban", "Or a RIB of the UEMOA");
-  add_field(c, "--account-number", o.beneficiary, "account_number", "In place of an IBAN");
-  add_field(c, "--bank", o.beneficiary, "bank", "A BIC. Without it, the directory is asked");
+  add_field(c, "--name", o.beneficiary, "name", "The beneficiary's name");
+  add_field(c, "--iban", o.beneficiary, "iban", "The beneficiary's IBAN, or a RIB of the UEMOA");
+  add_field(c, "--account-number", o.beneficiary, "account_number",
+            "The beneficiary's account number, in place of an IBAN");
+  add_field(c, "--bank", o.beneficiary, "bank",
+            "The BIC of the beneficiary's bank (default: from the directory of banks)");
   add_field(c, "--clearing-number", o.beneficiary, "clearing_number", "The bank's national code");
-  add_field(c, "--street", o.beneficiary, "street");
-  add_field(c, "--postcode", o.beneficiary, "postcode");
-  add_field(c, "--town", o.beneficiary, "town", "SWIFT needs it, and the country");
-  add_field(c, "--country", o.beneficiary, "country", "Two capital letters");
-  add_field(c, "--purpose", o.fields, "purpose", "The beneficiary reads it");
+  add_field(c, "--street", o.beneficiary, "street", "The beneficiary's street");
+  add_field(c, "--postcode", o.beneficiary, "postcode", "The beneficiary's postcode");
+  add_field(c, "--town", o.beneficiary, "town", "The beneficiary's town. SWIFT needs it, and the country");
+  add_field(c, "--country", o.beneficiary, "country", "The beneficiary's country, such as FR");
+  add_field(c, "--purpose", o.fields, "purpose", "A text that the beneficiary reads");
   add_field(c, "--method", o.fields, "method",
             "LOCAL_ACH, SEPA or SWIFT; without it, by currency and country");
   c->add_flag("--wait", o.wait, "Wait for the end. Exit codes: 0 paid, 1 not all paid, 2 still open");
@@ -192,41 +194,43 @@ void add_payouts(CLI::App& app, Line& line) {
     });
   };
   auto* send = add("send", "Order a payout", example, send_payout);
-  add_field(send, "AMOUNT", o->fields, "amount")->required();
-  add_field(send, "CURRENCY", o->fields, "currency")->required();
+  add_field(send, "AMOUNT", o->fields, "amount", "The amount, such as 250000")->required();
+  add_field(send, "CURRENCY", o->fields, "currency", "Its currency, such as XOF")->required();
   add_field(send, "--account", o->fields, "account", "The wallet or vostro that pays")->required();
   add_beneficiary(send, *o);
-  add_field(send, "--reference", o->fields, "reference", "Your own name of the payout");
+  add_field(send, "--reference", o->fields, "reference", "Your own reference for the payout");
   add_field(send, "--priority", o->fields, "priority", "NORMAL, HIGH or URGENT");
-  add_field(send, "--date", o->fields, "settlement_date", "Not before this day");
+  add_field(send, "--date", o->fields, "settlement_date", "Do not send it before this day");
   send->add_option("--key", o->key, "Idempotency key: the same key never pays twice");
   send->add_flag("--again", o->again, "Pay it although an equal payout is open or paid");
 
   auto* list =
-      add("list", "The newest payouts", "  settlectl payout list --reference INV-17\n", list_payouts);
-  add_field(list, "--account", o->fields, "account", "Only those that it pays");
+      add("list", "List the newest payouts", "  settlectl payout list --reference INV-17\n", list_payouts);
+  add_field(list, "--account", o->fields, "account", "Only payouts from this account");
   add_field(list, "--reference", o->fields, "reference", "Only with this reference");
-  auto* show = add("show", "A payout with its slices",
+  auto* show = add("show", "Show a payout with its parts",
                    "  settlectl payout show out_01j9…\n\nExit codes: 0 paid, 1 not all paid, 2 still open.\n",
                    show_payout);
-  auto* events = add("timeline", "Everything that happened to it", "  settlectl payout timeline out_01j9…\n",
-                     payout_timeline);
+  auto* events = add("timeline", "Show what happened to a payout, step by step",
+                     "  settlectl payout timeline out_01j9…\n", payout_timeline);
   auto* cancel =
-      add("cancel", "Cancel the slices that have not left",
+      add("cancel", "Cancel the parts of a payout that have not been sent",
           "  settlectl payout cancel out_01j9…\n\nExit codes: 0 all are cancelled, 1 some, 65 none.\n",
           cancel_payout);
-  add_field(cancel, "--reason", o->fields, "reason", "For the record");
-  auto* dead = add("dead-letters", "Slices that no bank has paid or that have come back, and why",
+  add_field(cancel, "--reason", o->fields, "reason", "Why, for the audit log");
+  auto* dead = add("dead-letters",
+                   "List the failed payouts, which no bank has paid or which came back, with their reasons",
                    "  settlectl payout dead-letters\n", list_dead_letters);
-  auto* replay = add("replay", "Send a dead letter again; a corrected beneficiary replaces the whole one",
-                     "  settlectl payout replay set_01j9… --name 'Awa Diop' --iban SN08… --bank DAKRSNDA\n",
-                     replay_payout);
+  auto* replay = add(
+      "replay", "Send a failed payout again. To correct the beneficiary, give all of its details",
+      "  settlectl payout replay set_01j9… --name 'Awa Diop' --iban SN08… --bank DAKRSNDA\n", replay_payout);
   add_beneficiary(replay, *o);
-  auto* dismiss = add("dismiss", "Take a dead letter off the list: it is not to be paid",
+  auto* dismiss = add("dismiss", "Take a failed payout off the list, so that it can never be sent again",
                       "  settlectl payout dismiss set_01j9… --reason 'paid in cash'\n", dismiss_payout);
-  add_field(dismiss, "--reason", o->fields, "reason", "For the record");
-  for (CLI::App* one : {show, events, cancel, replay, dismiss}) one->add_option("ID", o->id)->required();
+  add_field(dismiss, "--reason", o->fields, "reason", "Why, for the audit log");
+  for (CLI::App* one : {show, events, cancel, replay, dismiss})
+    one->add_option("ID", o->id, "The id of the payout, out_…, or of a failed part, set_…")->required();
   for (CLI::App* many : {list, dead})
-    many->add_option("--limit", o->limit, "So many at most")->capture_default_str();
+    many->add_option("--limit", o->limit, "The largest number to list")->capture_default_str();
 }
 }  // namespace settled::ctl

@@ -110,24 +110,26 @@ void add_directory(CLI::App& app, Line& line) {
     });
   };
 
-  auto* load = add("load", "Propose the banks of a country, in place of those that it has",
-                   "  settlectl bank directory load SN banks.xlsx\n", load_directory);
-  load->add_option("COUNTRY", o->country)->required();
+  auto* load =
+      add("load", "Load a country's directory of banks, which replaces the old one; needs dual approval",
+          "  settlectl bank directory load SN banks.xlsx\n", load_directory);
+  load->add_option("COUNTRY", o->country, "The country's two letters, such as SN")->required();
   load->add_option("FILE", o->file, "CSV or .xlsx, with the columns code, bic and name")->required();
   load->add_option("--sheet", o->reading.sheet, "The sheet of a workbook");
   load->add_option("--column", o->reading.columns, "The column of a field, by its title or letter: code=B")
       ->type_name("FIELD=TITLE")
       ->allow_extra_args(false);
-  load->add_option("--reason", o->reason);
+  load->add_option("--reason", o->reason, "Why, for the approver and the audit log");
 
-  add("show", "The banks of a country", "  settlectl bank directory show SN\n", show_directory)
-      ->add_option("COUNTRY", o->country)
+  add("show", "List the banks in a country's directory", "  settlectl bank directory show SN\n",
+      show_directory)
+      ->add_option("COUNTRY", o->country, "The country's two letters, such as SN")
       ->required();
 
   auto* find = add("find", "Check an account number, and name its bank",
                    "  settlectl bank directory find SN010 01520 000485000030 35\n", find_in_directory);
   find->add_option("NUMBER", o->number, "An IBAN, an account number of the UEMOA, or a clearing number")
       ->required();
-  find->add_option("--country", o->country, "Of a clearing number");
+  find->add_option("--country", o->country, "The country of a clearing number");
 }
 }  // namespace settled::ctl

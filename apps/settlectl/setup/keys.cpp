@@ -136,27 +136,28 @@ void add_keys(CLI::App& app, Line& line) {
                          "  settlectl key add abidjan-erp\n"
                          "  settlectl key add abidjan-erp --days 90 >abidjan.key\n");
   create->add_option("CLIENT", o->client, "A name of settlectl client list")->required();
-  create->add_option("--days", o->days, "It ends after so many days (default: never)")
+  create->add_option("--days", o->days, "The key expires after so many days (default: never)")
       ->check(CLI::Range(1, 3650));
   run_with(create, line, o, create_key);
   auto* all = command(*group, "list", "List keys, without the keys themselves", "  settlectl key list\n");
   all->add_option("--client", o->client, "Only of this client");
   run_with(all, line, o, list_keys);
-  auto* rotate = command(*group, "rotate", "Make a new key for the same client; the old one ends later",
+  auto* rotate = command(*group, "rotate", "Make a new key for the same client; the old one expires later",
                          "  settlectl key rotate a1b2c3d4 --overlap-hours 48\n");
-  rotate->add_option("ID", o->id)->required();
+  rotate->add_option("ID", o->id, "The key's id, as settlectl key list shows it")->required();
   rotate->add_option("--overlap-hours", o->overlap_hours, "How long the old key stays valid")
       ->check(CLI::Range(0, 2160))
       ->capture_default_str();
   run_with(rotate, line, o, rotate_key);
   for (auto* makes : {create, rotate})
-    makes->add_flag("--two-people", o->two_people, "A second person approves it, also where one would do");
-  auto* revoke = command(*group, "revoke", "End a key at once",
+    makes->add_flag("--two-people", o->two_people, "Ask for dual approval, even where it is not required");
+  auto* revoke = command(*group, "revoke", "Revoke a key at once",
                          "  settlectl key revoke a1b2c3d4\n"
                          "  settlectl key revoke a1b2c3d4 --stolen-since 2026-12-24T18:00:00Z\n");
-  revoke->add_option("ID", o->id)->required();
-  revoke->add_option("--stolen-since", o->stolen_since,
-                     "Also end what it has made since this day or time; shows the list first");
+  revoke->add_option("ID", o->id, "The key's id, as settlectl key list shows it")->required();
+  revoke->add_option(
+      "--stolen-since", o->stolen_since,
+      "Also revoke or cancel what the key has made since this day or time; shows the list first");
   revoke->add_flag("--yes", o->yes, "Do not ask");
   run_with(revoke, line, o, revoke_key);
 }

@@ -82,11 +82,12 @@ void add_merchant(CLI::App& app, Line& line) {
   const auto o = std::make_shared<MerchantFlags>();
   auto* merchant = command(app, "participant merchant", "Set a merchant up, and settle it", example)
                        ->require_subcommand(1);
-  auto* add = command(*merchant, "add", "Make its participant, wallet, client and key", example);
-  add->add_option("NAME", o->name, "Of the participant and of its client")->required();
+  auto* add =
+      command(*merchant, "add", "Add a merchant with its wallet, its client and its API key", example);
+  add->add_option("NAME", o->name, "The name of the participant and of its client")->required();
   add->add_option("--msisdn", o->msisdn, "The phone number of its wallet")->required();
-  add->add_option("--currency", o->currency, "Of its wallet")->required();
-  add->add_option("--title", o->title, "For people");
+  add->add_option("--currency", o->currency, "The currency of its wallet")->required();
+  add->add_option("--title", o->title, "A name that lists and statements show");
   add->callback([&line, o] { line.run = [&line, o] { return set_up_merchant(line.context, *o); }; });
   add_merchant_settlements(*merchant, line);
 }

@@ -101,29 +101,31 @@ void add_merchant_settlements(CLI::App& merchant, Line& line) {
     run_with(command(merchant, name, what,
                      std::string("  settlectl participant merchant ") + name + ' ' + example + '\n'),
              line, subject, run)
-        ->add_option(argument, *subject)
+        ->add_option(
+            argument, *subject,
+            argument == std::string_view("ID") ? "The settlement's id, out_…" : "The merchant's name")
         ->required();
   };
-  verb("show", "Its wallets, plans, people and prices", print_merchant);
+  verb("show", "Show a merchant's wallets, plans, people and prices", print_merchant);
   const auto o = std::make_shared<MerchantReportFlags>();
-  auto* list = command(merchant, "settlements", "What was paid out to it, or to all merchants",
+  auto* list = command(merchant, "settlements", "List what was paid out to a merchant, or to all merchants",
                        "  settlectl participant merchant settlements bookshop\n"
                        "  settlectl participant merchant settlements --from 2027-01-04 --to 2027-01-04\n");
-  list->add_option("NAME", o->name);
+  list->add_option("NAME", o->name, "The merchant's name. Without it, all merchants");
   list->add_option("--from", o->from, "The first day, in UTC");
   list->add_option("--to", o->to, "The last day");
   run_with(list, line, o, print_merchants_settlements);
   auto* fees =
-      command(merchant, "fees", "Its fees and their tax in a month",
+      command(merchant, "fees", "Show a merchant's fees and their VAT in a month",
               "  settlectl participant merchant fees bookshop --month 2027-01 --format html >fees.html\n");
-  fees->add_option("NAME", o->name)->required();
+  fees->add_option("NAME", o->name, "The merchant's name")->required();
   fees->add_option("--month", o->month, "Such as 2027-01. Left out: this month");
   fees->add_option("--format", o->format, "csv, or html for a page to print")
       ->check(CLI::IsMember({"csv", "html"}));
   run_with(fees, line, o, print_merchants_fees);
-  verb("statement", "What one settlement covers, as CSV", print_merchants_statement, "ID",
+  verb("statement", "Export the statement of one settlement as CSV", print_merchants_statement, "ID",
        "out_01j9… >statement.csv");
-  verb("settle", "Settle it now, by its plans", settle_the_merchant);
+  verb("settle", "Pay a merchant out now, by its plans", settle_the_merchant);
 }
 
 }  // namespace settled::ctl

@@ -170,19 +170,19 @@ void add_participant(CLI::App& app, Line& line) {
   const auto o = std::make_shared<RecordFlags>();
   auto* group = command(app, "participant", "Banks, wallet operators and merchants that use the API");
   group->require_subcommand(1)->fallthrough();
-  auto* set = command(*group, "set", "Add or change one",
+  auto* set = command(*group, "set", "Add or change a participant",
                       "  settlectl participant set abidjan --bic ABIDCIAB --title \"Banque d'Abidjan\"\n");
-  set->add_option("NAME", o->name)->required();
-  set->add_option("--bic", o->bic, "Whose settlements and accounts its clients see");
+  set->add_option("NAME", o->name, "The participant's name")->required();
+  set->add_option("--bic", o->bic, "The bank whose settlements and accounts its clients see");
   set->add_option("--dfsp", o->dfsp, "Its name at the payment scheme's hub, if it has another one there");
   set->add_option("--kind", o->participant_kind, "bank, wallet_operator or merchant")->capture_default_str();
-  set->add_option("--title", o->title, "For people");
+  set->add_option("--title", o->title, "A name that lists and statements show");
   run_with(set, line, o, set_participant);
-  run_with(command(*group, "list", "List them", "  settlectl participant list\n"), line, o,
+  run_with(command(*group, "list", "List the participants", "  settlectl participant list\n"), line, o,
            [](const Context& context, const RecordFlags&) { return list_participants(context); });
-  auto* drop = command(*group, "remove", "Remove one: the keys of its clients end at once",
+  auto* drop = command(*group, "remove", "Remove a participant; the keys of its clients stop working at once",
                        "  settlectl participant remove abidjan\n");
-  drop->add_option("NAME", o->name)->required();
+  drop->add_option("NAME", o->name, "The participant's name")->required();
   run_with(drop, line, o, [](const Context& context, const RecordFlags& given) {
     return remove(context, "participant", given.name);
   });
@@ -193,10 +193,10 @@ void add_client(CLI::App& app, Line& line) {
   auto* group = command(app, "client", "Systems and people that use the API, with their roles");
   group->require_subcommand(1)->fallthrough();
   auto* set =
-      command(*group, "set", "Add or change one",
+      command(*group, "set", "Add or change a client",
               "  settlectl client set abidjan-erp --participant abidjan --role operator\n"
               "  settlectl client set awa --participant house --role approver --person --title 'Awa Diop'\n");
-  set->add_option("NAME", o->name)->required();
+  set->add_option("NAME", o->name, "The client's name")->required();
   set->add_option("--participant", o->participant, "A name of settlectl participant list, or house")
       ->required();
   set->add_option("--role", o->role,
@@ -205,14 +205,14 @@ void add_client(CLI::App& app, Line& line) {
   set->add_option("--scope", o->scopes,
                   "Only this scope of the role, such as settlements:read; once for each")
       ->allow_extra_args(false);
-  set->add_flag("--person", o->person, "Can be one of the two people who decide");
-  set->add_option("--title", o->title, "For people");
+  set->add_flag("--person", o->person, "The client is a person, who can request and approve changes");
+  set->add_option("--title", o->title, "A name that lists and statements show");
   run_with(set, line, o, set_client);
-  run_with(command(*group, "list", "List them", "  settlectl client list\n"), line, o,
+  run_with(command(*group, "list", "List the clients", "  settlectl client list\n"), line, o,
            [](const Context& context, const RecordFlags&) { return list_clients(context); });
-  auto* drop = command(*group, "remove", "Remove one: its keys end at once",
+  auto* drop = command(*group, "remove", "Remove a client; its keys stop working at once",
                        "  settlectl client remove abidjan-erp\n");
-  drop->add_option("NAME", o->name)->required();
+  drop->add_option("NAME", o->name, "The client's name")->required();
   run_with(drop, line, o, [](const Context& context, const RecordFlags& given) {
     return remove(context, "client", given.name);
   });
@@ -220,36 +220,39 @@ void add_client(CLI::App& app, Line& line) {
 
 void add_record(CLI::App& app, Line& line) {
   const auto o = std::make_shared<RecordFlags>();
-  auto* group = command(app, "record", "Any setting that is a record, with its history");
+  auto* group =
+      command(app, "record", "Records: settings that change while the server runs, such as fees and limits");
   group->require_subcommand(1)->fallthrough();
   const auto add = [&](const char* name, const char* what, const std::string& example, auto run) {
     auto* c = command(*group, name, what, "  settlectl record " + std::string(name) + ' ' + example + '\n');
-    c->add_option("KIND", o->kind, "Such as client")->required();
+    c->add_option("KIND", o->kind, "The kind of record, such as fee_schedule")->required();
     run_with(c, line, o, run);
     return c;
   };
   const auto named = [&](CLI::App* c) {
-    c->add_option("NAME", o->name)->required();
+    c->add_option("NAME", o->name, "The record's name, such as XOF for a fee schedule")->required();
     return c;
   };
-  add("list", "Those that hold now", "client",
+  add("list", "List the records of a kind that are in force, or without a kind all kinds", "client",
       [](const Context& context, const RecordFlags& given) { return list(context, given.kind); });
-  named(add("show", "One with its history, as JSON", "client abidjan-erp", show_record));
-  auto* set = named(add("set", "Set one from a file with its value as JSON",
-                        "participant abidjan abidjan.json", set_record));
-  set->add_option("FILE", o->file, "- is stdin")->required();
+  named(add("show", "Show a record with its history, as JSON", "client abidjan-erp", show_record));
+  auto* set =
+      named(add("set", "Set a record from a JSON file. If money depends on it, it needs dual approval",
+                "participant abidjan abidjan.json", set_record));
+  set->add_option("FILE", o->file, "A file with the value as JSON, or - for standard input")->required();
   set->add_option("--from", o->from, "The first day, such as 2027-01-01 (default: at once)");
-  set->add_option("--reason", o->reason);
-  named(add("remove", "Remove one; its history stays", "participant abidjan",
+  set->add_option("--reason", o->reason, "Why, for the approver and the audit log");
+  named(add("remove", "Remove a record; its history stays", "participant abidjan",
             [](const Context& context, const RecordFlags& given) {
               return remove(context, given.kind, given.name);
             }));
-  named(add("approve", "Approve a change, as the second person", "KIND NAME", approve_record))
-      ->add_option("--digest", o->digest, "Of what you have read: approves without asking");
+  named(add("approve", "Approve a change that another person has requested", "KIND NAME", approve_record))
+      ->add_option("--digest", o->digest,
+                   "The digest of the request that you have read. With it, nothing is asked");
   for (const auto& [verb, about] :
        {std::pair("reject", "Reject a change"), {"withdraw", "Withdraw a change that you have proposed"}})
     named(add(verb, about, "KIND NAME --reason 'wrong rate'", end_proposal(verb)))
-        ->add_option("--reason", o->reason)
+        ->add_option("--reason", o->reason, "Why, for the audit log")
         ->required();
 }
 }  // namespace

@@ -287,10 +287,11 @@ void add_calendars(CLI::App& app, Line& line) {
                             "  settlectl calendar add UEMOA 2026-05-27 --title Tabaski\n"
                             "  settlectl calendar remove UEMOA 2026-05-27\n");
   calendars->add_option("--name", o->name, "Only this calendar");
-  add_list(*calendars, line, [&line, o] { return list_calendars(line.context, *o); });
-  auto* show = command(*calendars, "show", "One calendar's holidays; with --json its rules too",
+  add_list(*calendars, line, "List the holidays of this year and the next",
+           [&line, o] { return list_calendars(line.context, *o); });
+  auto* show = command(*calendars, "show", "Show a calendar's holidays, and with --json its rules",
                        "  settlectl calendar show UEMOA --json >uemoa.json\n");
-  show->add_option("CALENDAR", o->name, "Its name")->required();
+  show->add_option("CALENDAR", o->name, "The calendar's name")->required();
   run_with(show, line, o, list_calendars);
   auto* put = command(*calendars, "set", "Replace all rules of a calendar, or make a new one",
                       "  settlectl calendar set UEMOA uemoa.json\n\n"
@@ -298,7 +299,7 @@ void add_calendars(CLI::App& app, Line& line) {
                       "  {\"rules\":[{\"name\":\"New Year\",\"kind\":\"fixed\",\"month\":1,\"day\":1},\n"
                       "   {\"name\":\"Good Friday\",\"kind\":\"easter\",\"days\":-2}]}\n"
                       "Exit codes: 0 set, 65 refused (each field by name).\n");
-  put->add_option("CALENDAR", o->name, "Its name")->required();
+  put->add_option("CALENDAR", o->name, "The calendar's name")->required();
   put->add_option("FILE", o->file, "JSON")->required();
   put->callback([&line, o] { line.run = [&line, o] { return put_calendar(line.context, *o); }; });
   auto* add = command(*calendars, "add", "Add a holiday on one day",
@@ -306,7 +307,7 @@ void add_calendars(CLI::App& app, Line& line) {
   auto* drop = command(*calendars, "remove", "Remove a holiday that was added on one day",
                        "  settlectl calendar remove UEMOA 2026-05-27\n");
   for (auto* c : {add, drop}) {
-    c->add_option("CALENDAR", o->name, "Its name")->required();
+    c->add_option("CALENDAR", o->name, "The calendar's name")->required();
     c->add_option("DATE", o->date, "YYYY-MM-DD")->required();
   }
   add->add_option("--title", *title, "What the holiday is called")->required();
@@ -317,16 +318,17 @@ void add_calendars(CLI::App& app, Line& line) {
 
 void add_banks(CLI::App& app, Line& line) {
   const auto o = std::make_shared<WindowFlags>();
-  auto* banks = command(app, "bank status", "What is noted about banks; suspend one",
+  auto* banks = command(app, "bank status", "The names and statuses of banks; suspend a bank",
                         "  settlectl bank status\n"
                         "  settlectl bank status set DAKRSNDA --status suspended --name 'Banque de Dakar'\n");
-  add_list(*banks, line, [&line] { return list_banks(line.context); });
+  add_list(*banks, line, "List the banks that have a name or a status",
+           [&line] { return list_banks(line.context); });
   auto* set = command(*banks, "set", "Suspend a bank or let it take part again",
                       "  settlectl bank status set DAKRSNDA --status suspended\n\n"
                       "New orders from or to a suspended bank are refused; orders on their way go on.\n");
   set->add_option("BIC", o->bic, "The bank")->required();
   set->add_option("--status", o->status, "active or suspended")->required();
-  set->add_option("--name", o->name, "For people");
+  set->add_option("--name", o->name, "A name that lists and statements show");
   set->callback([&line, o] { line.run = [&line, o] { return set_bank(line.context, *o); }; });
 }
 }  // namespace
@@ -334,15 +336,17 @@ void add_banks(CLI::App& app, Line& line) {
 void add_rules(CLI::App& app, Line& line) {
   add_calendars(app, line);
   const auto o = std::make_shared<WindowFlags>();
-  auto* windows = command(app, "calendar window", "When rails take orders; change it while the service runs",
-                          "  settlectl calendar window\n"
-                          "  settlectl calendar window next --currency XOF --method SWIFT\n"
-                          "  settlectl calendar window set star-uemoa.json\n");
-  add_list(*windows, line, [&line] { return list_windows(line.context); });
-  auto* next = command(*windows, "next", "Which session an order would go into now",
-                       "  settlectl calendar window next --currency XOF\n\n"
-                       "Exit codes: 0 open, 2 shut for now, 1 no window is defined.\n");
-  next->add_option("--currency", o->currency, "Such as XOF")->required();
+  auto* windows =
+      command(app, "calendar window", "Settlement windows: the hours in which orders are sent to banks",
+              "  settlectl calendar window\n"
+              "  settlectl calendar window next --currency XOF --method SWIFT\n"
+              "  settlectl calendar window set star-uemoa.json\n");
+  add_list(*windows, line, "List the settlement windows", [&line] { return list_windows(line.context); });
+  auto* next =
+      command(*windows, "next", "Show the session, cut-off and value date that an order would get now",
+              "  settlectl calendar window next --currency XOF\n\n"
+              "Exit codes: 0 open, 2 shut for now, 1 no window is defined.\n");
+  next->add_option("--currency", o->currency, "The currency, such as XOF")->required();
   next->add_option("--method", o->method, "LOCAL_ACH (default), SWIFT, SEPA or MOCK");
   next->callback([&line, o] { line.run = [&line, o] { return next_window(line.context, *o); }; });
   auto* set = command(

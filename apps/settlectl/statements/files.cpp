@@ -225,7 +225,7 @@ void add_statements(CLI::App& app, Line& line) {
   import
       ->add_option("FILE", o->file, "MT940, MT942, MT950, camt.052, .053, .054, CSV, .xlsx or a ZIP of them")
       ->required();
-  import->add_option("--account", o->account, "Ours at the bank, acc_…, for a file that names none");
+  import->add_option("--account", o->account, "Your account, acc_…, for a file that names none");
   import->add_option("--mapping", o->mapping,
                      "How a sheet is read (default: the mapping of the account's bank)");
   import->add_option("--save-mapping", o->save_mapping,
@@ -233,28 +233,30 @@ void add_statements(CLI::App& app, Line& line) {
   import->add_flag("--read-by-bank", o->read_by_bank, "The bank of --account reads the file for us");
   add_sheet_flags(*import, o->sheet);
 
-  auto* from_bank = add("fetch", "Ask the bank for the statement of a day; it counts as evidence",
+  auto* from_bank = add("fetch", "Fetch a day's statement from the bank; it is accepted without approval",
                         "  settlectl statement fetch acc_01j9… --date 2026-11-20\n", fetch_file);
-  from_bank->add_option("ACCOUNT", o->account, "Ours at the bank")->required();
-  from_bank->add_option("--date", o->date, "Default: yesterday");
-  add("list", "The last 200 files", "  settlectl statement list --account acc_01j9…\n", list_files)
+  from_bank->add_option("ACCOUNT", o->account, "Only the order that has this reference of ours, ST…")
+      ->required();
+  from_bank->add_option("--date", o->date, "The statement's day (default: yesterday)");
+  add("list", "List the last 200 statement files", "  settlectl statement list --account acc_01j9…\n",
+      list_files)
       ->add_option("--account", o->account, "Only with statements of this account");
-  with_id(add("show", "A file with its statements and their problems",
+  with_id(add("show", "Show a file with its statements and their problems",
               "  settlectl statement show bst_01j9…\n", show_one_file));
-  with_id(add("accept", "Say that a file is the bank's word; a second person approves",
+  with_id(add("accept", "Accept an uploaded statement as genuine; needs dual approval",
               "  settlectl statement accept bst_01j9… --reason 'the same as in the portal of the bank'\n",
               accept_file))
-      ->add_option("--reason", o->reason, "For the record; 1 to 500 characters")
+      ->add_option("--reason", o->reason, "Why, for the audit log; 1 to 500 characters")
       ->required();
-  with_id(add("retract", "Take back a file that is evidence; a second person approves",
+  with_id(add("retract", "Take back an accepted statement; needs dual approval",
               "  settlectl statement retract bst_01j9… --reason 'its debits were read as credits'\n\n"
               "What was booked because of it becomes breaks, until the right reading is accepted.\n",
               retract_file))
-      ->add_option("--reason", o->reason, "For the record; 1 to 500 characters")
+      ->add_option("--reason", o->reason, "Why, for the audit log; 1 to 500 characters")
       ->required();
-  with_id(add("withdraw", "Take back a file that is no evidence",
+  with_id(add("withdraw", "Take back an uploaded statement that is not accepted yet",
               "  settlectl statement withdraw bst_01j9…\n", withdraw_file));
-  with_id(add("file", "Write the bytes as they were imported",
+  with_id(add("file", "Write the original statement file to standard output",
               "  settlectl statement file bst_01j9… > statement.sta\n", write_bytes));
 }
 

@@ -137,10 +137,10 @@ int decide_match(const Context& context, const std::string& path, const json& bo
 }
 
 void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>& o) {
-  auto* match =
-      command(app, "statement match", "Which lines of the bank and entries of ours are the same money");
+  auto* match = command(app, "statement match",
+                        "Matches: the bank's lines and the ledger's entries that are the same money");
   match->require_subcommand(1)->fallthrough();
-  auto* list = command(*match, "list", "The last 200 suggestions or matches, each with its reason",
+  auto* list = command(*match, "list", "List the last 200 suggestions or matches, each with its reason",
                        "  settlectl statement match list\n  settlectl statement match list --state matched "
                        "--account acc_01j9…\n");
   list->add_option("--state", o->state, "suggested (default), matched or undone");
@@ -148,8 +148,8 @@ void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>&
   list->callback([&line, o] { line.run = [&line, o] { return list_matches(line.context, *o); }; });
 
   for (const auto& [word, what] :
-       {std::pair("accept", "Make a match of a suggestion"),
-        std::pair("undo", "End a match, or reject a suggestion; it is not made again")}) {
+       {std::pair("accept", "Accept a suggested match"),
+        std::pair("undo", "Undo a match, or reject a suggestion; it is not made again")}) {
     auto* c = command(*match, word, what,
                       std::string("  settlectl statement match ").append(word).append(" 4711\n"));
     c->add_option("ID", o->id, "As match list shows it")->required();
@@ -163,9 +163,9 @@ void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>&
   auto* make = command(*match, "make", "Match open lines and entries that have the same sum",
                        "  settlectl statement match make acc_01j9… --lines 17 --entries 402,403\n\n"
                        "settlectl account proof lists the open items with their ids.\n");
-  make->add_option("ACCOUNT", o->account, "Ours at the bank")->required();
-  make->add_option("--lines", o->lines, "Of the bank")->delimiter(',');
-  make->add_option("--entries", o->entries, "Of our books")->delimiter(',');
+  make->add_option("ACCOUNT", o->account, "Only the order that has this reference of ours, ST…")->required();
+  make->add_option("--lines", o->lines, "The ids of the bank's lines")->delimiter(',');
+  make->add_option("--entries", o->entries, "The ids of the ledger's entries")->delimiter(',');
   make->callback([&line, o] {
     line.run = [&line, o] {
       return decide_match(line.context, "",
@@ -198,20 +198,21 @@ void add_reconciliation(CLI::App& app, Line& line) {
               "  settlectl statement reconcile\n  settlectl statement reconcile --fetch\n\n"
               "Exit codes: 0 nothing needs a person; 2 there are breaks, suggestions or an unexplained\n"
               "difference; 75 a bank or an account could not be done.\n");
-  compare->add_option("--account", o->account, "Only this one");
+  compare->add_option("--account", o->account, "Only this account");
   compare->add_flag("--fetch", o->fetch,
                     "First ask the banks for the statements that the accounts' rules want");
   compare->callback([&line, o] { line.run = [&line, o] { return reconcile(line.context, *o); }; });
 
   auto* proof = command(
-      app, "account proof", "From an account's balance in our books to that at the bank",
+      app, "account proof", "Show the open items between an account's balance in the books and at the bank",
       "  settlectl account proof acc_01j9…\n"
       "  settlectl account proof acc_01j9… --date 2026-11-20 --format html --lang fr > rapprochement.html\n\n"
       "Exit codes: 0; without --format, 1 if a difference is not explained.\n");
-  proof->add_option("ACCOUNT", o->account, "Ours at the bank")->required();
-  proof->add_option("--date", o->date, "Default: the last day that a statement has");
+  proof->add_option("ACCOUNT", o->account, "Only the order that has this reference of ours, ST…")->required();
+  proof->add_option("--date", o->date, "The day (default: the last one that has a statement)");
   proof->add_option("--format", o->format, "csv, or html to print")->check(CLI::IsMember({"csv", "html"}));
-  proof->add_option("--lang", o->lang, "Of --format: en or fr")->check(CLI::IsMember({"en", "fr"}));
+  proof->add_option("--lang", o->lang, "The language of --format: en or fr")
+      ->check(CLI::IsMember({"en", "fr"}));
   proof->callback([&line, o] { line.run = [&line, o] { return show_proof(line.context, *o); }; });
   add_matches(app, line, o);
 }

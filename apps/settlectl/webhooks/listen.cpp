@@ -70,7 +70,7 @@ void add_listen(CLI::App& app, Line& line) {
                     "  settlectl webhook listen 3000/events --types 'payment.*'\n\nEach event is posted "
                     "once, without retries.\n");
   c->add_option("TO,--forward-to", o->to, "A port with a path, or a URL. Without it, events are only shown");
-  c->add_option("--types", o->types, "With commas between them");
+  c->add_option("--types", o->types, "The types of event, with commas between them");
   c->add_option("--after", o->after, "Begin after this event of the log; 0 is its beginning");
   c->add_option("--count", o->count, "End after so many events");
   c->callback([&line, o] { line.run = [&line, o] { return listen_to_events(line.context, *o); }; });

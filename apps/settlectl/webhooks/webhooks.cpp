@@ -129,34 +129,38 @@ void add_webhooks(CLI::App& app, Line& line) {
     });
   };
   auto* make = add("add", "Make a webhook; its secret is shown once", example, make_webhook);
-  add("list", "All webhooks", "  settlectl webhook list\n", list_webhooks);
-  auto* set = add("set", "Change one", "  settlectl webhook set whk_01j9… --enabled true\n", set_webhook);
-  auto* rotate = add("rotate", "Make a new secret",
+  add("list", "List the webhooks", "  settlectl webhook list\n", list_webhooks);
+  auto* set = add("set", "Change a webhook's address or types, or switch it off and on",
+                  "  settlectl webhook set whk_01j9… --enabled true\n", set_webhook);
+  auto* rotate = add("rotate", "Make a new secret for a webhook",
                      "  settlectl webhook rotate whk_01j9… --overlap-hours 1\n", rotate_webhook);
   auto* test = add("test", "Send a test event, and show the answer",
                    "  settlectl webhook test whk_01j9…\n\nExit codes: 0 delivered, 1 not.\n", test_webhook);
-  auto* deliveries = add("deliveries", "The newest deliveries",
+  auto* deliveries = add("deliveries", "List a webhook's newest deliveries",
                          "  settlectl webhook deliveries whk_01j9… --state failed\n", list_deliveries);
   auto* resend =
       add("resend", "Send a delivery again", "  settlectl webhook resend whk_01j9… 117\n", resend_deliveries);
-  auto* remove = add("remove", "Remove one with its deliveries", "  settlectl webhook remove whk_01j9…\n",
-                     remove_webhook);
+  auto* remove = add("remove", "Remove a webhook with its deliveries",
+                     "  settlectl webhook remove whk_01j9…\n", remove_webhook);
 
   for (CLI::App* one : {set, rotate, test, deliveries, resend, remove})
-    one->add_option("ID", o->id)->required();
-  add_member<std::string>(make, "URL", o->body, "url", "Of the receiver")->required();
+    one->add_option("ID", o->id, "The webhook's id, whk_…")->required();
+  add_member<std::string>(make, "URL", o->body, "url", "The address that receives the events")->required();
   add_member<std::string>(set, "--to", o->body, "url", "Another URL");
   add_member<bool>(set, "--enabled", o->body, "enabled", "true or false. While it is off, its events wait");
   for (CLI::App* one : {make, set}) {
     add_member<std::vector<std::string>>(one, "--types", o->body, "types",
-                                         "With commas between them; all without it")
+                                         "The types of event, with commas between them (default: all)")
         ->delimiter(',')
         ->allow_extra_args(false);
-    add_member<std::string>(one, "--description", o->body, "description", "For people");
+    add_member<std::string>(one, "--description", o->body, "description",
+                            "A name that lists and statements show");
   }
-  add_member<int>(rotate, "--overlap-hours", o->body, "overlap_hours", "So long the old one signs, too (24)");
-  add_member<std::int64_t>(resend, "NUMBER", o->body, "delivery", "Without it, all that have failed");
+  add_member<int>(rotate, "--overlap-hours", o->body, "overlap_hours",
+                  "How long the old secret also signs (default: 24)");
+  add_member<std::int64_t>(resend, "NUMBER", o->body, "delivery",
+                           "The delivery's number (default: all that have failed)");
   deliveries->add_option("--state", o->state, "pending, delivered or failed");
-  deliveries->add_option("--limit", o->limit, "So many at most")->capture_default_str();
+  deliveries->add_option("--limit", o->limit, "The largest number to list")->capture_default_str();
 }
 }  // namespace settled::ctl
