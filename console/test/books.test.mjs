@@ -114,7 +114,7 @@ test("in French, a treasurer marks an account, sees the cover and refills a floa
   assert.deepEqual(await barriers(page), []);
 
   await visit("treasury");
-  await press("Nouveau virement interne");
+  await press("Nouveau virement de trésorerie");
   await field("Depuis le compte").selectOption(bank);
   await field("Vers le compte").selectOption({ label: "MoMo · XOF" });
   await field("Montant").fill("300 000");

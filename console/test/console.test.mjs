@@ -53,12 +53,12 @@ test("the doubts are added up for each payer, and the books say whether the mone
 test("by keyboard alone, the silent bank is held", async () => {
   await tabTo(page, "DAKAR");
   await page.keyboard.press("Enter");
-  await tabTo(page, "Hold DAKAR");
+  await tabTo(page, "Pause DAKAR");
   await page.keyboard.press("Enter");
   await page.getByText("No payment is sent to DAKAR any more.").waitFor();
   await page.keyboard.type("Their night desk does not answer the phone either");
   await page.keyboard.press("Enter");
-  await page.locator(".strip", { hasText: "(DAKAR) on hold since" }).waitFor();
+  await page.locator(".strip", { hasText: "(DAKAR) paused since" }).waitFor();
   assert.equal((await night.bank("DAKAR")).hold.reason, "Their night desk does not answer the phone either");
   await page.locator(".strip", { hasText: "It did not answer our last call." }).waitFor();
 });
@@ -180,7 +180,7 @@ test("by keyboard alone, the bank is released when it answers again", async () =
   await page.keyboard.press("1");
   await tabTo(page, "DAKAR");
   await page.keyboard.press("Enter");
-  await tabTo(page, "Release DAKAR");
+  await tabTo(page, "Resume DAKAR");
   await page.keyboard.press("Enter");
   await page.keyboard.type("They are back");
   await page.keyboard.press("Enter");
@@ -285,7 +285,7 @@ test("what a bank paid after we gave it up is not owed, and two people book it",
   await page.waitForURL("**/signatures/*");
   await approve((await night.ask("GET", "/api/v1/actions")).data[0]);
   await page.goto(`${night.url}/console/payments/${id}`);
-  await page.getByText("Two people recorded it as paid (default, approver): “It is on their statement”").waitFor();
+  await page.getByText("Your staff recorded it as paid (default, approver): “It is on their statement”").waitFor();
 });
 
 test("by keyboard alone, a payment over two operators shows its way and the reasons for it", async () => {

@@ -107,7 +107,7 @@ after(async () => {
 
 test("an admin sets up a second person, a merchant and fees", async () => {
   await add("People", { Identifier: "controle", Name: "Contrôle interne", Role: "Approver" });
-  await admin.getByRole("row", { name: /Contrôle interne.*Our house.*Approver/ }).waitFor();
+  await admin.getByRole("row", { name: /Contrôle interne.*Our institution.*Approver/ }).waitFor();
   await add("Participants", { Identifier: "port", Name: shop });
   await add("People", { Identifier: "caisse", Name: "Caisse", "Works for": "<b>" });
   merchantKey = await makeKey("Caisse");

@@ -129,6 +129,6 @@ test("a merchant sees its next settlement, corrects its payroll, and then submit
   await sees(/check them, and then submit/);
   assert.deepEqual((await get("bulk?outcome=pending")).data, []);
   await press("Submit for approval");
-  await sees("The house gives the last approval");
+  await sees("The institution gives the last approval");
   assert.equal((await get("bulk?outcome=pending")).data[0].state, "CHECKED");
 });

@@ -34,11 +34,11 @@ describe("a merchant's team", () => {
 
   it("sets its daily sum, and its second person approves a larger payment in French", async () => {
     const admin = await pageOf("admin", "team");
-    await admin.getByRole("button", { name: "Edit Daily sum without a second person" }).click();
+    await admin.getByRole("button", { name: "Edit Daily limit without dual approval" }).click();
     await admin.getByLabel("Currency").fill("XOF");
     await admin.getByLabel("Amount").fill("5 000");
     await admin.getByRole("button", { name: "Save" }).click();
-    await admin.getByText("in a day, a second person decides").waitFor();
+    await admin.getByText("in a day, payments need dual approval").waitFor();
 
     const order = { sender_msisdn: "+221775550777", receiver_msisdn: "+221785550202", amount: "30000", currency: "XOF", purpose: "Farine" };
     const { id, status } = await door.ask(keys.operator.key, "POST", "transfers", order);

@@ -10,6 +10,7 @@ import { Link, place, to } from "../route";
 import { signOut } from "../sign_in";
 import { banks, live, may, now, troubled } from "../store";
 import { lang, speak, t } from "../text";
+import { ManualLink } from "./manual";
 import { viewHere } from "./views";
 
 export function Strip() {
@@ -90,6 +91,7 @@ export function Top({ help }: { help: () => void }) {
         <span class="long">{lang.value === "fr" ? "English" : "Français"}</span>
         <span class="brief">{lang.value === "fr" ? "EN" : "FR"}</span>
       </button>
+      <ManualLink view={viewHere()} />
       <button type="button" class="plain" aria-label={t("keys")} onClick={help}>
         ?
       </button>

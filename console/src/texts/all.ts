@@ -58,6 +58,7 @@ export const all = {
     "With your own key. It opens a session of 8 hours at most, in this browser only.",
     "Avec votre propre clé. Elle ouvre une session de 8 heures au plus, dans ce navigateur seulement.",
   ],
+  manual: ["Manual", "Manuel"],
   sign_out: ["Sign out, let somebody else in", "Se déconnecter, laisser la place"],
   your_key: ["Your key (sk_…)", "Votre clé (sk_…)"],
   signed_out_in_form: [
@@ -123,7 +124,7 @@ export const all = {
   bank_silent_since: ["{name} has not answered since {since}", "{name} ne répond plus depuis {since}"],
   banks_silent: ["{count} banks do not answer: {names}", "{count} banques ne répondent pas : {names}"],
   banks_held: [
-    "{count|1 bank is|{count} banks are} on hold: {names}",
+    "{count|1 bank is|{count} banks are} paused: {names}",
     "{count|1 banque est suspendue|{count} banques sont suspendues} : {names}",
   ],
   banks_recovering: [
@@ -133,19 +134,19 @@ export const all = {
   bank_is_silent: ["has not answered since {since}", "ne répond plus depuis {since}"],
   bank_is_not_paying: ["has taken no payment since {since}", "ne prend plus de paiement depuis {since}"],
   bank_is_locked_out: ["has been closed to us since {since}", "nous est inaccessible depuis {since}"],
-  bank_is_held: ["is on hold since {since}", "est suspendue depuis {since}"],
+  bank_is_held: ["is paused since {since}", "est suspendue depuis {since}"],
   bank_is_recovering: ["answers again since {since}", "répond à nouveau depuis {since}"],
   strip_silent: ["silent since {since}", "muette depuis {since}"],
   strip_not_paying: ["takes no payment since {since}", "ne prend plus de paiement depuis {since}"],
   strip_locked_out: ["no access since {since}", "inaccessible depuis {since}"],
-  strip_held: ["on hold since {since}", "suspendue depuis {since}"],
+  strip_held: ["paused since {since}", "suspendue depuis {since}"],
   strip_recovering: ["answers again since {since}", "répond à nouveau depuis {since}"],
   strip_working: ["answers", "répond"],
   now_silent: ["silent", "muette"],
   now_not_paying: ["takes no payment", "ne prend pas de paiement"],
   now_locked_out: ["no access", "inaccessible"],
   now_unreached: ["not reached since the start", "pas jointe depuis le démarrage"],
-  now_held: ["on hold", "suspendue"],
+  now_held: ["paused", "suspendue"],
   now_recovering: ["answers again", "répond à nouveau"],
   now_working: ["answers", "répond"],
   situation_note: [
@@ -174,9 +175,9 @@ export const all = {
   not_called_yet: ["Not reached since the start.", "Pas jointe depuis le démarrage."],
   ask_now: ["Ask the bank now", "Interroger la banque"],
   was_asked: ["{name} is being asked.", "{name} est interrogée."],
-  hold: ["Hold {name}", "Suspendre {name}"],
-  release: ["Release {name}", "Reprendre {name}"],
-  hold_title: ["Hold {name}?", "Suspendre {name} ?"],
+  hold: ["Pause {name}", "Suspendre {name}"],
+  release: ["Resume {name}", "Reprendre {name}"],
+  hold_title: ["Pause {name}?", "Suspendre {name} ?"],
   hold_sends_nothing: ["No payment is sent to {name} any more.", "Plus aucun paiement n'est envoyé à {name}."],
   hold_keeps: [
     "{count} {count|payment waits|payments wait} and no longer {count|expires|expire}: {sum}.",
@@ -194,7 +195,7 @@ export const all = {
   held_answers: ["It answered our last call.", "Elle a répondu à notre dernier appel."],
   held_silent: ["It did not answer our last call.", "Elle n'a pas répondu à notre dernier appel."],
   payer_name: ["Payer", "Payeur"],
-  release_title: ["Release {name}?", "Reprendre {name} ?"],
+  release_title: ["Resume {name}?", "Reprendre {name} ?"],
   release_sends: [
     "{count} waiting {count|payment goes|payments go} to {name}: {sum}.",
     "{count} {count|paiement en attente part|paiements en attente partent} vers {name} : {sum}.",
@@ -207,7 +208,7 @@ export const all = {
   release_clock: ["From now on, payments can expire again.", "Dès maintenant, les paiements peuvent de nouveau expirer."],
   pays_to: ["Pays to", "Paie vers"],
   unpaid_banks: ["Takes no payment for", "Ne prend aucun paiement pour"],
-  held_by: ["On hold by", "Suspendue par"],
+  held_by: ["Paused by", "Suspendue par"],
   last_answer: ["Last answer", "Dernière réponse"],
   last_error: ["Last error", "Dernière erreur"],
   next_check: ["Next check", "Prochain essai"],
@@ -261,7 +262,7 @@ export const all = {
     "What did the bank say about {count|this payment|these {count} payments}?",
     "Qu'a dit la banque de {count|ce paiement|ces {count} paiements} ?",
   ],
-  resolve_verb: ["Ask a second person{count|| about {count}}", "Demander à une 2e personne{count|| pour {count}}"],
+  resolve_verb: ["Request approval{count|| about {count}}", "Demander l'approbation{count|| pour {count}}"],
   what_bank_said: ["The bank's answer", "La réponse de la banque"],
   outcome_executed: ["It has paid", "Elle a payé"],
   outcome_not_executed: ["It has not paid, and will not", "Elle n'a pas payé, et ne paiera pas"],
@@ -280,7 +281,7 @@ export const all = {
     "Par exemple : relevé du 17 décembre, ligne 14 ; ou qui l'a dit au téléphone.",
   ],
   second_person: [
-    "Nothing happens yet. A second person must see and approve exactly this.",
+    "Nothing happens yet. An approver must see and approve exactly this.",
     "Rien ne se passe encore. Une deuxième personne doit voir et approuver exactement ceci.",
   ],
   replaces_request: [
@@ -299,7 +300,7 @@ export const all = {
     "{count} {count|paiement attend|paiements attendent}, sans heure limite. Un paiement que sa banque ne cesse de refuser expire",
   ],
   waiting_note: [
-    "They have not been sent. If you hold the bank, only collections expire.",
+    "They have not been sent. If you pause the bank, only collections expire.",
     "Ils n'ont pas été envoyés. Si vous suspendez la banque, seuls les encaissements expirent.",
   ],
   waiting_none: ["No payment waits for a bank", "Aucun paiement n'attend une banque"],
@@ -308,7 +309,7 @@ export const all = {
     "If a bank is silent, its payments wait here, with the time that they have left.",
     "Si une banque est muette, ses paiements attendent ici, avec le temps qu'il leur reste.",
   ],
-  held_nothing_fails: ["on hold: only collections expire", "suspendue : seuls les encaissements expirent"],
+  held_nothing_fails: ["paused: only collections expire", "suspendue : seuls les encaissements expirent"],
   nothing_fails: ["only collections expire", "seuls les encaissements expirent"],
   first_fails_in: ["first one fails in {time}", "le premier échoue dans {time}"],
   fails_in: ["Fails in", "Échoue dans"],
@@ -366,22 +367,22 @@ export const all = {
   ],
   the_new_order: ["Show the new order", "Voir le nouvel ordre"],
   next_decided: [
-    "Two people recorded it as paid ({first}, {second}): “{text}”. If the bank says something else, it appears under Breaks.",
+    "Your staff recorded it as paid ({first}, {second}): “{text}”. If the bank says something else, it appears under Breaks.",
     "Deux personnes l'ont noté comme payé ({first}, {second}) : « {text} ». Si la banque dit autre chose, cela apparaît sous Écarts.",
   ],
   next_unpaid: ["Not paid.", "Non payé."],
   next_compensated: [
-    "The payer has the money back: two people reversed it in our books. To pay, the payer must order again.",
+    "The payer has the money back: your staff reversed it in our books. To pay, the payer must order again.",
     "Le payeur a récupéré l'argent : deux personnes l'ont contre-passé. Pour payer, il doit repasser son ordre.",
   ],
-  waits_for_signature: ["Waits for a second person", "Attend une deuxième personne"],
+  waits_for_signature: ["Waits for approval", "Attend une approbation"],
   review_answer: [
     "{count|1 payment waits|{count} payments wait} for a review",
     "{count|1 paiement attend|{count} paiements attendent} un examen",
   ],
   review_none: ["No payment waits for a review", "Aucun paiement n'attend d'examen"],
   review_note: [
-    "Open one to release or to reject it. A second person approves.",
+    "Open one to release or to reject it. It needs dual approval.",
     "Ouvrez-en un pour le libérer ou le rejeter. Une seconde personne approuve.",
   ],
   review_empty: [
@@ -404,7 +405,7 @@ export const all = {
     "{sum} comptent comme encaissés auprès de {from} dans nos livres.",
   ],
   compensate_verb: ["Give the money back", "Rendre l'argent"],
-  ask_second_person: ["Ask a second person", "Demander à une 2e personne"],
+  ask_second_person: ["Request approval", "Demander l'approbation"],
   release_payment_title: ["Release the payment of {sum}?", "Libérer le paiement de {sum} ?"],
   release_effect: [
     "{sum} are paid to {to}, although a rule or the list of blocked parties has stopped the payment.",
@@ -470,7 +471,7 @@ export const all = {
 
   // Signatures.
   signatures_answer: [
-    "{count|1 decision waits|{count} decisions wait} for a second person",
+    "{count|1 decision waits|{count} decisions wait} for approval",
     "{count|1 décision attend|{count} décisions attendent} une deuxième personne",
   ],
   signatures_note: ["{count} for you, {mine} that you asked for yourself.", "{count} pour vous, {mine} venant de vous."],
@@ -497,7 +498,7 @@ export const all = {
     "Rendre l'argent de {count|1 paiement|{count} paiements}",
   ],
   action_decide_release: [
-    "Release {count|1 held payment|{count} held payments}",
+    "Release {count|1 payment|{count} payments} from review",
     "Libérer {count|1 paiement retenu|{count} paiements retenus}",
   ],
   action_decide_reject: [
@@ -545,7 +546,7 @@ export const all = {
   record_client: ["Person or system", "Personne ou système"],
   record_bank: ["Bank", "Banque"],
   record_key: ["Key", "Clé"],
-  record_mandate: ["Mandate", "Mandat"],
+  record_mandate: ["Daily limit", "Limite quotidienne"],
   record_account_terms: ["Terms of the account", "Conditions du compte"],
   record_break_closing: ["Closing of the break", "Clôture de l'écart"],
   record_hub_notice: ["Notice to the hub", "Avis au hub"],
@@ -589,7 +590,7 @@ export const all = {
   failure_insufficient_funds: ["not enough money", "fonds insuffisants"],
   failure_bank_refused: ["the bank refused", "refus de la banque"],
   failure_expired: ["the bank did not answer in time", "banque sans réponse à temps"],
-  failure_resolved_not_executed: ["two people: not paid", "deux personnes : non payé"],
+  failure_resolved_not_executed: ["recorded as not paid", "déclaré non payé"],
   failure_blocked_party: ["blocked party", "partie bloquée"],
   failure_rejected_in_review: ["rejected in review", "rejeté après examen"],
   failure_cancelled: ["cancelled", "annulé"],
@@ -603,7 +604,7 @@ export const all = {
     "{count|1 nouvel ordre est créé|{count} nouveaux ordres sont créés}, même payeur, même bénéficiaire, même montant. {sum}",
   ],
   retry_decided: [
-    "Two people recorded {count} as not paid. If they were wrong, the payee gets the money twice.",
+    "Your staff recorded {count} as not paid. If they were wrong, the payee gets the money twice.",
     "Deux personnes en ont noté {count} comme non {count|payé|payés}. En cas d'erreur, le bénéficiaire est payé deux fois.",
   ],
   retry_unconfirmed: [
@@ -615,7 +616,7 @@ export const all = {
     "{count|1 a été annulé|{count} ont été annulés}. Demandez d'abord au payeur : il a peut-être payé autrement.",
   ],
   retry_refused: [
-    "The bank has refused {count}. It will refuse again if its reason still holds.",
+    "The bank has refused {count}. It will refuse again if its reason still applies.",
     "La banque en a refusé {count}. Elle refusera encore si son motif demeure.",
   ],
   retry_once: [
@@ -736,7 +737,7 @@ export const all = {
   next_fails_at: ["If it cannot be sent, it fails at {at}.", "S'il ne peut pas partir, il échoue à {at}."],
   next_goes_at: ["It goes at {at}.", "Il part à {at}."],
   next_bank_held: [
-    "{name} is on hold. It goes when a person releases the bank. Only a collection can expire before.",
+    "{name} is paused. The payment is sent when a person resumes the bank. Only a collection can expire before.",
     "{name} est suspendue. Il part quand une personne reprend la banque. Seul un encaissement peut expirer avant.",
   ],
   doubt_asked_for: ["waits for a signature", "attend une signature"],
@@ -831,7 +832,7 @@ export const all = {
   rule_orphan_entry: ["No entry without its account", "Pas d'écriture sans compte"],
   rule_compensation_entries: ["Money given back is booked", "L'argent rendu est comptabilisé"],
   rule_netted: ["Netted payments were never sent", "Les paiements réglés en net ne sont pas partis"],
-  rule_two_people: ["Two people approved each decision", "Deux personnes pour chaque décision"],
+  rule_two_people: ["Each decision had dual approval", "Double validation de chaque décision"],
   rule_orphan_settlement: ["Each payment has its accounts", "Chaque paiement a ses comptes"],
   rule_orphan_attempt: ["Each send belongs to a payment", "Chaque envoi a son paiement"],
   rule_orphan_funding: ["Money that came in has an account", "L'argent reçu a un compte"],
@@ -949,7 +950,7 @@ export const all = {
     "{count|1 payment was|{count} payments were} sent again.",
     "{count|1 paiement a été renvoyé|{count} paiements ont été renvoyés}.",
   ],
-  log_connector_held: ["{by} put {name} on hold: {text}", "{by} a suspendu {name} : {text}"],
+  log_connector_held: ["{by} paused {name}: {text}", "{by} a suspendu {name} : {text}"],
   log_connector_released: ["{by} released {name}: {text}", "{by} a repris {name} : {text}"],
   log_action_requested: ["{by} asks: {what}. {text}", "{by} demande : {what}. {text}"],
   log_action_approved: ["{what}: decided by {first} and {by}. {text}", "{what} : décidé par {first} et {by}. {text}"],
@@ -968,7 +969,7 @@ export const all = {
   log_bulk_uploaded: ["{by} sent a file.", "{by} a envoyé un fichier."],
   log_bulk_rerun: ["{by} made a new file of unpaid rows.", "{by} a créé un fichier de lignes impayées."],
   log_bulk_replaced: ["{by} replaced a file.", "{by} a remplacé un fichier."],
-  log_bulk_signed: ["{by} approved a file. It waits for a second person.", "{by} a approuvé un fichier. Il attend une deuxième personne."],
+  log_bulk_signed: ["{by} approved a file. It waits for another approver.", "{by} a approuvé un fichier. Il attend une deuxième personne."],
   log_bulk_approved: ["{by} approved a file.", "{by} a approuvé un fichier."],
   log_bulk_paused: ["{by} paused a file.", "{by} a suspendu un fichier."],
   log_bulk_resumed: ["{by} let a file go on.", "{by} a repris un fichier."],
@@ -1152,7 +1153,7 @@ export const all = {
   ],
   file_unpaid_missing: ["Confirm that these rows are unpaid.", "Confirmez que ces lignes sont impayées."],
   file_holds: [
-    "{count} {count|payment|payments} will wait for a review by two people.",
+    "{count} {count|payment|payments} will wait for a review.",
     "{count} {count|paiement attendra|paiements attendront} l'examen de deux personnes.",
   ],
   file_second_person: ["Another person must approve it.", "Une autre personne doit l'approuver."],

@@ -48,7 +48,7 @@ export const auditTexts = {
   deed_above_high: ["above its high mark", "au-dessus du seuil haut"],
   deed_below_high: ["below its high mark again", "revenu sous le seuil haut"],
   deed_superseded: ["replaced", "remplacement"],
-  deed_held: ["held", "suspension"],
+  deed_held: ["paused", "suspension"],
   deed_released: ["released", "reprise"],
   deed_circuit_reset: ["breaker reset", "disjoncteur réarmé"],
   deed_certification_ran: ["certification", "certification"],

@@ -18,10 +18,10 @@ export const connectorTexts = {
     "Nothing changes until a second person approves.",
     "Rien ne change avant l'approbation d'une deuxième personne.",
   ],
-  connector_waits: ["A change of {name} waits for a second person", "Une modification de {name} attend une deuxième personne"],
+  connector_waits: ["A change of {name} waits for approval", "Une modification de {name} attend une approbation"],
   connector_same: ["No setting is changed.", "Aucun réglage n'est modifié."],
   connector_moves: [
-    "Payments that went to the former address are never sent again. If the new one does not know them, two people decide.",
+    "Payments that went to the former address are never sent again. If the new one does not know them, you decide their outcome with dual approval.",
     "Les paiements partis vers l'ancienne adresse ne sont jamais renvoyés. Si la nouvelle ne les connaît pas, deux personnes décident.",
   ],
   connector_name: ["Name", "Nom"],
@@ -127,6 +127,6 @@ export const connectorTexts = {
   capability_idempotent_by_reference: ["One reference is paid once", "Une référence est payée une fois"],
   capability_status_by_reference: ["A payment can be asked for", "Un paiement peut être retrouvé"],
   capability_not_found_final_after_ms: ["“Not found” is final in time", "« Introuvable » est définitif à temps"],
-  capability_holds: ["holds", "vérifié"],
-  capability_fails: ["does not hold", "faux"],
+  capability_holds: ["confirmed", "vérifié"],
+  capability_fails: ["disproved", "faux"],
 } as const;

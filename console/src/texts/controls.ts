@@ -3,7 +3,7 @@ export const controlTexts = {
   counterparty_at_bank: ["Counterparty", "Contrepartie"],
   text_of_bank: ["The bank's text", "Libellé de la banque"],
   record_hand_match: ["Match by hand", "Rapprochement manuel"],
-  record_second_person: ["Daily sum without a second person", "Somme quotidienne sans seconde personne"],
+  record_second_person: ["Daily limit without dual approval", "Limite quotidienne sans double validation"],
   role_payroll: ["Payroll", "Paie"],
   role_accounting: ["Accounting", "Comptabilité"],
   role_compliance: ["Compliance", "Conformité"],
@@ -11,13 +11,16 @@ export const controlTexts = {
   action_decide_confirm: ["Approved by its participant", "Approuvé par son participant"],
   view_team: ["Team", "Équipe"],
   about_team: [
-    "Who acts in your name, and what waits for your second person.",
+    "Who acts in your name, and what waits for your approver.",
     "Qui agit en votre nom, et ce qui attend votre seconde personne.",
   ],
   team_payments: ["Payments that wait", "Paiements en attente"],
   team_members: ["People and systems", "Personnes et systèmes"],
   team_sum_none: ["Each person pays any sum alone.", "Chaque personne paie seule n'importe quelle somme."],
-  team_sum: ["Above {sums} in a day, a second person decides.", "Au-delà de {sums} par jour, une seconde personne décide."],
+  team_sum: [
+    "Above {sums} in a day, payments need dual approval.",
+    "Au-delà de {sums} par jour, les paiements exigent une double validation.",
+  ],
   team_sum_hint: ["Empty: no limit in this currency.", "Vide : pas de limite dans cette devise."],
 
   f_stolen_since: ["Stolen since", "Volée depuis"],

@@ -79,7 +79,7 @@ export const payoutTexts = {
   replay_slice: ["Correct and send again", "Corriger et renvoyer"],
   replay_verb: ["Send {sum}", "Envoyer {sum}"],
   replay_effect: [
-    "It is screened again. After a refusal for compliance, two people must release it.",
+    "It is screened again. After a refusal for compliance, it goes to review.",
     "Elle est de nouveau filtrée. Après un refus de conformité, deux personnes doivent la libérer.",
   ],
   dismiss_slice: ["Dismiss", "Classer sans suite"],
@@ -124,7 +124,7 @@ export const payoutTexts = {
   ],
   break_payer_owes: ["A payer owes what was written off", "Un payeur doit ce qui a été passé en perte"],
   advice_payer_owes: [
-    "Its other try has come back. Charge the payer as the break says. If you close this break instead, the house keeps the loss.",
+    "Its other attempt has come back. Charge the payer as the break says. If you close this break instead, your institution bears the loss.",
     "Son autre tentative est revenue. Débitez le payeur comme l'écart l'indique. Si vous clôturez plutôt cet écart, la maison garde la perte.",
   ],
   break_faulty_file: ["A bank's file cannot be used", "Un fichier de banque est inutilisable"],

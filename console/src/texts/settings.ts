@@ -18,12 +18,12 @@ export const settingTexts = {
     "Qui peut utiliser la console et l'API. Leurs clés sont sous Développeurs.",
   ],
   about_fees: [
-    "One schedule for each currency and kind of payment. Without one, it is free. A second person approves each change.",
+    "One schedule for each currency and kind of payment. Without one, it is free. Each change needs dual approval.",
     "Un barème par devise et par nature de paiement. Sans barème, c'est gratuit. Une seconde personne approuve chaque changement.",
   ],
   about_limits: ["The credit line of an account is set on its own page.", "La ligne de crédit d'un compte se règle sur sa propre page."],
   about_fraud: [
-    "Which payments are held for a review, or refused. A second person approves each change.",
+    "Which payments go to review, or are refused. Each change needs dual approval.",
     "Quels paiements sont retenus pour examen, ou refusés. Une seconde personne approuve chaque changement.",
   ],
   about_routing: [
@@ -42,9 +42,9 @@ export const settingTexts = {
     "Settles the interbank orders that wait for a window by their net positions.",
     "Règle par leurs positions nettes les ordres interbancaires qui attendent une fenêtre.",
   ],
-  the_house: ["Our house", "Notre établissement"],
+  the_house: ["Our institution", "Notre établissement"],
   nothing_set: ["Nothing is set up yet.", "Rien n'est encore défini."],
-  waiting_changes: ["Waiting for a second person", "En attente d'une seconde personne"],
+  waiting_changes: ["Waiting for approval", "En attente d'approbation"],
   remove_effect: [
     "It stops applying, if need be after a second person's approval. Its history stays.",
     "Il cesse de s'appliquer, au besoin après l'approbation d'une seconde personne. Son historique reste.",
@@ -79,7 +79,7 @@ export const settingTexts = {
   f_works_for: ["Works for", "Travaille pour"],
   f_role: ["Role", "Rôle"],
   f_role_hint: [
-    "A viewer reads, an operator pays, an approver signs, an admin also changes settings. Payroll, accounting and compliance are for the house.",
+    "A viewer reads, an operator pays, an approver signs, an admin also changes settings. Payroll, accounting and compliance are only for your own staff.",
     "Un lecteur consulte, un opérateur paie, un approbateur signe, un administrateur change aussi les réglages. Paie, comptabilité et conformité sont pour la maison.",
   ],
   role_viewer: ["Viewer", "Lecteur"],
@@ -128,7 +128,7 @@ export const settingTexts = {
   counted_by_device: ["Device", "Appareil"],
   f_numbers: ["Phone numbers", "Numéros de téléphone"],
   f_action: ["Then", "Alors"],
-  then_hold: ["Hold for a review", "Retenir pour examen"],
+  then_hold: ["Send to review", "Soumettre à examen"],
   then_refuse: ["Refuse", "Refuser"],
   then_pass: ["Let it pass", "Laisser passer"],
   f_text: ["Explanation", "Explication"],
@@ -201,7 +201,7 @@ export const settingTexts = {
   f_overlap: ["The old one stays valid for (hours)", "L'ancienne valeur reste valable (heures)"],
   shown_once: ["Copy it now. It is not shown again.", "Copiez cette valeur maintenant. Elle ne sera plus affichée."],
   first_half_hint: [
-    "This is its first half: copy it now. The second person gets the other half on approving it under To do.",
+    "This is its first half: copy it now. The approver gets the other half on approving it under To do.",
     "Voici sa première moitié : copiez-la maintenant. La seconde personne reçoit l'autre en l'approuvant sous À faire.",
   ],
   rotate: ["Rotate", "Renouveler"],

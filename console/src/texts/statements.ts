@@ -76,7 +76,7 @@ export const statementTexts = {
   statement_credits: ["Credits", "Crédits"],
   statement_debits: ["Debits", "Débits"],
   statement_closing: ["Closing", "Clôture"],
-  statement_accept: ["Accept as evidence", "Accepter comme faisant foi"],
+  statement_accept: ["Accept as genuine", "Accepter comme faisant foi"],
   statement_withdraw: ["Withdraw the file", "Retirer le fichier"],
   statement_retract: ["Take the file back", "Reprendre le fichier"],
   retraction_means: [
@@ -141,17 +141,17 @@ export const statementTexts = {
   sheet_means_line: ["It is a payment", "C'est un paiement"],
   sheet_means_balance: ["It is a balance", "C'est un solde"],
   sheet_means_total: ["It is a total", "C'est un total"],
-  standing_evidence: ["evidence", "fait foi"],
+  standing_evidence: ["accepted", "fait foi"],
   standing_unconfirmed: ["not accepted yet", "pas encore accepté"],
   standing_faulty: ["has errors", "contient des erreurs"],
   standing_withdrawn: ["withdrawn", "retiré"],
   standing_means_evidence: ["Its lines can end doubts and fund accounts.", "Ses lignes peuvent lever des doutes et créditer des comptes."],
   standing_means_unconfirmed: [
-    "Its lines are matched, but prove nothing until two people accept it.",
+    "Its lines are matched, but prove nothing until it is accepted with dual approval.",
     "Ses lignes sont rapprochées, mais ne prouvent rien avant son acceptation par deux personnes.",
   ],
   standing_means_faulty: [
-    "A statement with errors does not count until two people accept the file.",
+    "A statement with errors does not count until the file is accepted with dual approval.",
     "Un relevé en erreur ne compte pas avant l'acceptation du fichier par deux personnes.",
   ],
   standing_means_withdrawn: [

@@ -15,6 +15,8 @@ export interface Task {
   note?: string | null;
   at: string | null;
   href: string;
+  /** The section of the runbook that says what to do. */
+  runbook?: string;
   /** The scope of those who can do it, if that is not the usual one. */
   needs?: string;
   /** Of a request for a signature. */
@@ -51,12 +53,13 @@ const viewOfConcern: Record<string, string> = {
   netting: "netting",
 };
 
-function taskOfConcern({ kind, severity, title, cause, sums, remedy, since }: Shown<"Concern">): Task | false {
+function taskOfConcern({ kind, severity, title, cause, sums, remedy, runbook, since }: Shown<"Concern">): Task | false {
   return (
     !listedOneByOne.includes(kind) && {
       kind: severity === "notice" ? "notice" : "concern",
       title: sums.reduce(withSum, title),
       note: [cause, remedy].filter(Boolean).join(" · "),
+      runbook,
       at: since,
       href: to(viewOfConcern[kind] ?? "books"),
     }

@@ -1,5 +1,6 @@
 // One inbox: signatures, payrolls, reviews, doubts, breaks, dead letters and payouts that came back.
 import { CircleCheck } from "lucide";
+import { addressOfSection } from "../../frame/manual";
 import { Card, Empty, PageHead, StateLabel } from "../../kit/page";
 import { Since, type Tone, Trouble } from "../../kit/parts";
 import { Link } from "../../route";
@@ -24,7 +25,7 @@ export function TaskList({ some, brief }: { some: Task[]; brief?: boolean }) {
   if (!some.length) return tasks.value.loaded ? <Empty icon={CircleCheck}>{t("todo_none")}</Empty> : null;
   return (
     <ul class="lines">
-      {some.map(({ kind, title, note, at, href, request }) => (
+      {some.map(({ kind, title, note, at, href, runbook, request }) => (
         <li key={`${href} ${title} ${note}`}>
           <div>
             <Link href={href}>{title}</Link>
@@ -33,6 +34,11 @@ export function TaskList({ some, brief }: { some: Task[]; brief?: boolean }) {
               {[request?.by, !brief && note].map((part) => part && ` · ${part}`)}
             </small>
           </div>
+          {!brief && runbook && (
+            <a href={addressOfSection(runbook)} target="_blank" rel="noopener">
+              {t("what_to_do")}
+            </a>
+          )}
           {!brief && request && <Reject title={title} path={request.path} requester={request.by} />}
           <StateLabel tone={tones[kind]}>{t(`task_${kind}`)}</StateLabel>
         </li>
