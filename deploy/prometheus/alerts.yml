@@ -6,6 +6,7 @@
 #   summary, summary_fr   what is wrong, in English and in French
 #   console               the view of the console that shows it. The external label `settled_url` is its address
 #   runbook               what to do. docs/fr/runbook.md has the same sections in French
+#   runbook_url           the same section in the manual that the server has
 #
 # `promtool test rules alerts_test.yml` tests them. tests/tree/monitoring_test.cpp checks that each metric, view and
 # section exists.
@@ -22,6 +23,7 @@ groups:
           summary_fr: "Il faut quelqu'un immédiatement : {{ $labels.kind }}. settlectl status donne la cause et le remède."
           console: "{{ $externalLabels.settled_url }}/console/todo"
           runbook: docs/operate/runbook.md#first
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#first"
 
       - alert: SettledConcernWaits
         expr: settled_concerns{severity="attention",kind!~"connector|in_doubt"} > 0
@@ -32,6 +34,7 @@ groups:
           summary_fr: "Ceci attend quelqu'un depuis une heure : {{ $labels.kind }}. settlectl status donne la cause et le remède."
           console: "{{ $externalLabels.settled_url }}/console/todo"
           runbook: docs/operate/runbook.md#first
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#first"
 
       - alert: SettledConcernLasts
         expr: settled_concerns{severity="notice",kind!~"renewal|delivery"} > 0
@@ -42,6 +45,7 @@ groups:
           summary_fr: "Ceci dure depuis quatre heures : {{ $labels.kind }}. settlectl status donne la cause et le remède."
           console: "{{ $externalLabels.settled_url }}/console/todo"
           runbook: docs/operate/runbook.md#first
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#first"
 
   - name: settled-money
     rules:
@@ -53,6 +57,7 @@ groups:
           summary_fr: Aucun paiement ne part. Les comptes ne sont pas justes, ou n'ont pas pu être vérifiés.
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#books
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#books"
 
       - alert: SettledBooksWrong
         expr: settled_invariant_violations > 0
@@ -62,6 +67,7 @@ groups:
           summary_fr: "Les comptes enfreignent la règle {{ $labels.name }}, {{ $value }} fois. Aucun paiement ne part."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#books
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#books"
 
       # A check of large books takes long, and the next one then comes later.
       - alert: SettledBooksNotChecked
@@ -72,6 +78,7 @@ groups:
           summary_fr: "La dernière vérification des comptes date de {{ $value | humanizeDuration }}."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#books
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#books"
 
       - alert: SettledMoneyInDoubt
         expr: settled_unknown > 0
@@ -82,6 +89,7 @@ groups:
           summary_fr: "{{ $value }} paiements via {{ $labels.rail }} sont en doute. La banque les a peut-être exécutés : ne les renvoyez pas."
           console: "{{ $externalLabels.settled_url }}/console/doubt?connector={{ $labels.rail }}"
           runbook: docs/operate/runbook.md#bank-silent
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-silent"
 
       # Below settlement.unknown_limit_s, which is 3,600 s by default.
       - alert: SettledDoubtNeedsPeople
@@ -92,6 +100,7 @@ groups:
           summary_fr: "Un paiement est en doute depuis {{ $value | humanizeDuration }}. Après une heure, deux personnes doivent décider."
           console: "{{ $externalLabels.settled_url }}/console/doubt"
           runbook: docs/operate/runbook.md#bank-silent
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-silent"
 
       - alert: SettledMoneyNeedsPeople
         expr: settled_open_breaks{kind=~"stuck_in_transit|late_success|late_refusal|contradiction|no_verdict|payer_owes|not_arrived"} > 0
@@ -101,6 +110,7 @@ groups:
           summary_fr: "Écarts ouverts de la sorte {{ $labels.kind }} : {{ $value }}. De l'argent est bloqué, ou les comptes et une banque ne sont pas d'accord."
           console: "{{ $externalLabels.settled_url }}/console/breaks"
           runbook: docs/operate/runbook.md#breaks
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#breaks"
 
       - alert: SettledStatementsUnmatched
         expr: settled_statement_unmatched_ratio > 0.01
@@ -111,6 +121,7 @@ groups:
           summary_fr: "{{ $value | humanizePercentage }} des lignes des relevés de {{ $labels.bank_profile }} ne correspondent à rien dans nos livres."
           console: "{{ $externalLabels.settled_url }}/console/statements"
           runbook: docs/operate/runbook.md#statements
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#statements"
 
       - alert: SettledPaymentsWillFail
         expr: increase(settled_failures_ahead_total[10m]) > 0
@@ -120,6 +131,7 @@ groups:
           summary_fr: "Des paiements vont bientôt échouer si {{ $labels.rail }} ne les prend pas. Ils ne sont pas partis."
           console: "{{ $externalLabels.settled_url }}/console/waiting?connector={{ $labels.rail }}"
           runbook: docs/operate/runbook.md#bank-silent
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-silent"
 
       - alert: SettledPaymentsWait
         expr: settled_waiting_for_rail > 0 unless settled_held == 1
@@ -130,6 +142,7 @@ groups:
           summary_fr: "{{ $value }} paiements attendent {{ $labels.rail }} depuis 15 minutes. Leur argent est réservé."
           console: "{{ $externalLabels.settled_url }}/console/waiting?connector={{ $labels.rail }}"
           runbook: docs/operate/runbook.md#bank-slow
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-slow"
 
       # Orders without reserved money. The limit is settlement.max_waiting, which is 100,000 by default.
       - alert: SettledOrdersWait
@@ -140,6 +153,7 @@ groups:
           summary_fr: "{{ $value }} ordres attendent une session, des fonds ou une personne. À partir de 100 000, les ordres sont refusés."
           console: "{{ $externalLabels.settled_url }}/console/waiting"
           runbook: docs/operate/runbook.md#tuning
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#tuning"
 
   - name: settled-banks
     rules:
@@ -153,6 +167,7 @@ groups:
           summary_fr: "{{ $labels.connector }} ne répond pas. Ses paiements sont suspendus, et leur argent reste réservé."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
           runbook: docs/operate/runbook.md#bank-silent
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-silent"
 
       # The target is fewer than 5 a day.
       - alert: SettledBreakerTrips
@@ -163,6 +178,7 @@ groups:
           summary_fr: "{{ $labels.connector }} a cessé de répondre {{ $value | printf \"%.0f\" }} fois en 24 heures."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
           runbook: docs/operate/runbook.md#bank-slow
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-slow"
 
       - alert: SettledRunsDry
         expr: settled_liquidity_to_add > 0
@@ -173,6 +189,7 @@ groups:
           summary_fr: "Notre compte chez {{ $labels.bank }} va être à sec. Ajoutez {{ $value | humanize }} {{ $labels.currency }} dans les deux heures."
           console: "{{ $externalLabels.settled_url }}/console/liquidity"
           runbook: docs/operate/runbook.md#runs-dry
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#runs-dry"
 
       - alert: SettledBankSlow
         expr: molam_bank_connector_latency_seconds{quantile="0.95"} > 5
@@ -183,6 +200,7 @@ groups:
           summary_fr: "{{ $labels.connector }} met plus de {{ $value | humanizeDuration }} pour 5 réponses sur 100."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
           runbook: docs/operate/runbook.md#bank-slow
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-slow"
 
       - alert: SettledBankFails
         expr: >
@@ -195,6 +213,7 @@ groups:
           summary_fr: "{{ $value | humanizePercentage }} des appels à {{ $labels.connector }} n'ont pas de réponse claire."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.connector }}"
           runbook: docs/operate/runbook.md#bank-wrong
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-wrong"
 
       - alert: SettledRailFull
         expr: settled_room == 0
@@ -205,6 +224,7 @@ groups:
           summary_fr: "{{ $labels.rail }} a trop de paiements en route. Ses nouveaux ordres sont refusés."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.rail }}"
           runbook: docs/operate/runbook.md#bank-slow
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-slow"
 
       - alert: SettledOperatorRefuses
         expr: |
@@ -218,6 +238,7 @@ groups:
           summary_fr: "Plus de la moitié des paiements via {{ $labels.operator }} échouent."
           console: "{{ $externalLabels.settled_url }}/console/wallets"
           runbook: docs/operate/runbook.md#bank-wrong
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-wrong"
 
       - alert: SettledFloatRunsOut
         expr: predict_linear(nostro_balance{bank=~".+-.+"}[1h], 2 * 3600) < 0
@@ -228,6 +249,7 @@ groups:
           summary_fr: "À ce rythme, nos {{ $labels.currency }} chez {{ $labels.bank }} seront épuisés d'ici deux heures. Approvisionnez ce compte."
           console: "{{ $externalLabels.settled_url }}/console/wallets"
           runbook: docs/operate/runbook.md#runs-dry
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#runs-dry"
 
       - alert: SettledHoldForgotten
         expr: settled_held == 1
@@ -238,6 +260,7 @@ groups:
           summary_fr: "{{ $labels.rail }} est bloqué par des personnes depuis 4 heures. Ses paiements attendent le déblocage."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.rail }}"
           runbook: docs/operate/runbook.md#bank-silent
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-silent"
 
   - name: settled-service
     rules:
@@ -250,6 +273,7 @@ groups:
           summary_fr: settled ne répond pas. Aucun ordre n'est pris, et aucun paiement ne part.
           console: "{{ $externalLabels.settled_url }}/console"
           runbook: docs/operate/runbook.md#down
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#down"
 
       - alert: SettledNotReady
         expr: settled_ready == 0
@@ -260,6 +284,7 @@ groups:
           summary_fr: settled a démarré, mais il interroge encore les banques sur des paiements d'avant. Il ne prend pas encore d'ordres.
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#down
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#down"
 
       - alert: SettledDatabaseAway
         expr: settled_database_up == 0 or max without (kind, severity) (settled_concerns{kind="database"}) > 0
@@ -270,6 +295,7 @@ groups:
           summary_fr: La base de données ne répond pas. Les ordres attendent, et après 10 s ils sont refusés.
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#database
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#database"
 
       - alert: SettledDiskFull
         expr: settled_disk_free_bytes / settled_disk_size_bytes < 0.05
@@ -279,6 +305,7 @@ groups:
           summary_fr: "Il reste {{ $value | humanizePercentage }} du disque des données. Sans place, aucun ordre ne peut être enregistré."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#disk
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#disk"
 
       - alert: SettledDiskFilling
         expr: predict_linear(settled_disk_free_bytes[6h], 86400) < 0 or settled_disk_free_bytes / settled_disk_size_bytes < 0.15
@@ -289,6 +316,7 @@ groups:
           summary_fr: Il reste peu de place sur le disque des données, ou à ce rythme il sera plein en moins d'un jour.
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#disk
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#disk"
 
       - alert: SettledCertificateEnds
         expr: settled_certificate_expiry_timestamp_seconds - time() < 14 * 86400
@@ -298,6 +326,7 @@ groups:
           summary_fr: Le certificat du port expire dans moins de 14 jours. Renouvelez-le.
           console: "{{ $externalLabels.settled_url }}/console"
           runbook: docs/operate/runbook.md#secrets
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#secrets"
 
       - alert: SettledCertificateEndsNow
         expr: settled_certificate_expiry_timestamp_seconds - time() < 2 * 86400
@@ -307,6 +336,7 @@ groups:
           summary_fr: Le certificat du port expire dans moins de deux jours. Ensuite, aucun client ne pourra se connecter.
           console: "{{ $externalLabels.settled_url }}/console"
           runbook: docs/operate/runbook.md#secrets
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#secrets"
 
       - alert: SettledSecretOld
         expr: settled_secret_age_seconds >= 90 * 86400
@@ -316,6 +346,7 @@ groups:
           summary_fr: "{{ $labels.connector }} : {{ $labels.setting }} a 90 jours. Changez-le."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
           runbook: docs/operate/runbook.md#secrets
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#secrets"
 
       - alert: SettledConnectorCertificateEnds
         expr: settled_connector_certificate_expiry_timestamp_seconds - time() < 14 * 86400
@@ -325,6 +356,7 @@ groups:
           summary_fr: "{{ $labels.connector }} : {{ $labels.setting }} expire dans moins de 14 jours. Renouvelez-le."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
           runbook: docs/operate/runbook.md#secrets
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#secrets"
 
       - alert: SettledSecretsUnreadable
         expr: settled_secrets_readable == 0
@@ -335,6 +367,7 @@ groups:
           summary_fr: "Un secret est illisible. Les paiements ne continuent que tant que sa copie en mémoire est valable."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
           runbook: docs/operate/runbook.md#secrets
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#secrets"
 
       - alert: SettledHistoryFailing
         expr: settled_job_failing{name=~"history|archive"} == 1
@@ -345,6 +378,7 @@ groups:
           summary_fr: "La tâche {{ $labels.name }} échoue. Un sceau ou un fichier d'archive a peut-être été modifié."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#history
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#history"
 
       - alert: SettledNatsFailing
         expr: settled_nats_failing == 1
@@ -355,6 +389,7 @@ groups:
           summary_fr: "Les événements n'arrivent pas à NATS. Ils attendent, et les paiements continuent."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
           runbook: docs/operate/runbook.md#nats
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#nats"
 
       - alert: SettledConnectorNotSetUp
         expr: settled_connectors_not_set_up > 0
@@ -365,6 +400,7 @@ groups:
           summary_fr: "Un connecteur ne peut pas utiliser ses derniers réglages ou secrets."
           console: "{{ $externalLabels.settled_url }}/console/connectors"
           runbook: docs/operate/runbook.md#secrets
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#secrets"
 
       - alert: SettledCommitsSlow
         expr: histogram_quantile(0.95, sum by (instance, le) (rate(settled_commit_seconds_bucket[5m]))) > 0.25
@@ -375,6 +411,7 @@ groups:
           summary_fr: "La base de données met {{ $value | humanizeDuration }} pour enregistrer des ordres. La normale est moins de 20 ms."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#tuning
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#tuning"
 
       - alert: SettledOverloaded
         expr: rate(settled_shed_total[5m]) > 0
@@ -385,6 +422,7 @@ groups:
           summary_fr: "{{ $value | printf \"%.1f\" }} requêtes par seconde sont refusées faute de place (503). Les clients doivent les renvoyer."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#tuning
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#tuning"
 
       - alert: SettledPartRestarts
         expr: increase(settled_restarts_total[15m]) > 3
@@ -394,6 +432,7 @@ groups:
           summary_fr: "{{ $labels.actor }} a échoué {{ $value | printf \"%.0f\" }} fois en 15 minutes, et a été relancé."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#down
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#down"
 
       - alert: SettledRestarts
         expr: changes(process_start_time_seconds{job="settled"}[1h]) > 2
@@ -403,6 +442,7 @@ groups:
           summary_fr: "settled a démarré {{ $value }} fois en une heure."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#down
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#down"
 
   # The target: settled takes orders for 99.9 % of the time, which allows 43 minutes a month without it.
   - name: settled-uptime
@@ -423,6 +463,7 @@ groups:
           summary_fr: "settled était absent pendant {{ $value | humanizePercentage }} de la dernière heure. L'objectif est 0,1 % d'un mois."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#down
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#down"
 
       # At this rate, they are over in ten days.
       - alert: SettledUptimeSlow
@@ -433,6 +474,7 @@ groups:
           summary_fr: "settled était absent pendant {{ $value | humanizePercentage }} des dernières 24 heures. L'objectif est 0,1 % d'un mois."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#down
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#down"
 
   - name: settled-cluster
     rules:
@@ -452,6 +494,7 @@ groups:
           summary_fr: Aucun nœud ne détient le grand livre. Aucun ordre n'est pris, et aucun paiement ne part.
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#cluster
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#cluster"
 
       - alert: SettledNoStandby
         expr: max by (job) (settled_cluster_standbys and settled_cluster_owner == 1) == 0
@@ -462,6 +505,7 @@ groups:
           summary_fr: Aucun nœud ne pourrait prendre le relais si le propriétaire est perdu.
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#cluster
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#cluster"
 
       - alert: SettledNodeUnfit
         expr: >
@@ -474,6 +518,7 @@ groups:
           summary_fr: "Le nœud {{ $labels.instance }} est absent, isolé, ou inapte à prendre le relais."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#cluster
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#cluster"
 
       - alert: SettledNoReplica
         expr: max by (job) (settled_cluster_lacks_replica) == 1
@@ -484,6 +529,7 @@ groups:
           summary_fr: PostgreSQL n'a pas de réplique. Aucun ordre n'est acquitté tant qu'il n'en a pas.
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#cluster
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#cluster"
 
       - alert: SettledReplicationLag
         expr: max by (job) (settled_cluster_replication_lag_seconds) > 30
@@ -494,6 +540,7 @@ groups:
           summary_fr: "Une réplique de PostgreSQL a {{ $value | humanizeDuration }} de retard. Une bascule devrait l'attendre."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#cluster
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#cluster"
 
       - alert: SettledNodeCertificateEnds
         expr: (settled_cluster_certificate_expiry_timestamp_seconds > 0) - time() < 14 * 86400
@@ -503,3 +550,4 @@ groups:
           summary_fr: "Le certificat que {{ $labels.instance }} montre aux autres nœuds expire sous 14 jours. Renouvelez-le."
           console: "{{ $externalLabels.settled_url }}/console/books"
           runbook: docs/operate/runbook.md#cluster
+          runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#cluster"

@@ -74,6 +74,7 @@ tests:
               summary_fr: '209 paiements via DAKAR sont en doute. La banque les a peut-être exécutés : ne les renvoyez pas.'
               console: https://settled.example/console/doubt?connector=DAKAR
               runbook: docs/operate/runbook.md#bank-silent
+              runbook_url: https://settled.example/manual/operate/runbook.html#bank-silent
 
   - name: Orders of a held bank wait without an alert, until the hold seems forgotten
     interval: 1m

@@ -5,7 +5,9 @@
 #include "text/catalogue/requests.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <fstream>
+#include <span>
 #include <sstream>
 #include <string>
 #include <string_view>
@@ -26,6 +28,17 @@ constexpr const char* policy_of_redoc = LOCAL_ONLY
     "'sha256-QMIg+bpjm3JdElJ388KYke01izlUW0UoNOeKjpMxdgc='";
 #undef LOCAL_ONLY
 
+constexpr const char* html = "text/html; charset=utf-8";
+// The console and the API pages have only the first three beside them.
+constexpr std::pair<std::string_view, const char*> content_types[] = {
+    {".js", "text/javascript; charset=utf-8"},
+    {".css", "text/css; charset=utf-8"},
+    {".woff2", "font/woff2"},
+    {".html", html},
+    {".json", "application/json"},
+    {".png", "image/png"},
+    {".txt", "text/plain; charset=utf-8"}};
+
 struct Found {
   std::string file;
   const char* type;
@@ -38,16 +51,26 @@ std::optional<Found> file_named(std::string_view name) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
   };
   if (!std::all_of(name.begin(), name.end(), plain)) return std::nullopt;
-  constexpr std::pair<std::string_view, const char*> types[] = {{".js", "text/javascript; charset=utf-8"},
-                                                                {".css", "text/css; charset=utf-8"},
-                                                                {".woff2", "font/woff2"}};
-  for (const auto& [ending, type] : types)
+  for (const auto& [ending, type] : std::span(content_types).first(3))
     if (name.ends_with(ending)) return Found{std::string(name), type};
   return std::nullopt;
 }
 
+/// A file of the manual, such as "guides/payroll.html". None has two dots in a row, so no path leads out.
+std::optional<Found> file_of_manual(std::string_view name) {
+  if (name.empty()) name = "index.html";
+  const auto plain = [](char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) || c == '-' || c == '_' || c == '.' || c == '/';
+  };
+  if (!std::ranges::all_of(name, plain) || name.find("..") != std::string_view::npos) return std::nullopt;
+  for (const auto& [ending, type] : content_types)
+    if (name.ends_with(ending)) return Found{"manual/" + std::string(name), type};
+  return std::nullopt;
+}
+
 std::optional<Found> find(std::string_view path) {
-  constexpr const char* html = "text/html; charset=utf-8";
+  if (constexpr std::string_view manual = "/manual/"; path.starts_with(manual))
+    return file_of_manual(path.substr(manual.size()));
   if (path == "/api/docs") return Found{"docs.html", html};
   if (path == "/api/redoc") return Found{"redoc.html", html, policy_of_redoc};
   for (const std::string_view folder : {"/api/pages/", "/console/assets/"})
@@ -95,6 +118,8 @@ bool Pages::may_answer(std::uintmax_t bytes) {
 }
 
 std::optional<Response> Pages::answer(const Request& request) {
+  // The manual's links are relative to its folder.
+  if (request.path == "/manual") return Response{.status = 302, .headers = {{"Location", "/manual/"}}};
   const auto found = find(request.path);
   if (!found) return std::nullopt;
   if (request.method != "GET" && request.method != "HEAD")
@@ -110,6 +135,8 @@ std::optional<Response> Pages::answer(const Request& request) {
     return refusal(request, {.code = Errc::overloaded, .retry_after = 10}, say_account("busy_pages"));
   Response response{.content_type = found->type, .headers = {{"Content-Security-Policy", found->policy}}};
   std::ostringstream text;
+  if (missing && found->file.starts_with("manual/") && std::filesystem::exists(folder_ / "manual"))
+    return std::nullopt;
   if (std::ifstream file(path, std::ios::binary); !missing && file && text << file.rdbuf()) {
     response.body = std::move(text).str();
     if (packed)
@@ -117,7 +144,7 @@ std::optional<Response> Pages::answer(const Request& request) {
                               {{"Content-Encoding", "gzip"}, {"Vary", "Accept-Encoding"}});
   } else {
     response.status = 404;
-    response.content_type = "text/html; charset=utf-8";
+    response.content_type = html;
     response.body = how_to_get_them;
   }
   return response;

@@ -1,5 +1,5 @@
-// The pages for a browser: the console at /console, and /api/docs (Swagger UI) and /api/redoc (ReDoc), which
-// show the document /openapi.json.
+// The pages for a browser: the console at /console, the manual at /manual, and /api/docs (Swagger UI) and
+// /api/redoc (ReDoc), which show the document /openapi.json.
 #pragma once
 #include "port/exchange.hpp"
 

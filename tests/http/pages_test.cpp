@@ -86,6 +86,15 @@ BOOST_FIXTURE_TEST_CASE(the_policy_forbids_inline_scripts_and_other_machines, In
   }
 }
 
+BOOST_FIXTURE_TEST_CASE(the_manual_is_served_from_its_own_folder_only, Installed) {
+  fs::create_directories(fs::path(folder) / "manual/guides");
+  std::ofstream(fs::path(folder) / "manual/guides/payroll.html") << "Payroll";
+  BOOST_TEST(get("/manual/guides/payroll.html").body == "Payroll");
+  BOOST_TEST(get("/manual").status == 302);
+  for (const char* path : {"/manual/../console.html", "/manual/%2e%2e/console.html", "/manual/none.html"})
+    BOOST_TEST(!pages.answer({.method = "GET", .path = path}), path);
+}
+
 BOOST_AUTO_TEST_CASE(pages_that_are_not_installed_say_how_to_install_them) {
   House house;
   for (const char* path : {"/api/docs", "/api/redoc", "/console", "/console/payments?status=COMPLETED"}) {

@@ -17,7 +17,7 @@ settlectl demo >demo.log 2>&1 || { tail -n 20 demo.log settled.log; exit 1; }
 tail -n 4 demo.log
 grep -qx "The books are right." demo.log
 settlectl ready
-for page in /console /api/docs /api/redoc /console/assets/main.js; do
+for page in /console /manual/ /api/docs /api/redoc /console/assets/main.js; do
   exec 3<>/dev/tcp/127.0.0.1/$(sed -n "s|^The console: .*:\([0-9]*\)/console|\1|p" demo.log)
   printf "GET $page HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n" >&3
   head -n 1 <&3 | grep -q " 200 "
