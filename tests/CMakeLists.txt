@@ -59,7 +59,8 @@ settled_tests(cluster ONE_THREAD LINK settled_cluster)
 add_library(settled_json_schema STATIC json_schema.cpp)
 target_link_libraries(settled_json_schema PUBLIC settled_text nlohmann_json::nlohmann_json PRIVATE settled_test_options)
 settled_tests(http LINK settled_http settled_json_schema PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
-settled_tests(tree ONE_THREAD LINK settled_domain settled_http)
+settled_tests(tree ONE_THREAD LINK settled_domain settled_http settled_config)
+add_dependencies(tree_tests settlectl)
 # The package clients/typescript. Needs npm.
 add_custom_target(client_tests DEPENDS settled settled-sandbox)
 add_test(NAME api_client COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/api_client/client_tests ${CMAKE_BINARY_DIR}/api_client)
@@ -165,7 +166,7 @@ set_tests_properties(install_archive install_evidence install_vault install_clus
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox settlectl)
-  set(console_tests console tokens browsers webhooks nats one_api examples office office_api unpaid team books compliance settling)
+  set(console_tests console tokens browsers webhooks nats one_api examples office office_api unpaid team books compliance settling manual)
   foreach(name ${console_tests})
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")

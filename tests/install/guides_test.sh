@@ -1,12 +1,13 @@
 # shellcheck shell=bash disable=SC2154
 # Runs the guides in their order on one installation, each in a terminal of its own.
 # A block ```sh is typed, and each line of a block ```text output must be printed. "…" stands for any text.
-guides=(start/tutorial start/merchants guides/{banks,wallets,payouts,payroll,reconciliation,treasury,accounting,events,two-people,hub})
+# A block ```sh real-bank is not run. Each question of a command is answered with "yes".
+mapfile -t guides < <(grep -oP '^- .*?\(\K(start/(tutorial|merchants)|guides/[\w-]+|reference/payment-files)' "$SETTLED_SOURCE/docs/README.md")
 
 type_in() { # page, kind of block
   blocks_of "$1.md" "$2" | sed "s#3000/#$(free_port)/#; s#http://127.0.0.1:8086#$url#" >guide.sh
-  [[ -s guide.sh ]]
-  ends_with 0 bash -e guide.sh </dev/null
+  [[ -s guide.sh || $1 == guides/console ]]
+  printf 'yes\n%.0s' {1..30} | script -qec 'bash -e guide.sh >said 2>&1' /dev/null >/dev/null || { tail -20 said >&2 && false; }
   cat said >>printed
 }
 
@@ -44,9 +45,16 @@ test_the_guides_follow_one_another_after_the_demo() {
   ends_with 0 settlectl verify
 }
 
-test_the_french_guides_have_the_same_commands() {
-  for page in start/{tutorial,merchants} guides/{payouts,reconciliation,hub}; do
-    for block in '```sh' '```sh restarted'; do
+test_no_guide_has_a_shell_block_that_is_not_run() {
+  ((${#guides[@]} > 15))
+  for page in "${guides[@]}"; do
+    ends_with 1 grep -P '^ *```(bash|shell|console|sh (?!restarted$|real-bank$))' "$SETTLED_SOURCE/docs/$page.md"
+  done
+}
+
+test_the_french_guides_have_the_same_examples() {
+  for page in start/{tutorial,merchants} guides/{payouts,merchant-settlements,payroll,reconciliation,treasury,accounting,compliance,hub}; do
+    for block in '```sh' '```sh restarted' '```text output'; do
       diff <(blocks_of "$page.md" "$block" | sed 's/  *# .*//') <(blocks_of "fr/${page#*/}.md" "$block" | sed 's/  *# .*//')
     done
   done

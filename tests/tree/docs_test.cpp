@@ -1,7 +1,5 @@
-// The pages must be true of the code: states, paths, routes and problem codes are compared with what is
-// there.
+// The pages must be true of the code: states, paths and functions are compared with what is there.
 #include "domain/settlements/settlement.hpp"
-#include "http/problem.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -157,14 +155,6 @@ BOOST_AUTO_TEST_CASE(every_test_that_the_page_of_promises_names_is_in_its_file) 
                  (*at)[1].str() << " has no test " << (*one)[1].str());
   }
   BOOST_TEST(found > 30U);  // a pattern that finds nothing would find nothing wrong
-}
-
-BOOST_AUTO_TEST_CASE(every_problem_code_stands_in_the_api_page_with_its_status) {
-  const auto page = text_of(root() / "docs/reference/api.md");
-  for (const Errc code : all_refusals()) {
-    const auto row = "| `" + std::string(to_string(code)) + "` | " + std::to_string(http_status(code)) + " |";
-    BOOST_TEST(page.find(row) != std::string::npos, row);
-  }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

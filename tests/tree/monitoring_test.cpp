@@ -63,8 +63,8 @@ BOOST_AUTO_TEST_CASE(each_metric_that_an_alert_or_the_dashboard_names_exists) {
   }
 }
 
-BOOST_AUTO_TEST_CASE(each_metric_stands_in_the_operations_page) {
-  const auto page = text_of("docs/operate/monitoring.md");
+BOOST_AUTO_TEST_CASE(each_metric_stands_in_the_reference) {
+  const auto page = text_of("docs/reference/metrics.md");
   for (const auto& name : metrics()) BOOST_TEST(page.find('`' + name + '`') != std::string::npos, name);
 }
 
