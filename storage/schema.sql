@@ -538,10 +538,33 @@ CREATE VIEW chk.attempt AS
             lead(settlement_told.sent) OVER life AS sent_next,
             lead(settlement_told.at) OVER life AS at_next,
             count(settlement_told.asked) OVER life AS asked_so_far,
+            count(*) FILTER (WHERE ('EXECUTING'::text = ANY (settlement_told.steps))) OVER (life ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS intents_before,
             count(settlement_told.sent) OVER (life ROWS BETWEEN UNBOUNDED PRECEDING AND 1 FOLLOWING) AS sent_until_next
            FROM public.settlement_told
           WHERE ((settlement_told.steps IS NOT NULL) OR (settlement_told.sent IS NOT NULL) OR (settlement_told.asked IS NOT NULL))
           WINDOW life AS (PARTITION BY settlement_told.settlement_id ORDER BY settlement_told.stream, settlement_told.seq)
+        ), proved AS (
+         SELECT told.settlement_id,
+            told.stream,
+            told.seq,
+            told.at,
+            told.epoch,
+            told.steps,
+            told.sent,
+            told.asked,
+            told.took_us,
+            told.proof,
+            told.intends,
+            told.intended,
+            told.sent_so_far,
+            told.sent_before,
+            told.sent_next,
+            told.at_next,
+            told.asked_so_far,
+            told.intents_before,
+            told.sent_until_next,
+            max(told.proof) OVER (PARTITION BY told.settlement_id, told.intents_before) AS proof_since_last_send
+           FROM told
         ), acts AS (
          SELECT told.settlement_id,
             told.stream,
@@ -557,40 +580,40 @@ CREATE VIEW chk.attempt AS
            FROM told
           WHERE (told.asked IS NOT NULL)
         UNION ALL
-         SELECT told.settlement_id,
-            told.stream,
-            told.seq,
+         SELECT proved.settlement_id,
+            proved.stream,
+            proved.seq,
             2,
-            'SEND'::text AS text,
+            'SEND'::text,
                 CASE
-                    WHEN (told.at_next IS NOT NULL) THEN COALESCE(told.sent_next, 'unknown'::text)
+                    WHEN (proved.at_next IS NOT NULL) THEN COALESCE(proved.sent_next, 'unknown'::text)
                     ELSE NULL::text
                 END AS "case",
-            told.at,
-            told.at_next,
-            told.epoch,
-            COALESCE(told.proof,
+            proved.at,
+            proved.at_next,
+            proved.epoch,
+            COALESCE(proved.proof_since_last_send,
                 CASE
-                    WHEN (told.sent_before = 'not_sent'::text) THEN 'nothing left: the send before is not_sent'::text
+                    WHEN (proved.sent_before = 'not_sent'::text) THEN 'nothing left: the send before is not_sent'::text
                     ELSE NULL::text
                 END) AS "coalesce",
                 CASE
-                    WHEN (told.sent_next IS NOT NULL) THEN told.sent_until_next
+                    WHEN (proved.sent_next IS NOT NULL) THEN proved.sent_until_next
                     ELSE NULL::bigint
                 END AS "case"
-           FROM told
-          WHERE told.intends
+           FROM proved
+          WHERE proved.intends
         UNION ALL
          SELECT told.settlement_id,
             told.stream,
             told.seq,
             0,
-            'SEND'::text AS text,
+            'SEND'::text,
             told.sent,
             (told.at - ((told.took_us)::double precision * '00:00:00.000001'::interval)),
             told.at,
             told.epoch,
-            NULL::text AS text,
+            NULL::text,
             told.sent_so_far
            FROM told
           WHERE ((told.sent IS NOT NULL) AND (told.intended IS NOT TRUE))

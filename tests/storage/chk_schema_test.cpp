@@ -317,6 +317,17 @@ BOOST_AUTO_TEST_CASE(a_blind_resend_shows) {
   BOOST_TEST(violated() == "b2 b10");
 }
 
+BOOST_AUTO_TEST_CASE(a_proof_counts_for_the_send_after_a_pause_and_for_no_later_one) {
+  open("paused", 100);
+  send("paused", Outcome::unknown, {Event::doubt}, false);
+  inquire("paused", Outcome::not_found, {Event::absent}, "the bank said \"not found\"");
+  advance("paused", {.path = {Event::send}});
+  send("paused", Outcome::unknown, {Event::doubt}, false);
+  send("paused", Outcome::completed, {Event::confirm}, true);
+  BOOST_TEST(rows("select n, proof is not null from chk.attempt where kind = 'SEND' order by n") ==
+             "1 f \n3 t \n4 f \n");
+}
+
 BOOST_AUTO_TEST_CASE(a_dead_writer_is_not_alive) {
   store.reset();
   const auto gone = [&] { return !query<bool>("select alive from chk.node"); };
