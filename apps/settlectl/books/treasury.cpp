@@ -164,6 +164,6 @@ void add_treasury(CLI::App& app, Line& line) {
   set->add_option("--pay-in-number", o->pay_in["account_number"],
                   "The IBAN or number to which a bank pays money for it");
   for (const std::string part : {"name", "bank", "town", "country"})
-    set->add_option("--pay-in-" + part, o->pay_in[part], "The holder's name of that bank account");
+    set->add_option("--pay-in-" + part, o->pay_in[part], "The " + part + " that belongs to --pay-in-number");
 }
 }  // namespace settled::ctl

@@ -36,7 +36,7 @@ void add_secrets(CLI::App& app, Line& line) {
   secret->require_subcommand(1);
   const auto name = std::make_shared<std::string>();
   auto* put = command(*secret, "set", "Store or rotate a secret, from standard input", example);
-  put->add_option("NAME", *name, "PATH#KEY")->required();
+  put->add_option("NAME", *name, "The secret's name, as PATH#KEY")->required();
   put->callback([&line, name] { line.run = [&line, name] { return put_secret(line.context, *name); }; });
 }
 }  // namespace settled::ctl

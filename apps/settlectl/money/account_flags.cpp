@@ -25,7 +25,9 @@ void add_accounts(CLI::App& app, Line& line) {
                        "  settlectl account open --kind vostro --bank ABIDCIAB --currency XOF\n"
                        "  settlectl account open --kind nostro --bank DAKRSNDA --currency XOF --default\n"
                        "  settlectl account open --kind wallet --msisdn +221771234567 --currency XOF\n");
-  open->add_option("--kind", o.kind, "nostro, vostro, wallet, treasury, fee, suspense or clearing")
+  open->add_option(
+          "--kind", o.kind,
+          "wallet, vostro, nostro or treasury; or one of your own, such as cost, income, tax or equity")
       ->required();
   open->add_option("--bank", o.bank, "BIC; required for nostro and vostro");
   open->add_option("--msisdn", o.msisdn, "Phone number with its country code; required for a wallet");
@@ -49,7 +51,7 @@ void add_accounts(CLI::App& app, Line& line) {
       ->required()
       ->expected(2, 3);
   fund->add_option("--bank", f.bank, "The account's bank, in place of its id");
-  fund->add_option("--kind", f.kind, "The account's bank, in place of its id");
+  fund->add_option("--kind", f.kind, "The account's kind, with --bank");
   fund->add_flag("--open", f.open, "With --bank and --kind: open the account if there is none");
   fund->add_option(
       "--reference", f.reference,

@@ -204,7 +204,7 @@ void add_refund_and_list(CLI::App& parent, Line& line, const std::shared_ptr<Pay
   many->add_option("--outcome", o->outcome, "pending, in_doubt, succeeded, failed or reversed");
   many->add_option("--type", o->type, "collect, disburse or transfer");
   many->add_option("--since", o->since, "Only from this day or time on");
-  many->add_option("--until", o->until, "Only from this day or time on");
+  many->add_option("--until", o->until, "Only until this day or time");
   many->add_option("--limit", o->limit, "The largest number to list")->capture_default_str();
   many->callback([&line, o] { line.run = [&line, o] { return list_payments(line.context, *o); }; });
 }

@@ -96,7 +96,7 @@ void add_breaks(CLI::App& app, Line& line) {
               "  settlectl break --state all --json\n"
               "  settlectl break close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n");
   breaks->add_option("--state", o->state, "open (default), closed or all");
-  breaks->add_option("--settlement", o->settlement, "Only the holds of this settlement");
+  breaks->add_option("--settlement", o->settlement, "Only the breaks of this settlement");
   add_list(*breaks, line, "List the breaks", [&line, o] { return list_breaks(line.context, *o); });
   auto* close = command(
       *breaks, "close", "Close a break, and book its difference; needs dual approval",

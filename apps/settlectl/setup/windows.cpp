@@ -300,7 +300,7 @@ void add_calendars(CLI::App& app, Line& line) {
                       "   {\"name\":\"Good Friday\",\"kind\":\"easter\",\"days\":-2}]}\n"
                       "Exit codes: 0 set, 65 refused (each field by name).\n");
   put->add_option("CALENDAR", o->name, "The calendar's name")->required();
-  put->add_option("FILE", o->file, "JSON")->required();
+  put->add_option("FILE", o->file, "A JSON file with the calendar's rules")->required();
   put->callback([&line, o] { line.run = [&line, o] { return put_calendar(line.context, *o); }; });
   auto* add = command(*calendars, "add", "Add a holiday on one day",
                       "  settlectl calendar add \"Federal Reserve\" 2026-12-24 --title 'Closed by decree'\n");
@@ -359,7 +359,7 @@ void add_rules(CLI::App& app, Line& line) {
       "\"calendar\":\"UEMOA\",\"sessions\":[{\"opens\":\"08:00\",\"closes\":\"15:30\",\"cut_off\":\"15:00\"}]"
       "}\n"
       "Exit codes: 0 set, 65 refused (each field by name).\n");
-  set->add_option("FILE", o->file, "JSON")->required();
+  set->add_option("FILE", o->file, "A JSON file with the windows")->required();
   set->add_option("--name", o->name, "The window's name, where the file has none");
   set->callback([&line, o] { line.run = [&line, o] { return set_windows(line.context, *o); }; });
   auto* drop =

@@ -235,8 +235,7 @@ void add_statements(CLI::App& app, Line& line) {
 
   auto* from_bank = add("fetch", "Fetch a day's statement from the bank; it is accepted without approval",
                         "  settlectl statement fetch acc_01j9… --date 2026-11-20\n", fetch_file);
-  from_bank->add_option("ACCOUNT", o->account, "Only the order that has this reference of ours, ST…")
-      ->required();
+  from_bank->add_option("ACCOUNT", o->account, "Your account at the bank, acc_…")->required();
   from_bank->add_option("--date", o->date, "The statement's day (default: yesterday)");
   add("list", "List the last 200 statement files", "  settlectl statement list --account acc_01j9…\n",
       list_files)

@@ -163,7 +163,7 @@ void add_matches(CLI::App& app, Line& line, const std::shared_ptr<CompareFlags>&
   auto* make = command(*match, "make", "Match open lines and entries that have the same sum",
                        "  settlectl statement match make acc_01j9… --lines 17 --entries 402,403\n\n"
                        "settlectl account proof lists the open items with their ids.\n");
-  make->add_option("ACCOUNT", o->account, "Only the order that has this reference of ours, ST…")->required();
+  make->add_option("ACCOUNT", o->account, "Your account at the bank, acc_…")->required();
   make->add_option("--lines", o->lines, "The ids of the bank's lines")->delimiter(',');
   make->add_option("--entries", o->entries, "The ids of the ledger's entries")->delimiter(',');
   make->callback([&line, o] {
@@ -208,7 +208,7 @@ void add_reconciliation(CLI::App& app, Line& line) {
       "  settlectl account proof acc_01j9…\n"
       "  settlectl account proof acc_01j9… --date 2026-11-20 --format html --lang fr > rapprochement.html\n\n"
       "Exit codes: 0; without --format, 1 if a difference is not explained.\n");
-  proof->add_option("ACCOUNT", o->account, "Only the order that has this reference of ours, ST…")->required();
+  proof->add_option("ACCOUNT", o->account, "Your account at the bank, acc_…")->required();
   proof->add_option("--date", o->date, "The day (default: the last one that has a statement)");
   proof->add_option("--format", o->format, "csv, or html to print")->check(CLI::IsMember({"csv", "html"}));
   proof->add_option("--lang", o->lang, "The language of --format: en or fr")

@@ -154,7 +154,7 @@ void add_webhooks(CLI::App& app, Line& line) {
         ->delimiter(',')
         ->allow_extra_args(false);
     add_member<std::string>(one, "--description", o->body, "description",
-                            "A name that lists and statements show");
+                            "A note on what the webhook is for");
   }
   add_member<int>(rotate, "--overlap-hours", o->body, "overlap_hours",
                   "How long the old secret also signs (default: 24)");
