@@ -379,6 +379,8 @@ class PgLedgerStore final : public PgLookUps {
   /// always ends the lease. REQUIRES: the first lane has just found our last batch on its server.
   void vouch_for_timeline() {
     PgSession& first = lanes_[0];
+    // `write_in` may lose the session after its commit. The next try then finds the batch recorded.
+    if (!first.db) throw pqxx::broken_connection("the session has ended after its commit");
     if (vouched_beside_ == first.lease_holder) return;
     note_timeline(*first.db, timeline_of(*first.db));
     vouched_beside_ = first.lease_holder;
