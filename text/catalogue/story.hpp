@@ -41,6 +41,8 @@ inline constexpr auto story_catalogue = std::to_array<Phrase>({
     {"story_failed", "Not paid. No money was reserved.", "Non payé. Aucun argent n'avait été réservé."},
     {"story_funds_locked", "The bank does not have it. It will be tried again.",
      "La banque ne l'a pas. Nouvel essai plus tard."},
+    {"story_never_arrived", "The bank has confirmed that it never got the order.",
+     "La banque confirme qu'elle n'a jamais reçu l'ordre."},
     {"story_first_unanswered", "Not sent. After a restore we ask the bank first, and it has not answered.",
      "Non envoyé. Après une restauration, nous interrogeons d'abord la banque, qui n'a pas répondu."},
     {"story_found_paid", "It was paid before a restore. Two people must say whether it is booked already.",
