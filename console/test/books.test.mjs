@@ -67,7 +67,7 @@ test("an accountant clears suspense, closes a month and exports it", async () =>
   await page.getByLabel("Month").selectOption(month);
   await press(`Close ${month}`);
   await field("Reason").fill("Month end");
-  await press(/second person/);
+  await press(/^Request approval/);
   await approveRecord();
   await visit(`accounting?month=${month}`);
   await sees("Closed by accountant and");

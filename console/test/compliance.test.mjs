@@ -41,7 +41,7 @@ test("an officer loads a list, judges a hit and clears the namesake", async () =
   await sees("Kiosque, +221775550101");
   await sees("1971-03-24");
   assert.deepEqual(await barriers(page), []);
-  await press(/^Clear as a namesake/);
+  await press(/^Mark as a false positive/);
   await field("Reason").fill("born in 1994");
   await submit();
   await sees(/is not "Uthman Exemplaire"/);

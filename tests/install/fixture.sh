@@ -138,5 +138,12 @@ pay() { # obligation
 }
 obligations() { settlectl settlement list --json | sed 's/.*"obligation_id":"\([^"]*\)".*/\1/' | sort | xargs; }
 
+begin_in_a_clone() { # A development server, in a folder that has what the manual's examples need of a clone.
+  mkdir -p build/release
+  ln -s "$SETTLED_BIN" build/release/bin
+  ln -s "$SETTLED_SOURCE/examples" examples
+  start_development
+}
+
 # The lines of a page's blocks that begin with this line, such as ```sh.
 blocks_of() { awk -v begin="$2" '/^ *```/ { sub(/^ */, ""); inside = $0 == begin; next } inside' "$SETTLED_SOURCE/docs/$1"; }

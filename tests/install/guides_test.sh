@@ -25,13 +25,6 @@ follow() { # page
   done < <(blocks_of "$1.md" '```text output' | tr -s ' ')
 }
 
-begin_in_a_clone() {
-  mkdir -p build/release
-  ln -s "$SETTLED_BIN" build/release/bin
-  ln -s "$SETTLED_SOURCE/examples" examples
-  start_development
-}
-
 test_the_guides_follow_one_another_before_the_demo() {
   begin_in_a_clone
   for page in "${guides[@]}"; do follow "$page"; done

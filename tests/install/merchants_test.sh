@@ -3,7 +3,7 @@
 
 test_the_commands_of_the_guide_collect_tell_and_refund() {
   diff <(blocks_of start/merchants.md '```sh') <(blocks_of fr/merchants.md '```sh')
-  start_development
+  begin_in_a_clone
   blocks_of start/merchants.md '```sh' | sed "s#3000/#$(free_port)/#" >guide.sh
   ends_with 0 bash -e guide.sh
   said '"status":"CONFIRMED"' payment.succeeded '"balance":"20.00"' '"decline":"no_funds"'
