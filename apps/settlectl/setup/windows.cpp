@@ -24,7 +24,7 @@ struct WindowFlags {
 /// "08:00", "21:00 the day before".
 std::string clock(const json& session, const std::string& name) {
   const auto day = session.value(name + "_day", 0);
-  const auto time = text(session, name.c_str());
+  auto time = text(session, name.c_str());
   if (day == 0) return time;
   return in_own(day < 0 ? say_ctl("ctl_day_before", time) : say_ctl("ctl_day_after", time));
 }
@@ -113,8 +113,10 @@ std::vector<json> windows_of(const std::string& path) {
   auto file = file_of(path);
   std::vector<json> windows;
   if (file.is_object() && file.contains("windows")) file = file["windows"];
-  if (file.is_object()) windows.push_back(std::move(file));
-  if (file.is_array()) windows.assign(file.begin(), file.end());
+  if (file.is_object())
+    windows.push_back(std::move(file));
+  else if (file.is_array())
+    windows.assign(file.begin(), file.end());
   if (windows.empty()) throw Stop(exit_data, say_ctl("ctl_not_a_window", path));
   return windows;
 }
