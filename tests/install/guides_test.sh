@@ -1,12 +1,15 @@
 # shellcheck shell=bash disable=SC2154
-# Runs the guides in their order on one installation, each in a terminal of its own.
+# Runs the manual's pages in their order on one installation, each in a terminal of its own.
 # A block ```sh is typed, and each line of a block ```text output must be printed. "…" stands for any text.
-# A block ```sh real-bank is not run. Each question of a command is answered with "yes".
-mapfile -t guides < <(grep -oP '^- .*?\(\K(start/(tutorial|merchants)|guides/[\w-]+|reference/payment-files)' "$SETTLED_SOURCE/docs/README.md")
+# A block with a mark of tools/manual/build.py, such as ```sh real-bank, is not run. Each question of a command is answered with "yes".
+# The runbook has a test of its own, which brings about the situation of each section.
+mapfile -t guides < <(grep -oP '^- .*?\(\K(start|guides|operate|reference|inside)/[\w-]+' "$SETTLED_SOURCE/docs/README.md" | grep -vx operate/runbook)
 
 type_in() { # page, kind of block
   blocks_of "$1.md" "$2" | sed "s#3000/#$(free_port)/#; s#http://127.0.0.1:8086#$url#" >guide.sh
-  [[ -s guide.sh || $1 == guides/console ]]
+  [[ -s guide.sh ]] || return 0
+  # These two exit with 1 while the server has an alert.
+  sed -i -E 's/^settlectl (status|doctor)[^#]*/& || (($? == 1)) /' guide.sh
   printf 'yes\n%.0s' {1..30} | script -qec 'bash -e guide.sh >said 2>&1' /dev/null >/dev/null || { tail -20 said >&2 && false; }
   cat said >>printed
 }
@@ -38,10 +41,10 @@ test_the_guides_follow_one_another_after_the_demo() {
   ends_with 0 settlectl verify
 }
 
-test_no_guide_has_a_shell_block_that_is_not_run() {
-  ((${#guides[@]} > 15))
+test_each_shell_block_is_run_or_says_what_it_needs() {
+  ((${#guides[@]} > 45))
   for page in "${guides[@]}"; do
-    ends_with 1 grep -P '^ *```(bash|shell|console|sh (?!restarted$|real-bank$))' "$SETTLED_SOURCE/docs/$page.md"
+    ends_with 1 grep -P '^ *```(bash|shell|console|sh (?!(restarted|real-bank|production|checkout|own-server)$))' "$SETTLED_SOURCE/docs/$page.md"
   done
 }
 

@@ -12,6 +12,13 @@ from mkdocs.config import load_config
 
 ROOT = Path(__file__).resolve().parents[2]
 Menu = list[dict[str, list[dict[str, str]] | str]]
+# A shell block that does not run on the tutorial's server has one of these marks.
+NEEDS = {
+    "real-bank": "This needs a real bank, or its test system.",
+    "production": "This is for a production or staging installation.",
+    "checkout": "Run this in a checkout of the source.",
+    "own-server": "This starts a server of its own.",
+}
 
 
 def anchor_of(title: str, separator: str) -> str:
@@ -37,7 +44,10 @@ def copy_page(page: Path, pages: Path) -> None:
         return f"](../source/{copy.name})"
 
     text = re.sub(r"\]\(\.\./\.\./([^)#]+)[^)]*\)", copy_target, page.read_text())
-    # The word after a block's language is for the tests. The theme would fetch Mermaid from another host.
+    if page.parent.name != "fr":
+        for mark, need in NEEDS.items():
+            text = re.sub(rf"^( *)```sh {mark}$", rf"\1```sh\n\1# {need}", text, flags=re.M)
+    # Other words after a block's language are for the tests. The theme would fetch Mermaid from another host.
     text = re.sub(r"^( *```\w+) .*", r"\1", text, flags=re.M).replace("```mermaid", "```text")
     page.write_text(text)
 
