@@ -261,7 +261,8 @@ SchedulerWithClock::behavior_type scheduler(SchedulerSelf self, SchedulerSetting
         [=] { reconcile(self); });
   if (s.treasurer)
     add(self, "treasury",
-        "follow own transfers, propose refills, ask operators for their balances, and sign the cover",
+        "follow treasury transfers, propose top-ups, ask operators for their balances, and sign the "
+        "safeguarding check",
         std::chrono::minutes(10),
         [=] { ask_for_round(self, "treasury", self->state.settings.treasurer, LookAfterTreasury{}); });
   if (s.settler) {

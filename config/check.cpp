@@ -196,7 +196,7 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
   if (!config.security.api_key.empty() &&
       config.security.api_key.reveal() == config.security.approver_key.reveal())
     out.emplace_back(
-        "security.api_key and security.approver_key are the same: a second person needs a key of its own.");
+        "security.api_key and security.approver_key are the same: the approver needs a key of their own.");
   std::set<std::string> names;
   for (const auto& c : config.connectors) {
     auto who = "connector \"" + c.name + "\": ";

@@ -207,7 +207,7 @@ class Loader {
                            "and server.tls_key, or put a proxy with TLS in front.");
     if (has_production_rules(config.environment) && config.security.approver_key.empty())
       out_.notes.emplace_back(
-          "security.approver_key is not set: nothing that takes two people can be approved (payments in "
+          "security.approver_key is not set: nothing that needs dual approval can be approved (payments in "
           "doubt, held orders, compensations). Set it to \"env:NAME\" or \"file:PATH\".");
     if (!config.jwt.enabled && !config.jwt.secret.empty())
       out_.notes.emplace_back(

@@ -45,7 +45,7 @@ std::vector<Setting<AccountHolder>> holder_settings() {
   return {
       setting::text<H>("holder_name", &H::name, "1–66 characters")
           .needed()
-          .means("the house, as the bank knows it"),
+          .means("the institution, as the bank knows it"),
       setting::text<H>("holder_street", &H::street, "up to 33 characters")
           .means("its street, if the bank demands it"),
       setting::text<H>("holder_town", &H::town, "1–30 characters").needed().means("its town"),
@@ -171,7 +171,7 @@ std::vector<std::string> file_problems(const FileBankSettings& settings, const s
   };
   const AccountHolder& holder = settings.holder;
   unless(!holder.name.empty() && !cannot_carry("", "", holder.name, 66),
-         "holder_name must be the name of the house, in 1 to 66 Latin characters.");
+         "holder_name must be the name of the institution, in 1 to 66 Latin characters.");
   unless(!holder.town.empty() && !cannot_carry("", "", holder.town, 30),
          "holder_town must be its town, in 1 to 30 Latin characters.");
   unless(!check_country_code(holder.country), "holder_country must be two capital letters, such as SN.");

@@ -21,7 +21,7 @@ AccountHolder holder_of(const Own& own) {
 
 Setting<Own> charges_setting() {
   return setting::on_off<Own>("we_bear_charges", part_of<&Own::profile, &IsoProfile::we_bear_charges>)
-      .means("the house pays the charges of all banks on the way (DEBT, OUR); not in SEPA");
+      .means("the institution pays the charges of all banks on the way (DEBT, OUR); not in SEPA");
 }
 
 Setting<Own> bank_certificate_setting() {

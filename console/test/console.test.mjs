@@ -110,7 +110,7 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
   );
   await second.goto(`${night.url}/console/payments/${paid[0].id}`);
   await second.getByText(/Your staff recorded it as paid.*Fatou Ndiaye/).waitFor();
-  await second.locator(".story").getByText("Two people recorded it as paid. Booked.").waitFor();
+  await second.locator(".story").getByText("Recorded as paid, with dual approval. Booked.").waitFor();
   await second.context().close();
 });
 

@@ -97,7 +97,7 @@ test("the house gives a merchant a plan and settles it, and the merchant reads t
   };
   for (const [label, text] of Object.entries(typed)) await field(label).fill(text);
   await submit();
-  await sees(/is paid by itself to Librairie/);
+  await sees(/is paid automatically to Librairie/);
   await approve(`merchant_plan/${wallet}`);
   await visit("merchants/shop");
   await press("Settle now");

@@ -96,8 +96,8 @@ groups:
         expr: settled_unknown_oldest_seconds > 2700
         labels: {severity: page}
         annotations:
-          summary: "A payment has been in doubt for {{ $value | humanizeDuration }}. After one hour, two people must decide."
-          summary_fr: "Un paiement est en doute depuis {{ $value | humanizeDuration }}. Après une heure, deux personnes doivent décider."
+          summary: "A payment has been in doubt for {{ $value | humanizeDuration }}. After one hour, your staff must resolve it, with dual approval."
+          summary_fr: "Un paiement est en doute depuis {{ $value | humanizeDuration }}. Après une heure, il faut le trancher, en double validation."
           console: "{{ $externalLabels.settled_url }}/console/doubt"
           runbook: docs/operate/runbook.md#bank-silent
           runbook_url: "{{ $externalLabels.settled_url }}/manual/operate/runbook.html#bank-silent"
@@ -256,7 +256,7 @@ groups:
         for: 4h
         labels: {severity: ticket}
         annotations:
-          summary: "People have held {{ $labels.rail }} for 4 hours. Its payments wait until somebody releases it."
+          summary: "{{ $labels.rail }} has been paused for 4 hours. Its payments wait until you release it."
           summary_fr: "{{ $labels.rail }} est bloqué par des personnes depuis 4 heures. Ses paiements attendent le déblocage."
           console: "{{ $externalLabels.settled_url }}/console/banks/{{ $labels.rail }}"
           runbook: docs/operate/runbook.md#bank-silent

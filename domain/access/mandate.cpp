@@ -83,7 +83,7 @@ std::optional<std::int64_t> sum_in(const Record* record, Currency currency) {
 
 const RecordType mandate_type{
     .name = "mandate",
-    .purpose = "what a client of the house may do alone in another's name, in a day",
+    .purpose = "what a client of the institution may do alone in another's name, in a day",
     .check = check_mandate,
     .changed_with = Scope::clients_write,
     .widens = raises_a_sum,
@@ -97,7 +97,7 @@ std::optional<std::int64_t> mandated(const Records& records, std::string_view cl
 
 const RecordType second_person_type{
     .name = "second_person",
-    .purpose = "what a participant's clients may pay in a day without its own second person",
+    .purpose = "what a participant's clients may pay in a day without its own approver",
     .check = check_second_person,
     .changed_with = Scope::clients_write,
     .widens = loosens_rule,
@@ -109,12 +109,13 @@ std::optional<std::int64_t> without_second_person(const Records& records, std::s
   return sum_in(records.in_force(second_person_type.name, participant, now), currency);
 }
 
-const RecordType notice_type{.name = "hub_notice",
-                             .purpose = "a notice to the hub that the house sends in a participant's name",
-                             .check = [](const RecordCheck&) {},
-                             .two_people = true,
-                             .at_once = true,
-                             .changed_at = "POST /external-settlement/{settlementId}"};
+const RecordType notice_type{
+    .name = "hub_notice",
+    .purpose = "a notice to the hub that the institution sends in a participant's name",
+    .check = [](const RecordCheck&) {},
+    .two_people = true,
+    .at_once = true,
+    .changed_at = "POST /external-settlement/{settlementId}"};
 
 std::string record_name_of(const HubNotice& notice) {
   // A path has room for 64 characters, and participant and reference may need more. The value has both.

@@ -26,7 +26,7 @@ std::optional<Refusal> check_balanced(const JournalEntry& entry) {
 }
 
 const RecordType journal_entry_type{.name = "journal_entry",
-                                    .purpose = "an entry that two people make by hand",
+                                    .purpose = "an entry that is made by hand, with dual approval",
                                     .check = [](const RecordCheck&) {},
                                     .changed_with = Scope::reconciliation_write,
                                     .two_people = true,

@@ -83,7 +83,7 @@ std::optional<Refusal> repeats_one_of(const Settlement& fresh, std::span<const O
 }
 
 const RecordType own_arrival_type{.name = "own_arrival",
-                                  .purpose = "the arrival of an own transfer, if it may end a break",
+                                  .purpose = "the arrival of a treasury transfer, if it may close a break",
                                   .check = [](const RecordCheck&) {},
                                   .changed_with = Scope::operations_write,
                                   .two_people = true,

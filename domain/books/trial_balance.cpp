@@ -51,7 +51,7 @@ std::optional<Days> days_of_period(std::string_view period) {
 }
 
 const RecordType chart_type{.name = "chart",
-                            .purpose = "the numbers of our accounts in the house's chart of accounts",
+                            .purpose = "the numbers of our accounts in the institution's chart of accounts",
                             .check = check_chart,
                             .changed_with = Scope::reconciliation_write};
 

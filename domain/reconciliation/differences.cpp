@@ -74,7 +74,7 @@ class Explainer {
         explain_charge(item);
       else if (item.own_transfer)
         add(difference::unknown_to_us, item,
-            booking(item) + "It names the own transfer " + item.own_transfer.text() +
+            booking(item) + "It names the treasury transfer " + item.own_transfer.text() +
                 ", of which nothing more is expected. If it was written off, book this credit and that loss "
                 "to cost.");
       else if (item.payment.id)
@@ -194,7 +194,7 @@ class Explainer {
         // The word of the bank that pays is still to come.
         if (!holds_nothing(transfer.settlement->status) && !transfer.awaits_arrival()) continue;
         add(difference::unknown_to_us, *line,
-            booking(*line) + "It may be of the own transfer " + transfer.settlement->id.text() + " of " +
+            booking(*line) + "It may be of the treasury transfer " + transfer.settlement->id.text() + " of " +
                 money(transfer.committed()) +
                 ". Do not book it: accept its file, wait for the rest, or confirm that arrival.");
       }
@@ -437,7 +437,8 @@ class Explainer {
         line.own_transfer && more < 0 && is_all_but_charges(line.line_amount, line.line_amount - more);
     if (kept_on_the_way) {
       found.kind = difference::bank_charge;
-      found.detail += " The own transfer " + line.own_transfer.text() + " has arrived with so much less.";
+      found.detail +=
+          " The treasury transfer " + line.own_transfer.text() + " has arrived with so much less.";
     }
     if (charged || kept_on_the_way) propose_as_cost(found);
     return found;
@@ -567,11 +568,11 @@ class Explainer {
           std::string(may_count_twice && rival == 0 ? "it and the gap to suspense." : "nothing.");
     if (funded == by_statement) open.detail += " Another line with this reference has funded it already.";
     if (funded == by_hand)
-      open.detail += " A person has recorded this funding, but not its arrival at the bank.";
-    if (funded == perhaps) open.detail += " That has a funding of the same amount: it may be this one.";
+      open.detail += " A person has recorded this deposit, but not its arrival at the bank.";
+    if (funded == perhaps) open.detail += " That has a deposit of the same amount: it may be this one.";
     if (is_unproved)
       open.detail +=
-          " It may repeat an earlier funding, or replace a credit that an unknown debit or a gap has taken "
+          " It may repeat an earlier deposit, or replace a credit that an unknown debit or a gap has taken "
           "back: ask the bank.";
     if (funded == by_statement || funded == taken_back || line.reference.empty())
       open.reference = line.name.text();

@@ -66,8 +66,8 @@ void check_lost_transfers(const RecordCheck& check) {
 bool is_in_effect(const Record* hold) { return hold->value != idle_netting_hold; }
 }  // namespace
 
-constinit const RecordType merchant_hold_type = hold_type(
-    "merchant_hold", "customers' money stays until two people sign off the recovery from a restore");
+constinit const RecordType merchant_hold_type =
+    hold_type("merchant_hold", "customers' money stays until the recovery from a restore is signed off");
 constinit const RecordType netting_hold_type = hold_type(
     "netting_hold", "nothing is sent until a settlement bank has named the nettings that a restore has lost");
 constinit const RecordType recovery_decision_type =

@@ -104,7 +104,7 @@ struct RiskRule {
 std::string_view to_string(RiskRule::Check check);
 std::string_view to_string(RiskRule::Action action);
 
-/// A rule is a record of this type. Its value is described in docs/guides/wallets.md.
+/// A rule is a record of this type. Its value is described in docs/guides/fees.md.
 extern const RecordType risk_rule_type;
 /// REQUIRES: a record of this type, which is not a removal.
 RiskRule risk_rule_from(const Record& record);

@@ -191,7 +191,7 @@ constexpr std::array fields{
     OrderField{
         .name = "outside_window",
         .schema = R"({"enum": ["queue", "refuse"], "description": "When the window is closed: wait until it )"
-                  R"(opens, or refuse the order. Without it, the house's policy decides."})",
+                  R"(opens, or refuse the order. Without it, the institution's policy decides."})",
         .shown = Shown::never,
         .read = read_word<&Order::outside_window, otherwise_from, wishes>,
         .text = word<&Order::outside_window>},
@@ -199,7 +199,7 @@ constexpr std::array fields{
         .name = "insufficient_funds",
         .schema =
             R"({"enum": ["queue", "refuse"], "description": "When an account cannot pay now: wait until )"
-            R"(the cut-off, or fail. Without it, the house's policy decides."})",
+            R"(the cut-off, or fail. Without it, the institution's policy decides."})",
         .shown = Shown::never,
         .read = read_word<&Order::insufficient_funds, otherwise_from, wishes>,
         .text = word<&Order::insufficient_funds>},

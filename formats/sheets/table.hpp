@@ -1,5 +1,5 @@
 // The one reader of sheets: payrolls, files of orders and nettings. It gives the rows of the table, as people
-// save it: below headings, between empty rows, above a total. docs/guides/payroll.md has the rules for users.
+// save it: below headings, between empty rows, above a total. docs/reference/payment-files.md has the rules.
 #pragma once
 #include "formats/sheets/decimal_sum.hpp"
 #include "formats/sheets/find_table.hpp"

@@ -293,8 +293,9 @@ NettingIn netting_body(Body& in) {
   netting.partial = in.flag("partial", {"Settle what the funds allow. The rest stays owed."});
   netting.fair_order =
       in.boolean("fair_order", {"False: a part may pass over obligations, for a larger sum."}).value_or(true);
-  netting.decided_on_default = in.word("on_default", false, "refuse, decide",
-                                       {"decide: if a bank is short, it waits for two people."}) == "decide";
+  netting.decided_on_default =
+      in.word("on_default", false, "refuse, decide",
+              {"decide: if a bank is short, it waits for a decision with dual approval."}) == "decide";
   netting.bank = in.object<settlement_bank_body>("settlement_bank", false).value_or(SettlementBank{});
   if (!netting.fair_order && !netting.is_run() && in.error_count() == 0)
     in.refuse("fair_order", Errc::invalid_value, say_netting("order_needs_partial"), {});

@@ -154,7 +154,7 @@ void settlement_shape(Shape out, const Settlement& s, const Viewer& viewer, cons
   out.only_if(static_cast<bool>(view.order.parent))
       .text("parent", view.order.parent.text(), {"The settlement that this one follows or refunds."});
   out.only_if(static_cast<bool>(view.order.payout.id))
-      .text("payout", view.order.payout.id.text(), {"Of which it is a slice."});
+      .text("payout", view.order.payout.id.text(), {"Of which it is a part."});
   if (const Shape part = out.only_if(view.returned != 0)) {
     part.amount("returned", view.returned, view.order.amount.currency);
     part.text("return_reason", reason_in_words(view.return_reason).in(lang));
@@ -198,8 +198,8 @@ void entry_shape(Shape out, const EntryView& entry, Currency currency) {
   out.amount("balance_after", entry.balance_after, currency);
   out.time("at", entry.at);
   out.text_or_null("counterparty", entry.counterparty,
-                   {"The other side of its payment. On an account of the house: payer and payee."});
-  out.text_or_null("reference", entry.reference, {"Of its payment or its funding."});
+                   {"The other side of its payment. On an account of the institution: payer and payee."});
+  out.text_or_null("reference", entry.reference, {"Of its payment or its deposit."});
 }
 
 void sums_shape(Shape out, const Sums& sums) {

@@ -122,7 +122,7 @@ BOOST_AUTO_TEST_CASE(a_held_connector_says_who_holds_it_and_keeps_its_incident) 
   answers();
   world.advance(10min);
   BOOST_CHECK(view().state == ConnectorState::held);
-  BOOST_TEST(view().text.in(Lang::fr).starts_with("awa retient cette connexion"));
+  BOOST_TEST(view().text.in(Lang::fr).starts_with("awa a suspendu ce connecteur"));
   BOOST_TEST(open_incidents() == 1U);
 }
 
@@ -166,7 +166,7 @@ BOOST_AUTO_TEST_CASE(a_connector_is_held_once_and_released_once) {
   BOOST_CHECK(world.ask<ConnectorsFound>(watch, request).refusal.code == Errc::ok);
   const auto again = world.ask<ConnectorsFound>(watch, request).refusal;
   BOOST_CHECK(again.code == Errc::already_held);
-  BOOST_TEST(again.detail.in(Lang::en).starts_with("bank is held already, by awa since"));
+  BOOST_TEST(again.detail.in(Lang::en).starts_with("bank is paused already, by awa since"));
   BOOST_CHECK(world.ask<ConnectorsFound>(watch, release).refusal.code == Errc::ok);
   BOOST_CHECK(world.ask<ConnectorsFound>(watch, release).refusal.code == Errc::not_held);
   const auto unknown = world.ask<ConnectorsFound>(watch, CheckConnector{"DAKR"}).refusal;

@@ -85,8 +85,8 @@ BOOST_AUTO_TEST_CASE(a_large_sum_that_comes_in_is_recorded_by_two_people_and_onc
 
 BOOST_AUTO_TEST_CASE(sentences_titles_and_errors_follow_lang_and_json_does_not) {
   const std::string french = "LANG=fr_SN.UTF-8 LC_ALL= LC_MESSAGES=";
-  check("held", 0, "No order is held for compliance.", "LC_ALL=C");
-  check("held", 0, "Aucun ordre n'est retenu", french);
+  check("held", 0, "No order is in review.", "LC_ALL=C");
+  check("held", 0, "Aucun ordre n'est en examen", french);
   check("account list", 0, "disponible", french);
   check("account set " + Running::vostro, 64, "Rien à modifier", french);
   check("account list --json", 0, "\"available\"", french);

@@ -336,7 +336,7 @@ BOOST_AUTO_TEST_CASE(a_floor_above_zero_is_refused_when_an_account_is_opened_and
   ChangeAccount change{.caller = "ops", .id = vostros.at(a), .status = "", .set_floor = true};
   change.floor = 500;  // it has 1,000
   const auto changed = ask<AccountChanged>(change).refusal;
-  BOOST_TEST(words(changed) == "invalid_value /floor the floor 500 XOF is above 0.");
+  BOOST_TEST(words(changed) == "invalid_value /floor the overdraft limit (floor) 500 XOF is above 0.");
   const auto opened = ask<AccountChanged>(OpenAccount{
       .caller = "ops", .account = {.kind = AccountKind::vostro, .bank = c, .currency = xof, .floor = 500}});
   BOOST_TEST(words(opened.refusal) == words(changed));

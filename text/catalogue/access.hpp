@@ -31,8 +31,8 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
     {"a_new_token", "a new token", "un nouveau jeton"},
     {"token_of_nobody", "no client has the identity \"{subject}\" of the issuer {issuer}",
      "aucun client n'a l'identité « {subject} » de l'émetteur {issuer}"},
-    {"an_identity", "the house makes a record of the kind identity for it",
-     "la maison lui crée un enregistrement de type identity"},
+    {"an_identity", "a record of the kind identity for it, which the institution's admin creates",
+     "un enregistrement de type identity, que crée l'administrateur de l'établissement"},
     {"jwt_secret_unusable", "no token can be checked: the shared secret is weak, or can no longer be read",
      "aucun jeton ne peut être vérifié : le secret partagé est faible, ou ne peut plus être lu"},
 
@@ -43,8 +43,10 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
      "l'identité {name} a déjà cet émetteur et ce sujet"},
     {"one_identity", "remove that one first", "supprimez d'abord celle-ci"},
     {"secret_is_no_person",
-     "{client} is a person, and whoever has the shared secret could sign in their name",
-     "{client} est une personne, et quiconque détient le secret partagé pourrait signer en son nom"},
+     "{client} is a person, and a token of the shared secret cannot stand for a person: any holder of that "
+     "secret could make one",
+     "{client} est une personne, et un jeton du secret partagé ne peut pas représenter une personne : tout "
+     "détenteur de ce secret pourrait en créer un"},
     {"a_system_client", "a client that is a system", "un client qui est un système"},
 
     // Signing in through a provider.
@@ -61,8 +63,8 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
     // Pages of other sites.
     {"origin_not_listed", "pages of {origin} may not call this API",
      "les pages de {origin} ne peuvent pas appeler cette API"},
-    {"a_listed_origin", "an origin that the house has listed in CORS_ALLOWED_ORIGINS",
-     "une origine que la maison a inscrite dans CORS_ALLOWED_ORIGINS"},
+    {"a_listed_origin", "an origin that the institution has listed in CORS_ALLOWED_ORIGINS",
+     "une origine que l'établissement a inscrite dans CORS_ALLOWED_ORIGINS"},
     {"only_for_checkout", "a payment token pays its one payment, and does nothing else",
      "un jeton de paiement règle son seul paiement, et rien d'autre"},
     {"needs_payment_token", "this route takes only a payment token",
@@ -87,7 +89,7 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
      "le client {client} dépasse sa limite de requêtes, qui est de {requests} en {seconds} s"},
     {"rate_of_token", "this payment token is above its limit of requests, which is {requests} in {seconds} s",
      "ce jeton de paiement dépasse sa limite de requêtes, qui est de {requests} en {seconds} s"},
-    {"rate_of_failures", "this key or token is not valid, and too many such have come from {address}",
+    {"rate_of_failures", "this key or token is not valid, and too many invalid ones have come from {address}",
      "cette clé ou ce jeton n'est pas valable, et {address} en a trop envoyé"},
     {"wait_seconds", "the same request in {seconds} s", "la même requête dans {seconds} s"},
     {"a_valid_key", "a valid key, which is let in at once", "une clé valable, qui est admise aussitôt"},
@@ -126,13 +128,14 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
     // A participant's own keys.
     {"not_with_this_key", "a token, or a key that was replaced, cannot change keys",
      "un jeton, ou une clé qui a été remplacée, ne peut pas modifier de clés"},
-    {"your_newest_key", "your newest key. If you do not have it, ask the house",
-     "votre clé la plus récente. Si vous ne l'avez pas, adressez-vous à la maison"},
-    {"key_is_over", "the key {id} was replaced, or has expired", "la clé {id} a été remplacée, ou a expiré"},
+    {"your_newest_key", "your newest key. If you do not have it, ask the institution",
+     "votre clé la plus récente. Si vous ne l'avez pas, adressez-vous à l'établissement"},
+    {"key_is_over", "the key {id} has been replaced, or has expired",
+     "la clé {id} a été remplacée, ou a expiré"},
     {"too_many_rotations", "you have rotated {count} keys in one day",
      "vous avez renouvelé {count} clés en un jour"},
-    {"tomorrow_or_house", "the same request tomorrow, or a key from the house",
-     "la même requête demain, ou une clé fournie par la maison"},
+    {"tomorrow_or_house", "the same request tomorrow, or a key from the institution",
+     "la même requête demain, ou une clé fournie par l'établissement"},
 });
 
 /// say_access("id", values…)

@@ -37,12 +37,17 @@ inline constexpr auto account_catalogue = std::to_array<Phrase>({
     {"not_a_default", "only a nostro can be the default of its currency",
      "seul un nostro peut être le compte par défaut de sa devise"},
     {"default_of_nostro", "false, or kind nostro", "false, ou le type nostro"},
-    {"floor_above_zero", "the floor {floor} is above 0.", "le plancher {floor} est supérieur à 0."},
-    {"floor_too_low", "the floor {floor} is too low.", "le plancher {floor} est trop bas."},
+    {"floor_above_zero", "the overdraft limit (floor) {floor} is above 0.",
+     "la limite de découvert (floor) {floor} est supérieure à 0."},
+    {"floor_too_low", "the overdraft limit (floor) {floor} is too low.",
+     "la limite de découvert (floor) {floor} est trop basse."},
     {"floor_form", "0, or a negative amount for an overdraft limit",
      "0, ou un montant négatif pour une autorisation de découvert"},
-    {"floor_above_funds", "a floor of {floor} is above what the account has: balance {balance}, held {held}.",
-     "un plancher de {floor} dépasse ce que le compte contient : solde {balance}, bloqués {held}."},
+    {"floor_above_funds",
+     "the overdraft limit (floor) cannot be {floor}, because the account is already below that: balance "
+     "{balance}, held {held}.",
+     "la limite de découvert (floor) ne peut pas être {floor}, car le compte est déjà en dessous : solde "
+     "{balance}, bloqués {held}."},
     {"thresholds_crossed", "the low threshold is above the high one.",
      "le seuil bas est au-dessus du seuil haut."},
     {"account_in_use", "the account has a balance of {balance} and holds of {held}.",
@@ -101,9 +106,10 @@ inline constexpr auto account_catalogue = std::to_array<Phrase>({
     {"the_ledger", "the ledger", "le grand livre"},
     {"database_silent", "the database did not answer in time", "la base de données n'a pas répondu à temps"},
     {"still_working",
-     "this takes longer than a request may wait, and goes on. Look at its result before you ask again",
-     "cela prend plus de temps qu'une requête ne peut attendre, et continue. Consultez le résultat avant de "
-     "redemander"},
+     "this takes longer than a request may wait, and continues in the background. Check its result before "
+     "you repeat the request",
+     "ce traitement dure plus qu'une requête ne peut attendre, et se poursuit en arrière-plan. Vérifiez son "
+     "résultat avant de répéter la requête"},
     {"part_away", "this part of the service is restarting", "cette partie du service redémarre"},
     {"answer_fault", "the answer could not be made", "la réponse n'a pas pu être faite"},
     {"order_fault", "this order could not be recorded because of an error in the service",

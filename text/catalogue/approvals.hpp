@@ -36,17 +36,20 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
      "Attention : la clôture de {other} donne le même montant à ce compte. N'approuvez que si la banque "
      "confirme deux paiements."},
     {"loss_may_undo_funding",
-     "Warning: {account} was funded with {amount} on {day}. If the bank has taken that back, this booking "
-     "leaves it the money.",
-     "Attention : {account} a été approvisionné de {amount} le {day}. Si la banque a repris ce crédit, cette "
-     "écriture lui laisse l'argent."},
-    {"arrival_of_funding", "This counts as the arrival of money that was funded by hand, if any is missing.",
-     "Cela compte comme l'arrivée d'un approvisionnement manuel, s'il en manque un."},
+     "Warning: {account} got a deposit of {amount} on {day}. If this loss is the bank's reversal of that "
+     "deposit, the account keeps the money and you bear the loss.",
+     "Attention : {account} a reçu un dépôt de {amount} le {day}. Si cette perte est l'annulation de ce "
+     "dépôt par la banque, le compte garde l'argent et vous supportez la perte."},
+    {"arrival_of_funding",
+     "If a deposit was recorded by hand and no statement has shown it yet, this money is taken as that "
+     "deposit.",
+     "Si un dépôt a été saisi à la main et qu'aucun relevé ne l'a encore montré, cet argent est considéré "
+     "comme ce dépôt."},
     {"recent_funding",
-     "Warning: this account was funded with {amount} on {day} (reference {reference}). Approve only if this "
+     "Warning: this account got a deposit of {amount} on {day} (reference {reference}). Approve only if this "
      "is other money.",
-     "Attention : ce compte a été approvisionné de {amount} le {day} (référence {reference}). N'approuvez "
-     "que s'il s'agit d'autre argent."},
+     "Attention : ce compte a reçu un dépôt de {amount} le {day} (référence {reference}). N'approuvez que "
+     "s'il s'agit d'autre argent."},
     {"break_says", "The break says: {detail}", "L'écart indique, en anglais : {detail}"},
     {"and_more", "And {count} more.", "Et {count} de plus."},
     // Bookings.
@@ -62,7 +65,7 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
      "Clore l'écart avec cette écriture : {booking}"},
     {"closing_goes_to", "The other side is {account}.", "La contrepartie est {account}."},
     {"match_by_hand",
-     "Record these items of {account} as the same money. Their breaks end, and nothing is booked.",
+     "Record these items of {account} as the same money. Their breaks are closed, and nothing is booked.",
      "Enregistrer ces éléments comme le même argent, sur {account}. Leurs écarts prennent fin, et rien n'est "
      "comptabilisé."},
     {"money_in", "{amount} in", "une entrée de {amount}"},
@@ -91,17 +94,18 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
      "demandée."},
     {"identity_for", "Let the tokens of {subject} from {issuer} stand for {client}.",
      "Les jetons de {subject}, émis par {issuer}, vaudront pour {client}."},
-    {"mandate_for", "Let {client} pay this much of other people's money alone in a day: {sums}.",
-     "Laisser {client} payer seul, par jour, cette somme de l'argent d'autrui : {sums}."},
+    {"mandate_for",
+     "Let {client} pay this much of other people's money in a day without dual approval: {sums}.",
+     "Laisser {client} payer par jour, sans double validation, ce montant de l'argent d'autrui : {sums}."},
     {"own_sum_of",
-     "Let the clients of {participant} pay this much in a day without a second person: {sums}. Other "
+     "Let the clients of {participant} pay this much in a day without dual approval: {sums}. Other "
      "currencies have no limit.",
-     "Laisser les clients de {participant} payer par jour, sans seconde personne : {sums}. Les autres "
+     "Laisser les clients de {participant} payer par jour, sans double validation : {sums}. Les autres "
      "devises n'ont pas de limite."},
     {"setting_set", "Set {kind} \"{name}\":", "Définir {kind} « {name} » :"},
     {"field_too_long", "{field}: {count} entries, which only the signed text has. Read them there.",
      "{field} : {count} entrées, qui ne figurent que dans le texte signé. Lisez-les là."},
-    {"from_day", "It holds from {day} on.", "Cela vaut à partir du {day}."},
+    {"from_day", "It applies from {day} on.", "Cela vaut à partir du {day}."},
     {"setting_removed", "Remove {kind} \"{name}\".", "Supprimer {kind} « {name} »."},
 });
 inline constexpr Says<approval_catalogue> say_approval;

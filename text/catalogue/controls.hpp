@@ -8,28 +8,30 @@ namespace settled {
 inline constexpr auto control_catalogue = std::to_array<Phrase>({
     // Two people.
     {"key_made_by_asker",
-     "the key {key} was made by {person}, who has asked for this. One person could be both",
-     "la clé {key} a été créée par {person}, qui a fait cette demande. Une seule personne pourrait être les "
-     "deux"},
+     "the key {key} was made by {person}, who is the requester. So it cannot approve: one person could be "
+     "both requester and approver",
+     "la clé {key} a été créée par {person}, qui a fait cette demande. Elle ne peut donc pas approuver : une "
+     "seule personne pourrait demander et approuver"},
     {"made_key_of_asker",
-     "{client} has made a key of {person}, who has asked for this. One person could be both",
-     "{client} a créé une clé de {person}, qui a fait cette demande. Une seule personne pourrait être les "
-     "deux"},
+     "{client} has made a key of {person}, who is the requester, and so cannot approve: one person could be "
+     "both requester and approver",
+     "{client} a créé une clé de {person}, qui a fait cette demande, et ne peut donc pas approuver : une "
+     "seule personne pourrait demander et approuver"},
     {"key_waits",
-     "the key {key} waits for its second half. To end it, reject it: settlectl record reject key {key}",
+     "the key {key} waits for its second half. To cancel it, reject it: settlectl record reject key {key}",
      "la clé {key} attend sa seconde moitié. Pour y mettre fin, rejetez-la : settlectl record reject key "
      "{key}"},
-    {"key_of_two_halves", "another person, or keys that two people have made: POST /api/v1/keys",
-     "une autre personne, ou des clés créées par deux personnes : POST /api/v1/keys"},
-    {"key_only_reads", "the key {key} only reads, because {maker} has made it alone",
+    {"key_of_two_halves", "another approver, or keys that were made with dual approval: POST /api/v1/keys",
+     "un autre approbateur, ou des clés créées avec double validation : POST /api/v1/keys"},
+    {"key_only_reads", "the key {key} can only read, because {maker} has made it without dual approval",
      "la clé {key} ne fait que lire, car {maker} l'a créée seul"},
-    {"key_by_two_people", "a key that two people have made: settlectl key add {client}",
-     "une clé créée par deux personnes : settlectl key add {client}"},
+    {"key_by_two_people", "a key that is made with dual approval: settlectl key add {client}",
+     "une clé créée avec double validation : settlectl key add {client}"},
     {"test_key_in_production", "this is a test key, and production takes only keys that begin with sk_live_",
      "ceci est une clé de test, et la production n'accepte que les clés qui commencent par sk_live_"},
     {"and_also", "{first}; {second}", "{first} ; {second}"},
-    {"other_beneficiary", "{client} changes the beneficiary of a payout of {whose}. Two people decide",
-     "{client} change le bénéficiaire d'un virement de {whose}. Deux personnes décident"},
+    {"other_beneficiary", "{client} changes the beneficiary of a payout of {whose}. That needs dual approval",
+     "{client} change le bénéficiaire d'un virement de {whose}. Il faut une double validation"},
     // Sign-in.
     {"login_not_fresh", "the identity provider has not asked for a new login",
      "le fournisseur d'identité n'a pas demandé de nouvelle connexion"},
@@ -58,33 +60,33 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
      "ses clients, leurs clés et l'enregistrement second_person à son nom. Un nouveau client se nomme "
      "NOM@{participant}"},
     {"too_many_team_changes",
-     "{participant} has made {count} changes in a day, which is the limit. Go on tomorrow, or ask the house",
+     "{participant} has made {count} changes in a day, which is the limit. Go on tomorrow, or ask the "
+     "institution",
      "{participant} a fait {count} modifications en un jour, ce qui est la limite. Continuez demain, ou "
-     "demandez à la maison"},
+     "demandez à l'établissement"},
     {"own_second_person",
-     "{client} has ordered it above the daily sum of {participant}. A second person of {participant} decides",
-     "{client} l'a ordonné au-delà de la somme quotidienne de {participant}. Une seconde personne de "
+     "{client} has ordered it above the daily limit of {participant}. An approver of {participant} decides",
+     "{client} l'a ordonné au-delà de la limite quotidienne de {participant}. Un approbateur de "
      "{participant} décide"},
     {"then_own_second_person",
-     "{reason}. After that, because {client} has ordered it above the daily sum of {participant}, a second "
-     "person of {participant} decides",
-     "{reason}. Ensuite, comme {client} l'a ordonné au-delà de la somme quotidienne de {participant}, une "
-     "seconde personne de {participant} décide"},
-    {"no_own_approval", "{payment} does not wait for your second person",
-     "{payment} n'attend pas votre seconde personne"},
-    {"not_for_the_house", "the participant's own second person decides this",
-     "c'est la seconde personne du participant qui en décide"},
-    {"two_of_house_decide", "two people of the house: POST /api/v1/settlements/ID/decide",
-     "deux personnes de la maison : POST /api/v1/settlements/ID/decide"},
+     "{reason}. After that, because {client} has ordered it above the daily limit of {participant}, an "
+     "approver of {participant} decides",
+     "{reason}. Ensuite, comme {client} l'a ordonné au-delà de la limite quotidienne de {participant}, un "
+     "approbateur de {participant} décide"},
+    {"no_own_approval", "{payment} does not wait for your approver",
+     "{payment} n'attend pas votre approbateur"},
+    {"not_for_the_house", "the participant's own approver decides this",
+     "c'est l'approbateur du participant qui en décide"},
+    {"two_of_house_decide", "dual approval by the institution's staff: POST /api/v1/settlements/ID/decide",
+     "une double validation par l'établissement : POST /api/v1/settlements/ID/decide"},
     {"refund_above_own_sum",
-     "this refund is above what is left of the daily sum of {participant}, and a refund cannot wait for a "
-     "second person",
-     "ce remboursement dépasse le reste de la somme quotidienne de {participant}, et un remboursement ne "
-     "peut pas attendre une seconde personne"},
-    {"send_as_transfer", "a transfer of this amount, which the second person approves",
-     "un transfert de ce montant, que la seconde personne approuve"},
-    {"no_own_approvals", "No payment waits for your second person.",
-     "Aucun paiement n'attend votre seconde personne."},
+     "this refund is above what is left of the daily limit of {participant}, and a refund cannot wait for "
+     "approval",
+     "ce remboursement dépasse le reste de la limite quotidienne de {participant}, et un remboursement ne "
+     "peut pas attendre une approbation"},
+    {"send_as_transfer", "a transfer of this amount, which can wait for your approver",
+     "un transfert de ce montant, qui peut attendre votre approbateur"},
+    {"no_own_approvals", "No payment waits for your approver.", "Aucun paiement n'attend votre approbateur."},
     {"own_approval_head", "{payment}, ordered by {client}. Digest: {digest}",
      "{payment}, ordonné par {client}. Empreinte : {digest}"},
     {"no_action_to_describe", "there is no action {action}", "il n'y a pas d'action {action}"},
@@ -92,11 +94,11 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
     {"own_rejected", "{payment} is rejected. No money has moved.",
      "{payment} est rejeté. Aucun argent n'a bougé."},
     // A stolen key.
-    {"theft_ended", "The key {key} is revoked, and all of this has ended.",
-     "La clé {key} est révoquée, et tout ceci a pris fin."},
+    {"theft_ended", "The key {key} is revoked, and everything in this list is cancelled.",
+     "La clé {key} est révoquée, et tout ce qui figure dans cette liste est annulé."},
     {"stolen_since_future", "the theft cannot begin in the future",
      "le vol ne peut pas commencer dans le futur"},
-    {"theft_list", "With the key {key}, this ends:", "Avec la clé {key}, ceci prend fin :"},
+    {"theft_list", "Revoking the key {key} also cancels:", "La révocation de la clé {key} annule aussi :"},
     {"theft_key", "  key {key} of {client}, with its sessions and payment tokens",
      "  clé {key} de {client}, avec ses sessions et ses jetons de paiement"},
     {"theft_webhook", "  webhook {webhook} to {origin}", "  webhook {webhook} vers {origin}"},
@@ -104,38 +106,42 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
     {"theft_proposal", "  proposal {kind} {name}", "  proposition {kind} {name}"},
     {"theft_action", "  request {action}", "  demande {action}"},
     {"theft_file", "  file {file}", "  fichier {file}"},
-    {"theft_change", "Changed or approved since then, and stays: settlectl record show {kind} {name}",
+    {"theft_change",
+     "This was changed or approved since then, and stays in force. Check it: settlectl record show {kind} "
+     "{name}",
      "Modifié ou approuvé depuis, et maintenu : settlectl record show {kind} {name}"},
-    {"theft_order", "  order {order}, unless it has left", "  ordre {order}, sauf s'il est déjà parti"},
+    {"theft_order", "  order {order}, unless it has been sent", "  ordre {order}, sauf s'il est déjà parti"},
     {"theft_paid", "{order} is paid. If it comes back, it is not sent again.",
      "{order} est payé. S'il revient, il n'est pas renvoyé."},
-    {"theft_sent", "{order} may have left already. Look at it, and ask its bank to send it back.",
+    {"theft_sent", "{order} may have been sent already. Look at it, and ask its bank to send it back.",
      "{order} est peut-être déjà parti. Examinez-le, et demandez à sa banque de le renvoyer."},
     {"key_was_stolen", "the key {key} was stolen", "la clé {key} a été volée"},
-    {"theft_confirm", "End all of this?", "Mettre fin à tout cela ?"},
+    {"theft_confirm", "Cancel all of this?", "Annuler tout cela ?"},
     {"theft_give_yes", "Read the list, then add --yes.", "Lisez la liste, puis ajoutez --yes."},
     {"left_after_revocation",
-     "This was made with it, and goes on. If it was stolen: settlectl key revoke {key} --stolen-since TIME",
+     "These were made with the key, and stay in force. If it was stolen: settlectl key revoke {key} "
+     "--stolen-since TIME",
      "Ceci a été créé avec elle et continue. Si elle a été volée : settlectl key revoke {key} --stolen-since "
      "DATE"},
     {"merchant_key_waits",
-     "SETTLED_API_KEY is only the first half of the key. A second person gets the second half: settlectl "
-     "record approve key {key}",
-     "SETTLED_API_KEY n'est que la première moitié de la clé. Une seconde personne obtient la seconde : "
-     "settlectl record approve key {key}"},
+     "SETTLED_API_KEY is only the first half of the key. An approver gets the second half: settlectl record "
+     "approve key {key}",
+     "SETTLED_API_KEY n'est que la première moitié de la clé. Un approbateur obtient la seconde : settlectl "
+     "record approve key {key}"},
     // Daily sums.
     {"beyond_daily_sum",
-     "{client} acts in the name of {whose}, and may do so alone for {left} more today. Two people decide",
-     "{client} agit au nom de {whose}, et ne peut plus le faire seul que pour {left} aujourd'hui. Deux "
-     "personnes décident"},
+     "{client} acts in the name of {whose}, and has only {left} of its daily limit left. This needs dual "
+     "approval",
+     "{client} agit au nom de {whose}, et il ne reste que {left} de sa limite quotidienne. Il faut une "
+     "double validation"},
     {"own_key_or_mandate",
-     "the participant's own key, or a larger sum in the record mandate, which two people approve",
-     "la clé du participant, ou une somme plus élevée dans l'enregistrement mandate, que deux personnes "
-     "approuvent"},
+     "the participant's own key, or a higher daily limit in the record mandate, with dual approval",
+     "la clé du participant, ou une limite quotidienne plus élevée dans l'enregistrement mandate, avec "
+     "double validation"},
     {"person_or_mandate",
-     "the participant's own key, a request of a person, or a larger sum in the record mandate",
-     "la clé du participant, la demande d'une personne, ou une somme plus élevée dans l'enregistrement "
-     "mandate"},
+     "the participant's own key, a request of a person, or a higher daily limit in the record mandate",
+     "la clé du participant, la demande d'une personne, ou une limite quotidienne plus élevée dans "
+     "l'enregistrement mandate"},
     // Accounts.
     {"account_of_the_ledger",
      "{account} is the ledger's own {kind} account. Its status and its floor do not change",
@@ -148,11 +154,12 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
      "other payments, or is the share of other participants",
      "notre compte chez {bank} dispose de {left} pour ce paiement, et {amount} est demandé. Le reste est en "
      "transit pour d'autres paiements, ou revient à d'autres participants"},
-    {"cannot_pay_on", "the house cannot pay this amount at {bank} now, so the payer is not asked for it",
-     "la maison ne peut pas payer ce montant chez {bank} pour le moment ; il n'est donc pas demandé au "
+    {"cannot_pay_on",
+     "the institution cannot pay this amount at {bank} now, so the payer is not asked for it",
+     "l'établissement ne peut pas payer ce montant chez {bank} pour le moment ; il n'est donc pas demandé au "
      "payeur"},
-    {"later_or_less", "a smaller amount, or the same payment after the house has added funds",
-     "un montant plus petit, ou le même paiement après un apport de fonds de la maison"},
+    {"later_or_less", "a smaller amount, or the same payment after the institution has added funds",
+     "un montant plus petit, ou le même paiement après un apport de fonds de l'établissement"},
     {"share_of_places",
      "{participant} has {count} payments in flight, which is its share of the places at {connector}",
      "{participant} a {count} paiements en cours, soit toute sa part des places chez {connector}"},
@@ -169,7 +176,7 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
     {"transit_under_way", "the money is on its way with {settlement}, which is {status}",
      "l'argent est en route avec {settlement}, qui est {status}"},
     {"after_its_outcome",
-     "the same request after that settlement has ended; if it is in doubt, resolve it first",
+     "the same request when that settlement is final; if it is in doubt, resolve it first",
      "la même demande après la fin de ce règlement ; s'il est en doute, tranchez-le d'abord"},
     {"places_for_transit",
      "suspense; an open wallet or vostro in {currency} that gets the money; or the nostro from which it was "
@@ -190,17 +197,17 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
 
     // settlectl.
     {"first_half",
-     "This is the first half of the key {key} for {client}. Give it to its holder only. A second person gets "
-     "the other half: settlectl record approve key {key}",
-     "Voici la première moitié de la clé {key} de {client}. Remettez-la à son titulaire seulement. Une "
-     "deuxième personne reçoit l'autre moitié : settlectl record approve key {key}"},
+     "This is the first half of the key {key} for {client}. Give it to its holder only. An approver gets the "
+     "other half: settlectl record approve key {key}",
+     "Voici la première moitié de la clé {key} de {client}. Remettez-la à son titulaire seulement. Un "
+     "approbateur reçoit l'autre moitié : settlectl record approve key {key}"},
     {"second_half",
      "This is the second half of the key. Give it to its holder only, who writes it behind the first half.",
      "Voici la seconde moitié de la clé. Remettez-la à son titulaire seulement, qui l'écrit à la suite de la "
      "première."},
-    {"terms_wait", "This waits for a second person: settlectl record approve account_terms {record}",
-     "Une deuxième personne doit approuver : settlectl record approve account_terms {record}"},
-    {"other_signatures", "These wait for a second person, too:", "Ceci attend aussi une deuxième personne :"},
+    {"terms_wait", "This waits for approval: settlectl record approve account_terms {record}",
+     "Cela attend une approbation : settlectl record approve account_terms {record}"},
+    {"other_signatures", "These wait for approval, too:", "Ceci attend aussi une approbation :"},
 });
 
 /// say_control("id", values…)

@@ -26,8 +26,8 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_books_wrong", "THE BOOKS ARE WRONG. Nothing is sent. See: settlectl server invariants",
      "LES COMPTES SONT FAUX. Rien n'est envoyé. Voir : settlectl server invariants"},
     {"ctl_no_signature", "No signature is missing.", "Aucune signature ne manque."},
-    {"ctl_signatures", "Decisions that wait for a second person: {count} (settlectl action).",
-     "Décisions qui attendent une deuxième personne : {count} (settlectl action)."},
+    {"ctl_signatures", "Decisions that wait for approval: {count} (settlectl action).",
+     "Décisions qui attendent une approbation : {count} (settlectl action)."},
     {"ctl_signatures_hidden", "This key may not see all that can wait for a signature.",
      "Cette clé ne peut pas voir tout ce qui peut attendre une signature."},
     {"ctl_signature", "{what}, asked for by {who}: {command}", "{what}, demandé par {who} : {command}"},
@@ -58,8 +58,8 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "Il y a eu plus. Indiquez une période plus courte."},
     {"ctl_shown_of", "{shown} of {all} shown. For more: --limit",
      "{shown} sur {all} affichés. Pour en voir plus : --limit"},
-    {"ctl_funding_waits", "This waits for a second person: settlectl record approve funding {record}",
-     "Une deuxième personne doit approuver : settlectl record approve funding {record}"},
+    {"ctl_funding_waits", "This waits for approval: settlectl record approve funding {record}",
+     "Cela attend une approbation : settlectl record approve funding {record}"},
     {"ctl_retried", "Sent again as {settlement}, {amount}.", "Renvoyé sous {settlement}, {amount}."},
     {"ctl_retried_before", "It was sent again before, as {settlement}. Nothing was sent now.",
      "Déjà renvoyé sous {settlement}. Rien n'a été envoyé maintenant."},
@@ -101,10 +101,10 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "Indiquez soit --connector, soit --list."},
     {"ctl_list_with_digest", "{list}\n\ndigest\n  {digest}", "{list}\n\nempreinte\n  {digest}"},
     {"ctl_list_waits",
-     "Nothing has changed yet. A second person reads the list and approves it:\n  settlectl action approve "
+     "Nothing has changed yet. Another person reads the list and approves it:\n  settlectl action approve "
      "{action}",
-     "Rien n'a encore changé. Une deuxième personne lit la liste et l'approuve :\n  settlectl action "
-     "approve {action}"},
+     "Rien n'a encore changé. Une autre personne lit la liste et l'approuve :\n  settlectl action approve "
+     "{action}"},
     {"ctl_more_in_doubt", "{count} more are in doubt: run this again after the approval.",
      "Autres paiements en doute : {count}. Relancez cette commande après l'approbation."},
 
@@ -117,12 +117,12 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "{action}  {state}  demandé par {person} le {time}\n"},
     {"ctl_with_digest", "{request}\n\ndigest {digest}", "{request}\n\nempreinte {digest}"},
     {"ctl_action_waits",
-     "Nothing has changed yet. A second person, with a key of their own:\n  settlectl action approve "
-     "{action}",
-     "Rien n'a encore changé. Une deuxième personne doit approuver, avec sa propre clé :\n  settlectl "
-     "action approve {action}"},
-    {"ctl_no_such_action", "Nothing waits for a second person under {id}. See: settlectl action",
-     "Rien n'attend une deuxième personne sous {id}. Voir : settlectl action"},
+     "Nothing has changed yet. Another person approves it, with a key of their own:\n  settlectl action "
+     "approve {action}",
+     "Rien n'a encore changé. Une autre personne doit approuver, avec sa propre clé :\n  settlectl action "
+     "approve {action}"},
+    {"ctl_no_such_action", "Nothing waits for approval under {id}. See: settlectl action",
+     "Rien n'attend d'approbation sous {id}. Voir : settlectl action"},
     {"ctl_list_approved", "{action} approved: {count} payments.",
      "La demande {action} est approuvée. Paiements : {count}."},
     {"ctl_left_out", "Left out: {reason}", "Laissé de côté : {reason}"},
@@ -136,12 +136,11 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_action_approved", "{action} approved. {settlement} is {status}.",
      "La demande {action} est approuvée. {settlement} est {status}."},
     {"ctl_money_back", "The money went back with {settlement}.", "L'argent a été rendu par {settlement}."},
-    {"ctl_no_actions", "Nothing waits for a second person.", "Rien n'attend une deuxième personne."},
+    {"ctl_no_actions", "Nothing waits for approval.", "Rien n'attend d'approbation."},
     {"ctl_empty_list", "None.", "La liste est vide."},
     {"ctl_action_rejected", "The request is rejected. No payment has changed.",
      "La demande est rejetée. Aucun paiement n'a changé."},
-    {"ctl_none_held", "No order is held for compliance.",
-     "Aucun ordre n'est retenu pour un contrôle de conformité."},
+    {"ctl_none_held", "No order is in review.", "Aucun ordre n'est en examen."},
     {"ctl_how_to_decide", "Decide: settlectl settlement decide ID --verdict release|reject --reason …",
      "Pour décider : settlectl settlement decide ID --verdict release|reject --reason …"},
     {"ctl_order_cancelled", "{settlement} is cancelled: {status}.\nNothing was sent, and no money is held.",
@@ -175,7 +174,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "check_invariants"},
     {"ctl_checked_at", "{verdict} Checked at {time} UTC in {seconds} s.",
      "{verdict} Vérifié le {time} UTC en {seconds} s."},
-    {"ctl_rules_broken", "Broken: nothing is sent until they hold again.",
+    {"ctl_rules_broken", "Some rules are broken: nothing is sent until the books are corrected.",
      "Les comptes ne sont pas justes : rien n'est envoyé avant leur correction."},
     {"ctl_rules_hold", "All hold.", "Toutes les règles sont respectées."},
     {"ctl_rules_held", "All held then.", "Toutes les règles étaient alors respectées."},
@@ -222,8 +221,8 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "needed. Nothing was funded.",
      "{count} comptes correspondent au type « {kind} », à la banque « {bank} » et à la devise « {currency} » "
      "; il en faut exactement un. Aucun compte n'a été approvisionné."},
-    {"ctl_fund_same_key", "No definite answer. To try again without funding twice: --key {key}",
-     "Pas de réponse certaine. Pour réessayer sans approvisionner deux fois : --key {key}"},
+    {"ctl_fund_same_key", "No definite answer. To try again without booking the money twice: --key {key}",
+     "Pas de réponse certaine. Pour réessayer sans comptabiliser deux fois : --key {key}"},
     {"ctl_funded_before", "{journal} {amount} to {account} (done before with this key; not funded again)",
      "{journal} {amount} sur {account} (déjà fait avec cette clé ; pas de nouvel approvisionnement)"},
     {"ctl_funded", "{journal} {amount} to {account}", "{journal} {amount} sur {account}"},
@@ -254,8 +253,8 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "Impossible de lire {file}. Rien n'a été enregistré."},
     {"ctl_setting_not_json", "{file} is not JSON. Nothing was set.",
      "{file} n'est pas du JSON. Rien n'a été enregistré."},
-    {"ctl_no_proposal", "No change of this record waits for a second person.",
-     "Aucune modification de ce réglage n'attend une deuxième personne."},
+    {"ctl_no_proposal", "No change of this record waits for approval.",
+     "Aucune modification de ce réglage n'attend une approbation."},
     {"ctl_change_to_approve", "{change}\n\ndigest {digest}\n", "{change}\n\nempreinte {digest}\n"},
     {"ctl_give_digest", "give --digest {digest}", "Indiquez --digest {digest}"},
     {"ctl_approved", "Approved.", "Approuvé."},
@@ -300,7 +299,8 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "Une fenêtre de {file} n'a pas de « name » ; indiquez --name. Rien n'a été enregistré."},
     {"ctl_windows_partly_set", "{count} of {all} windows are set; this one is not: {window}",
      "Fenêtres enregistrées : {count} sur {all}. Celle-ci ne l'est pas : {window}"},
-    {"ctl_window_dropped", "{window} is gone. Orders that wait for it wait for the next that fits.",
+    {"ctl_window_dropped",
+     "{window} is removed. Orders that waited for it now wait for the next window that fits.",
      "La fenêtre {window} est supprimée. Ses ordres attendent la prochaine fenêtre qui convient."},
     {"ctl_provisional", "provisional: look again", "provisoire : à vérifier"},
     {"ctl_substitute", "given for a weekend", "reporté d'un week-end"},
@@ -312,7 +312,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_holiday_added", "{date} is a holiday of {calendar}.", "Le {date} est un jour férié de {calendar}."},
     {"ctl_holiday_dropped", "{date} is no single holiday of {calendar} any more.",
      "Le {date} n'est plus un jour férié ponctuel de {calendar}."},
-    {"ctl_no_banks", "Nothing is noted about any bank: all are active.",
+    {"ctl_no_banks", "No bank has a special status: all are active.",
      "Rien n'est noté sur les banques : toutes sont actives."},
 
     // Netting.
@@ -420,7 +420,7 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
      "check the books alone: --sandbox none",
      "Impossible de lire le journal de la banque à {url} ({reason}). Seul un settled-sandbox en marche donne "
      "son journal. Pour vérifier seulement les comptes : --sandbox none"},
-    {"ctl_log_stuck", "The bank's log does not count on from line {number}.",
+    {"ctl_log_stuck", "The bank's log does not continue after line {number}.",
      "La numérotation du journal de la banque s'arrête à la ligne {number}."},
     {"ctl_log_bad_line", "The bank's log has a line that cannot be read, after line {number}: {line}",
      "Le journal de la banque a une ligne illisible après la ligne {number} : {line}"},
@@ -487,10 +487,10 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_bad_endpoint", "{file} is not a JSON object. Start settled again to write it.",
      "{file} n'est pas un objet JSON. Redémarrez settled pour qu'il le réécrive."},
     {"ctl_no_approver_key",
-     "No second person's key is known: {folder}/endpoint.json names one in development only. Give it with "
+     "No approver's key is known: {folder}/endpoint.json names one in development only. Give it with "
      "--api-key.",
-     "La clé de la deuxième personne est inconnue : {folder}/endpoint.json n'en contient une qu'en "
-     "développement. Indiquez-la avec --api-key."},
+     "La clé de l'approbateur est inconnue : {folder}/endpoint.json n'en contient une qu'en développement. "
+     "Indiquez-la avec --api-key."},
     {"ctl_no_server",
      "No server found: {folder}/endpoint.json is not there and SETTLED_URL is not set. Start one with `./dev "
      "run`, or name its folder with --data-dir.",
@@ -507,10 +507,10 @@ inline constexpr auto ctl_catalogue = std::to_array<Phrase>({
     {"ctl_answer_not_json", "The answer of {url} is not a JSON object.",
      "La réponse de {url} n'est pas un objet JSON."},
     {"ctl_change_waits",
-     "{change}\n\ndigest {digest}\n\nNothing has changed yet. A second person, with a key of their own:\n  "
-     "settlectl record approve {kind} {name}",
-     "{change}\n\nempreinte {digest}\n\nRien n'a encore changé. Une deuxième personne doit approuver, avec "
-     "sa propre clé :\n  settlectl record approve {kind} {name}"},
+     "{change}\n\ndigest {digest}\n\nNothing has changed yet. Another person approves it, with a key of "
+     "their own:\n  settlectl record approve {kind} {name}",
+     "{change}\n\nempreinte {digest}\n\nRien n'a encore changé. Une autre personne doit approuver, avec sa "
+     "propre clé :\n  settlectl record approve {kind} {name}"},
     {"ctl_no_terminal", "There is no terminal to ask on. {instead}",
      "Il n'y a pas de terminal pour poser la question. {instead}"},
     {"ctl_reconnecting", "connection lost; going on after event (none yet)",

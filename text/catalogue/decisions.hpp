@@ -7,16 +7,15 @@ namespace settled {
 inline constexpr auto decision_catalogue = std::to_array<Phrase>({
     // Settlements, and what people decide about them.
     {"no_settlement", "there is no settlement {settlement}.", "il n'y a pas de règlement {settlement}."},
-    {"settlement_ended", "{settlement} has ended already.", "{settlement} est déjà terminé."},
+    {"settlement_ended", "{settlement} is final already.", "{settlement} est déjà terminé."},
     {"settlement_is", "{settlement} is {status} already.", "{settlement} est déjà {status}."},
     {"cancel_locked", "{settlement} cannot be cancelled: its bank has accepted it once.",
      "{settlement} ne peut pas être annulé : sa banque l'a déjà accepté une fois."},
     {"cancel_sent",
-     "{settlement} is {status}: the bank may have the order. Wait until it has ended; a completed one can be "
+     "{settlement} is {status}: the bank may have the order. Wait for its outcome; a completed one can be "
      "compensated.",
      "{settlement} est {status} : la banque a peut-être l'ordre. Attendez sa fin ; s'il est exécuté, il peut "
-     "être "
-     "contre-passé."},
+     "être contre-passé."},
     {"cancellable", "an order that has moved no money: PENDING, VALIDATING or FUNDS_LOCKED",
      "un ordre qui n'a pas déplacé d'argent : PENDING, VALIDATING ou FUNDS_LOCKED"},
     {"bank_says_paid", "{settlement} is {status}, but its bank says that it paid.",
@@ -45,11 +44,11 @@ inline constexpr auto decision_catalogue = std::to_array<Phrase>({
     {"not_paid", "{settlement} is {status}: only a completed payment can be compensated.",
      "{settlement} est {status} : seul un paiement exécuté peut être contre-passé."},
     {"a_completed_one", "a COMPLETED settlement", "un règlement COMPLETED"},
-    {"not_held", "{settlement} is {status}, and not held for compliance.",
-     "{settlement} est {status}, et n'est pas retenu pour conformité."},
+    {"not_held", "{settlement} is {status}, and not in review.",
+     "{settlement} est {status}, et n'est pas en examen."},
     {"one_held", "a settlement of GET /api/v1/held", "un règlement de GET /api/v1/held"},
-    {"same_person", "you requested this yourself: a second person must approve it.",
-     "vous avez demandé cela vous-même : une deuxième personne doit l'approuver."},
+    {"same_person", "you requested this yourself: another person must approve it.",
+     "vous avez demandé cela vous-même : une autre personne doit l'approuver."},
     {"not_a_digest", "this is not a digest", "ce n'est pas une empreinte"},
     {"digest_form", "64 hex digits: those of the action that you have read",
      "64 chiffres hexadécimaux : ceux de la demande que vous avez lue"},
@@ -71,7 +70,7 @@ inline constexpr auto decision_catalogue = std::to_array<Phrase>({
     {"no_open_break", "there is no open break {id}.", "il n'y a pas d'écart ouvert {id}."},
     {"a_break", "a break of GET /api/v1/breaks", "un écart de GET /api/v1/breaks"},
     {"no_cancel_in_quarantine",
-     "no order is ended by hand in quarantine or before a recovery's sign-off: its bank may have executed an "
+     "no order can be cancelled in quarantine or before a recovery's sign-off: its bank may have executed an "
      "order that this ledger shows as waiting.",
      "aucun ordre n'est terminé à la main en quarantaine ni avant la clôture d'une reprise : sa banque a "
      "peut-être exécuté un ordre que ce grand livre montre en attente."},
@@ -105,7 +104,7 @@ inline constexpr auto decision_catalogue = std::to_array<Phrase>({
      "un {kind} change tout de suite, et non plus tard"},
     {"leave_it_out", "leave it out", "omettez-le"},
     {"day_begun", "{day} has already begun", "le {day} a déjà commencé"},
-    {"later_day", "a later day in UTC, or none: then the change holds at once",
+    {"later_day", "a later day in UTC, or none: then the change applies at once",
      "un jour ultérieur en UTC, ou aucun : le changement vaut alors tout de suite"},
     {"record_name_characters", "\"{name}\" has characters that a name here cannot have",
      "« {name} » a des caractères qu'un nom ne peut pas avoir ici"},
@@ -127,12 +126,12 @@ inline constexpr auto decision_catalogue = std::to_array<Phrase>({
      "le client appartient à « {name} », et un client ne change pas de participant"},
     {"another_client", "a new client with another name", "un nouveau client avec un autre nom"},
     {"not_a_person",
-     "money depends on this, so two people decide it; the client \"{client}\" is not a person",
-     "de l'argent en dépend, donc deux personnes en décident ; le client « {client} » n'est pas une "
+     "money depends on this, so it needs dual approval; the client \"{client}\" is not a person",
+     "de l'argent en dépend, il faut donc une double validation ; le client « {client} » n'est pas une "
      "personne"},
     {"key_of_a_person", "the key of a client that is a person", "la clé d'un client qui est une personne"},
-    {"no_proposal", "no change of the {kind} \"{name}\" waits for a second person",
-     "aucun changement de {kind} « {name} » n'attend une deuxième personne"},
+    {"no_proposal", "no change of the {kind} \"{name}\" waits for approval",
+     "aucun changement de {kind} « {name} » n'attend une approbation"},
     {"key_of_another_person", "the key of another person", "la clé d'une autre personne"},
 
     // Connections to banks.
@@ -144,21 +143,18 @@ inline constexpr auto decision_catalogue = std::to_array<Phrase>({
      "La banque répond de nouveau depuis {time}. Les paiements partent un à un jusqu'à ce qu'elle en ait "
      "confirmé."},
     {"bank_held",
-     "{person} has held this connection since {time}: {reason}. Nothing is sent, and no order expires.",
-     "{person} retient cette connexion depuis {time} : {reason}. Rien n'est envoyé, et aucun ordre "
-     "n'expire."},
+     "{person} has paused this connector at {time}: {reason}. Nothing is sent, and no order expires.",
+     "{person} a suspendu ce connecteur à {time} : {reason}. Rien n'est envoyé, et aucun ordre n'expire."},
     {"bank_held_silent",
-     "{person} has held this connection since {time}: {reason}. Nothing is sent, and no order expires. The "
-     "bank "
-     "does not answer.",
-     "{person} retient cette connexion depuis {time} : {reason}. Rien n'est envoyé, et aucun ordre n'expire. "
-     "La "
+     "{person} has paused this connector at {time}: {reason}. Nothing is sent, and no order expires. The "
+     "bank does not answer.",
+     "{person} a suspendu ce connecteur à {time} : {reason}. Rien n'est envoyé, et aucun ordre n'expire. La "
      "banque ne répond pas."},
-    {"held_already", "{connector} is held already, by {person} since {time}: {reason}.",
-     "{connector} est déjà retenu, par {person} depuis {time} : {reason}."},
-    {"not_held_now", "{connector} is not held.", "{connector} n'est pas retenu."},
-    {"a_held_connector", "a connector in the state held: GET /api/v1/connectors",
-     "un connecteur dans l'état held : GET /api/v1/connectors"},
+    {"held_already", "{connector} is paused already, by {person} since {time}: {reason}.",
+     "{connector} est déjà suspendu, par {person} depuis {time} : {reason}."},
+    {"not_held_now", "{connector} is not paused.", "{connector} n'est pas suspendu."},
+    {"a_held_connector", "a paused connector, which has the state held: GET /api/v1/connectors",
+     "un connecteur suspendu, qui a l'état held : GET /api/v1/connectors"},
     {"no_incident", "there is no incident {id}.", "il n'y a pas d'incident {id}."},
     {"no_open_incident", "there is no open incident {id}.", "il n'y a pas d'incident ouvert {id}."},
     {"an_open_incident", "an incident of GET /api/v1/incidents", "un incident de GET /api/v1/incidents"},
@@ -166,7 +162,7 @@ inline constexpr auto decision_catalogue = std::to_array<Phrase>({
     // Decisions about a list of payments.
     {"list_changed", "{settlement} has changed since the list was shown. It was left out.",
      "{settlement} a changé depuis que la liste a été montrée. Il a été laissé de côté."},
-    {"list_is_over", "no payment of this list is in doubt any more as it was shown.",
+    {"list_is_over", "none of the payments in this list is still in doubt as it was shown.",
      "plus aucun paiement de cette liste n'est en doute tel qu'il a été montré."},
     {"list_twice", "{settlement} is in the list twice.", "{settlement} est deux fois dans la liste."},
     {"list_length", "the list has {count} settlements", "la liste a {count} règlements"},

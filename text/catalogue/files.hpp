@@ -64,8 +64,8 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
     {"file_empty", "The file is empty.", "Le fichier est vide."},
     {"many_rows", "The file has more than {most} rows: row {row} is one too many.",
      "Le fichier a plus de {most} lignes : la ligne {row} est de trop."},
-    {"check_failed", "The file could not be checked in {count} tries. Send it again.",
-     "Le fichier n'a pas pu être vérifié en {count} essais. Envoyez-le de nouveau."},
+    {"check_failed", "The file could not be checked in {count} attempts. Send it again.",
+     "Le fichier n'a pas pu être vérifié en {count} tentatives. Envoyez-le de nouveau."},
     {"cause_and_remedy", "{cause} Needed: {remedy}.", "{cause} Attendu : {remedy}."},
 
     // Titles and columns.

@@ -5,10 +5,10 @@
 namespace settled {
 
 inline constexpr auto history_catalogue = std::to_array<Phrase>({
-    {"in_archive", "this has left the database for the archive",
+    {"in_archive", "this is no longer in the database, because its month has been archived",
      "ces données ont quitté la base pour les archives"},
-    {"ask_for_archive", "a later time; the house has the files of the archive",
-     "une date plus récente ; la maison détient les fichiers d'archive"},
+    {"ask_for_archive", "a later time; the institution has the files of the archive",
+     "une date plus récente ; l'établissement détient les fichiers d'archive"},
     {"key_of_archived", "this was ordered before as {id}, which is archived. Nothing was paid now",
      "cet ordre a déjà été donné sous {id}, qui est archivé. Rien n'a été payé cette fois"},
     {"new_key_for_new_payment", "another key, only if you mean another payment",
@@ -45,13 +45,13 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
     {"evidence_sealed",
      "Records that are as they were sealed: {records}. Seals: {seals}, the last of {time}.",
      "Enregistrements conformes à leur sceau : {records}. Sceaux : {seals}, le dernier du {time}."},
-    {"evidence_rows", "Rows that only the export has signed: {rows}.",
+    {"evidence_rows", "Rows that no seal includes, and that only this export has signed: {rows}.",
      "Lignes signées seulement lors de l'export : {rows}."},
     {"evidence_signed_by", "Signed by {key}", "Signé par {key}"},
     {"compare_the_key",
-     "Anybody can sign a file. To be sure that the house did, name its public key with --key.",
-     "N'importe qui peut signer un fichier. Pour être sûr qu'il vient de la maison, indiquez sa clé publique "
-     "avec --key."},
+     "Anybody can sign a file. To be sure that the institution did, name its public key with --key.",
+     "N'importe qui peut signer un fichier. Pour être sûr qu'il vient de l'établissement, indiquez sa clé "
+     "publique avec --key."},
     {"details_missing",
      "The files with names and numbers are not here. That is right only if the month was made anonymous.",
      "Les fichiers des noms et des numéros sont absents. Ce n'est normal que si le mois a été anonymisé."},
@@ -110,16 +110,16 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "selon la base, le sceau {number} est archivé, et aucun nœud ne l'a signé. Voir "
      "docs/fr/runbook.md#history"},
     {"no_evidence_meanwhile", "No evidence is exported: {cause}", "Aucune preuve n'est exportée : {cause}"},
-    {"resealed", "The nodes now take the seals of this database, and sign the periods that have none.",
+    {"resealed", "The nodes now trust the seals of this database, and seal the periods that have none.",
      "Les nœuds acceptent désormais les sceaux de cette base, et signent les périodes qui n'en ont pas."},
     {"evidence_unproved",
      "{file} fits its own signature, and its origin is not checked: {about}, exported at {time}.",
      "{file} correspond à sa propre signature, et son origine n'est pas vérifiée : {about}, exporté le "
      "{time}."},
     {"seal_of_other_key",
-     "a seal is signed by the unknown key {key}. If the house has used it before, add it to "
+     "a seal is signed by the unknown key {key}. If the institution has used it before, add it to "
      "history.former_keys, and for webhooks set security.former_secret_key",
-     "un sceau est signé par la clé inconnue {key}. Si la maison l'a utilisée autrefois, ajoutez-la à "
+     "un sceau est signé par la clé inconnue {key}. Si l'établissement l'a utilisée autrefois, ajoutez-la à "
      "history.former_keys, et pour les webhooks définissez security.former_secret_key"},
     {"records_changed",
      "an event, entry or payment of period {number} was changed after it was sealed at {time}",

@@ -18,7 +18,7 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"bad_ca_file", "--ca-file {file} cannot be read. Name a file of PEM certificates.",
      "--ca-file {file} est illisible. Indiquez un fichier de certificats PEM."},
     {"not_trusted",
-     "The certificate of {url} is not trusted, has ended, or is for another name. Name it or its CA with "
+     "The certificate of {url} is not trusted, has expired, or is for another name. Name it or its CA with "
      "--ca-file (SETTLED_CA_FILE).",
      "Le certificat de {url} n'est pas reconnu, a expiré ou porte un autre nom. Indiquez-le, ou son "
      "autorité, avec --ca-file (SETTLED_CA_FILE)."},
@@ -162,7 +162,7 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "récents que Debian."},
     {"bundle_unwritten", "{file} cannot be written. Name a new file in a folder that you may write.",
      "{file} ne peut pas être écrit. Indiquez un nouveau fichier dans un dossier où vous pouvez écrire."},
-    {"bundle_written", "For your supporter: {file}", "Pour votre support : {file}"},
+    {"bundle_written", "For your support team: {file}", "Pour votre support : {file}"},
     {"database_unsafe",
      "{setting} is off, so a power failure can lose acknowledged orders. Turn it on in PostgreSQL.",
      "{setting} est désactivé, une coupure de courant peut donc perdre des ordres acceptés. Activez-le dans "
@@ -204,9 +204,9 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"certificate_early",
      "{file} is valid only from {time}. Check the clock, or use the certificate before it.",
      "{file} n'est valable qu'à partir du {time}. Vérifiez l'horloge, ou utilisez le certificat précédent."},
-    {"certificate_ended", "{file} has ended on {day}. Replace it.",
+    {"certificate_ended", "{file} has expired on {day}. Replace it.",
      "{file} a expiré le {day}. Remplacez-le."},
-    {"certificate_ends", "{file} ends on {day}. Replace it before.",
+    {"certificate_ends", "{file} expires on {day}. Replace it before.",
      "{file} expire le {day}. Remplacez-le avant."},
     {"certificate_ok", "{file} ({subject}) is valid until {day}.",
      "{file} ({subject}) est valable jusqu'au {day}."},
@@ -220,8 +220,8 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "restart settled.",
      "Il n'y en a aucun, et sans connecteur le serveur n'est pas prêt. Ajoutez un [[connector]] à la "
      "configuration, et redémarrez settled."},
-    {"connector_held", "{name} is held. To release it: settlectl bank release {name} --reason …",
-     "{name} est suspendu. Pour le libérer : settlectl bank release {name} --reason …"},
+    {"connector_held", "{name} is paused. To resume it: settlectl bank release {name} --reason …",
+     "{name} est suspendu. Pour le reprendre : settlectl bank release {name} --reason …"},
     {"connector_fails",
      "{name}: {state} {error} Check its url, ca_file and secret; then: settlectl bank check {name}",
      "{name} : {state} {error} Vérifiez url, ca_file et secret ; ensuite : settlectl bank check {name}"},
@@ -252,7 +252,8 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
      "La banque de chaque connecteur a un nostro approvisionné. Nostros : {count}."},
     {"window_open", "{currency} is open until {time} UTC.", "{currency} est ouvert jusqu'au {time} UTC."},
     {"window_none",
-     "{currency} has no window, so its orders cannot leave. Define one: settlectl calendar window set FILE",
+     "{currency} has no settlement window, so its orders cannot be sent. Define one: settlectl calendar "
+     "window set FILE",
      "{currency} n'a pas de fenêtre, ses ordres ne peuvent donc pas partir. Définissez-en une : settlectl "
      "calendar window set FICHIER"},
     {"window_closed",

@@ -20,7 +20,7 @@ inline constexpr auto job_catalogue = std::to_array<Phrase>({
     {"job_holds", "{count} overdue holds taken up", "réservations échues reprises : {count}"},
     {"job_compared", "{count} accounts compared", "comptes comparés : {count}"},
     {"job_compared_but", "{count} accounts compared; {trouble}", "comptes comparés : {count} ; {trouble}"},
-    {"job_retried", "{count} parked settlements taken up, {asked} ended ones asked about",
+    {"job_retried", "{count} parked settlements started again, {asked} final ones checked with their bank",
      "paiements relancés : {count}, vérifiés auprès des banques : {asked}"},
 });
 

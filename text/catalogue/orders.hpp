@@ -71,11 +71,10 @@ inline constexpr auto order_catalogue = std::to_array<Phrase>({
      "il manque la référence du paiement : elle évite de compter deux fois les mêmes fonds"},
     {"a_reference", "1 to 35 characters, as in the bank's statement",
      "de 1 à 35 caractères, comme sur le relevé de la banque"},
-    {"key_of_funding", "This key was used for another funding ({journal}). Use a new key for a new funding.",
-     "Cette clé a servi à une autre dotation ({journal}). Prenez une nouvelle clé pour une nouvelle "
-     "dotation."},
-    {"same_funding", "the same funding as before, or a new key",
-     "la même dotation qu'avant, ou une nouvelle clé"},
+    {"key_of_funding", "This key was used for another deposit ({journal}). Use a new key for a new deposit.",
+     "Cette clé a servi à un autre dépôt ({journal}). Prenez une nouvelle clé pour un nouveau dépôt."},
+    {"same_funding", "the same deposit as before, or a new key",
+     "le même dépôt qu'avant, ou une nouvelle clé"},
     {"key_of_netting", "This key was used for another netting ({journal}). Use a new key for a new netting.",
      "Cette clé a servi à une autre compensation ({journal}). Prenez une nouvelle clé pour une nouvelle "
      "compensation."},
@@ -92,17 +91,17 @@ inline constexpr auto order_catalogue = std::to_array<Phrase>({
      "pas encore envoyé : {connector} ne l'a pas pris"},
     {"windows_changed", "the windows have changed", "les fenêtres ont changé"},
     {"windows_changed_why", "the windows have changed: {reason}", "les fenêtres ont changé : {reason}"},
-    {"held_for_compliance", "held for compliance: {why} (entry \"{entry}\", line {line}: {reason})",
-     "retenu pour conformité : {why} (entrée « {entry} », ligne {line} : {reason})"},
+    {"held_for_compliance", "in review for compliance: {why} (entry \"{entry}\", line {line}: {reason})",
+     "en examen de conformité : {why} (entrée « {entry} », ligne {line} : {reason})"},
     {"released_by", "released by {requester} and {approver}: {reason}",
      "libéré par {requester} et {approver} : {reason}"},
     {"too_many_wait_of_client",
-     "{count} orders of this client are waiting, which is the limit. Retry when some have ended, or cancel "
-     "some.",
+     "{count} orders of this client are waiting, which is the limit. Retry when some have been sent, or "
+     "cancel some.",
      "{count} ordres de ce client attendent : c'est la limite. Réessayez quand certains seront terminés, ou "
      "annulez-en."},
     {"too_many_wait",
-     "{count} orders are waiting, which is the limit. Retry when some have ended, or cancel some.",
+     "{count} orders are waiting, which is the limit. Retry when some have been sent, or cancel some.",
      "{count} ordres attendent : c'est la limite. Réessayez quand certains seront terminés, ou annulez-en."},
     {"not_funded_in_time", "not funded before the cut-off at {time}. No hold was placed.",
      "pas de fonds avant l'heure limite de {time}. Aucun blocage n'a été posé."},

@@ -19,8 +19,8 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
      "un portefeuille que GET /api/v1/accounts montre à ce client"},
     {"receiver_refunds", "only the receiver of a transfer can give it back",
      "seul le bénéficiaire d'un transfert peut le rembourser"},
-    {"for_the_house", "this route is for clients of the house, and {client} belongs to {participant}",
-     "cette route est réservée aux clients de la maison, et {client} appartient à {participant}"},
+    {"for_the_house", "this route is for clients of the institution, and {client} belongs to {participant}",
+     "cette route est réservée aux clients de l'établissement, et {client} appartient à {participant}"},
     {"several_transfers",
      "Several other clients have used this transfer_id. Ask with our id, which begins with set_.",
      "Plusieurs autres clients ont utilisé ce transfer_id. Utilisez notre identifiant, qui commence par "
@@ -110,10 +110,10 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
      "{id} n'est pas un transfert dont le bénéficiaire a les fonds : il n'y a rien à rendre"},
     {"refund_under_way", "the refund {id} of this payment is under way",
      "le remboursement {id} de ce paiement est en cours"},
-    {"after_that_refund", "another refund when that one has ended",
+    {"after_that_refund", "another refund when that one is final",
      "un autre remboursement quand celui-là est terminé"},
     {"too_late_to_cancel", "it is too late: {id} is {state}.", "c'est trop tard : {id} est {state}."},
-    {"not_sent_yet_payment", "a payment of which nothing has left", "un paiement dont rien n'est parti"},
+    {"not_sent_yet_payment", "a payment of which nothing has been sent", "un paiement dont rien n'est parti"},
 
     // What clients ask for.
     {"not_of_this_type", "a payment of the type {type} has no such field",
@@ -148,7 +148,7 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"kind_collection", "money collected", "encaissement"},
     {"kind_payout", "money paid out", "décaissement"},
     {"kind_reversal", "sent back to the payer", "renvoyé au payeur"},
-    {"kind_own_transfer", "own transfer", "virement interne"},
+    {"kind_own_transfer", "treasury transfer", "virement de trésorerie"},
     {"kind_repayment", "refund to the customer", "remboursement au client"},
     {"term_number", "number", "numéro"},
     {"term_success", "success", "réussite"},
@@ -163,7 +163,7 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"way_cannot_pay", "it only collects money", "ne fait qu'encaisser"},
     {"way_no_account", "we have no account there", "nous n'y avons pas de compte"},
     {"way_suspended", "suspended", "suspendu"},
-    {"way_standby", "it stands by for another connector", "est en réserve d'un autre connecteur"},
+    {"way_standby", "it is the fallback of another connector", "est en réserve d'un autre connecteur"},
     {"way_refused_before", "it has refused this payment", "a refusé ce paiement"},
 
     // The daily report.
@@ -192,7 +192,7 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     {"head_opening", "at the beginning", "au début"},
     {"head_came_in", "collected", "encaissé"},
     {"head_went_out", "paid out", "décaissé"},
-    {"head_other", "funding and others", "dotations et autres"},
+    {"head_other", "top-ups and others", "approvisionnements et autres"},
     {"head_closing", "at the end", "à la fin"},
     {"head_agrees", "payments and entries agree", "paiements et écritures concordent"},
 

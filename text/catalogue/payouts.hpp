@@ -23,23 +23,23 @@ inline constexpr auto payout_catalogue = std::to_array<Phrase>({
     // Cutting.
     {"no_paying_bank", "no connector pays accounts at {bank} by {method}",
      "aucun connecteur ne paie les comptes chez {bank} par {method}"},
-    {"a_paying_bank", "another method; or the house sets up a connector with paying_bank",
-     "une autre méthode ; ou la maison configure un connecteur avec paying_bank"},
-    {"no_treasury", "the house has no treasury account in {currency} at {bank}",
-     "la maison n'a pas de compte de trésorerie en {currency} chez {bank}"},
+    {"a_paying_bank", "another method; or the institution sets up a connector with paying_bank",
+     "une autre méthode ; ou l'établissement configure un connecteur avec paying_bank"},
+    {"no_treasury", "the institution has no treasury account in {currency} at {bank}",
+     "l'établissement n'a pas de compte de trésorerie en {currency} chez {bank}"},
     {"open_treasury",
-     "the house runs: settlectl account open --kind treasury --bank {bank} --currency {currency} "
+     "the institution runs: settlectl account open --kind treasury --bank {bank} --currency {currency} "
      "--external-id NUMBER",
-     "la maison exécute : settlectl account open --kind treasury --bank {bank} --currency {currency} "
+     "l'établissement exécute : settlectl account open --kind treasury --bank {bank} --currency {currency} "
      "--external-id NUMÉRO"},
     {"treasury_short", "the treasury accounts cannot pay {amount} now",
      "les comptes de trésorerie ne peuvent pas payer {amount} maintenant"},
-    {"less_or_funded", "a smaller amount, or the same after the house has funded them",
-     "un montant plus petit, ou le même après leur approvisionnement par la maison"},
+    {"less_or_funded", "a smaller amount, or the same after the institution has topped them up",
+     "un montant plus petit, ou le même après leur approvisionnement par l'établissement"},
     {"above_all_limits",
-     "{amount} is above the limits of the banks. A payout has at most {slices} slices, and a row of a file "
+     "{amount} is above the limits of the banks. A payout has at most {slices} parts, and a row of a file "
      "has one",
-     "{amount} dépasse les plafonds des banques. Un virement a au plus {slices} tranches, et une ligne de "
+     "{amount} dépasse les plafonds des banques. Un virement a au plus {slices} parts, et une ligne de "
      "fichier en a une"},
     {"promised_to_payouts",
      "the account cannot pay {amount}, because payouts that wait need {promised} of it",
@@ -52,9 +52,9 @@ inline constexpr auto payout_catalogue = std::to_array<Phrase>({
     {"waits_for_next_session", "it waits for the next session", "il attend la prochaine séance"},
 
     // Dead letters.
-    {"no_dead_letter", "{id} is no dead letter", "{id} n'est pas une tranche en échec"},
-    {"a_dead_letter", "a slice that settlectl payout dead-letters lists",
-     "une tranche que liste settlectl payout dead-letters"},
+    {"no_dead_letter", "{id} is no failed payout", "{id} n'est pas un virement échoué"},
+    {"a_dead_letter", "a failed payout, as settlectl payout dead-letters lists them",
+     "un virement échoué, que liste settlectl payout dead-letters"},
     {"slice_of_a_file", "{id} is a row of a file", "{id} est une ligne d'un fichier"},
     {"rerun_the_file", "a re-run of the file {file}, or a corrected file",
      "une relance du fichier {file}, ou un fichier corrigé"},
@@ -63,7 +63,8 @@ inline constexpr auto payout_catalogue = std::to_array<Phrase>({
     // Answers of banks, returns and recalls.
     {"reason_with_code", "{words} ({code})", "{words} ({code})"},
     {"bank_has_refused", "The bank has refused it: {reason}.", "La banque l'a refusé : {reason}."},
-    {"given_back_by_house", "The house has refunded {amount}.", "L'établissement a remboursé {amount}."},
+    {"given_back_by_house", "The institution has refunded {amount}.",
+     "L'établissement a remboursé {amount}."},
     {"came_back", "The bank has returned {amount}: {reason}.", "La banque a retourné {amount} : {reason}."},
     {"came_back_already", "{amount} of {id} has come back already",
      "{amount} de {id} ont déjà été retournés"},
@@ -82,27 +83,28 @@ inline constexpr auto payout_catalogue = std::to_array<Phrase>({
 
     // The API.
     {"no_such_payout", "There is no such payout.", "Ce virement n'existe pas."},
-    {"payout_has_left", "No slice of {id} can be cancelled: each has ended, or may be at its bank.",
-     "Aucune tranche de {id} ne peut être annulée : chacune est terminée ou peut être à sa banque."},
-    {"recall_instead", "a recall, which two people of the house ask for",
-     "un rappel, demandé par deux personnes de la maison"},
+    {"payout_has_left", "No part of {id} can be cancelled: each is final, or may be at its bank.",
+     "Aucune part de {id} ne peut être annulée : chacune est terminée ou peut être à sa banque."},
+    {"recall_instead", "a recall, which the institution's staff request with dual approval",
+     "un rappel, que l'établissement demande avec double validation"},
     {"name_for_bank", "the name of the account's holder, which the bank needs",
      "le nom du titulaire du compte, que la banque exige"},
     {"may_have_left_before_restore",
-     "the books were restored from a backup, and it may have left since: compare with the bank's statement",
+     "the books were restored from a backup, and it may have been sent since: compare with the bank's "
+     "statement",
      "les livres ont été restaurés d'une sauvegarde, et il a pu partir depuis : comparez avec le relevé de "
      "la banque"},
-    {"slice_is_replayed", "{id} is a slice of a payout, which has no retry",
-     "{id} est une tranche de virement, qui ne se relance pas ainsi"},
-    {"replay_instead", "if it is a dead letter: settlectl payout replay {id}",
-     "si c'est une tranche en échec : settlectl payout replay {id}"},
-    {"slice_compensated", "Two people have given the money back to the payer, with {entry}.",
-     "Deux personnes ont rendu l'argent au payeur, par {entry}."},
+    {"slice_is_replayed", "{id} is a part of a payout, which has no retry",
+     "{id} est une part de virement, qui ne se relance pas ainsi"},
+    {"replay_instead", "if it has failed: settlectl payout replay {id}",
+     "s'il a échoué : settlectl payout replay {id}"},
+    {"slice_compensated", "The money was given back to the payer with dual approval, by {entry}.",
+     "L'argent a été rendu au payeur avec double validation, par {entry}."},
     {"treasury_has_no_number",
      "the treasury account {account} has no approved number at its bank (external_id)",
      "le compte de trésorerie {account} n'a pas de numéro approuvé chez sa banque (external_id)"},
-    {"set_its_number", "the house runs: settlectl account set {account} --external-id NUMBER",
-     "la maison lance : settlectl account set {account} --external-id NUMERO"},
+    {"set_its_number", "the institution runs: settlectl account set {account} --external-id NUMBER",
+     "l'établissement lance : settlectl account set {account} --external-id NUMERO"},
 });
 
 /// say_payout("id", values…)

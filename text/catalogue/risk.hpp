@@ -21,8 +21,8 @@ inline constexpr auto risk_catalogue = std::to_array<Phrase>({
     {"risk_to_payee", "to this payee", "à ce bénéficiaire"},
     {"risk_of_pair", "of this payer to this payee", "de ce payeur à ce bénéficiaire"},
     {"risk_from_device", "from this device", "depuis cet appareil"},
-    {"risk_undecided", "The payment was held, and nobody decided before {time}. Nothing was paid.",
-     "Le paiement était retenu, et personne n'a décidé avant {time}. Rien n'a été payé."},
+    {"risk_undecided", "The payment was in review, and was not decided before {time}. Nothing was paid.",
+     "Le paiement était en examen, et n'a pas été décidé avant {time}. Rien n'a été payé."},
 
     // What is wrong with a rule.
     {"risk_too_many_rules", "there are {count} rules against fraud already",

@@ -174,8 +174,8 @@ inline constexpr auto sheet_catalogue = std::to_array<Phrase>({
      "Le solde après cette ligne est de {balance}, et aucune autre ligne n'en repart. Une ligne manque ou "
      "est fausse."},
     {"row_amount_differs",
-     "The balances of this row differ by {change}, which its amount and fees do not explain. The difference "
-     "counts.",
+     "The balances of this row differ by {change}, which its amount and fees do not explain. That difference "
+     "is used as its amount.",
      "Les soldes de cette ligne diffèrent de {change}, ce que son montant et ses frais n'expliquent pas. "
      "C'est la différence qui compte."},
     {"row_contradicts",
@@ -202,8 +202,8 @@ inline constexpr auto sheet_catalogue = std::to_array<Phrase>({
      "« {value} » n'indique pas si ce montant est un débit ou un crédit : la ligne est ignorée. Attendu : D "
      "ou C, ou des montants signés."},
     {"sheet_without_direction",
-     "No amount is negative and no balance confirms them, so all count as credits. If a column says debit or "
-     "credit, name it with --column direction=TITLE.",
+     "No amount is negative and no balance confirms them, so all are read as credits. If a column says debit "
+     "or credit, name it with --column direction=TITLE.",
      "Aucun montant n'est négatif et aucun solde ne les confirme : tous comptent comme des crédits. Si une "
      "colonne indique débit ou crédit, nommez-la avec --column direction=TITRE."},
 

@@ -59,7 +59,7 @@ inline constexpr auto title_catalogue = std::to_array<Phrase>({
     {"col_kind", "kind", "type"},
     {"col_last_run", "last run", "dernière exécution"},
     {"col_last_used", "last used", "dernier usage"},
-    {"col_last_word", "last word", "dernière réponse"},
+    {"col_last_word", "last answer", "dernière réponse"},
     {"col_made", "made", "créée le"},
     {"col_name", "name", "nom"},
     {"col_notified", "notified", "avis reçu le"},

@@ -299,7 +299,7 @@ void add_books(CLI::App& app, Line& line) {
                line, export_journal, options);
   with_options(
       command(books, "close", "Show what is open in a day or a month, or close it with dual approval",
-              "  settlectl books close 2026-12 --reason 'month end'\n\nA second person approves it.\n"),
+              "  settlectl books close 2026-12 --reason 'month end'\n\nAnother person approves it.\n"),
       line, close_books,
       {{"PERIOD", "2026-12-31 or 2026-12"},
        {"reason", "Request the closing, for this reason. Without it, the command only shows what is open"}});

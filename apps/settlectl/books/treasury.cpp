@@ -155,7 +155,7 @@ void add_treasury(CLI::App& app, Line& line) {
 
   auto* set = run_with(
       command(*treasury, "set", "Mark an account as safeguarding, or say how it is refilled",
-              "  settlectl treasury set acc_01j9… --safeguarding yes\n\nA second person approves it.\n"),
+              "  settlectl treasury set acc_01j9… --safeguarding yes\n\nAnother person approves it.\n"),
       line, o, set_own_account);
   set->add_option("ACCOUNT", o->id, "A nostro, float or treasury account")->required();
   set->add_option("--safeguarding", o->safeguarding, "Whether the account holds customers' money: yes or no")

@@ -98,12 +98,12 @@ void add_breaks(CLI::App& app, Line& line) {
   breaks->add_option("--state", o->state, "open (default), closed or all");
   breaks->add_option("--settlement", o->settlement, "Only the breaks of this settlement");
   add_list(*breaks, line, "List the breaks", [&line, o] { return list_breaks(line.context, *o); });
-  auto* close = command(
-      *breaks, "close", "Close a break, and book its difference; needs dual approval",
-      "  settlectl break close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n\n"
-      "A second person approves the booking of a statement's break, and in production the end of any\n"
-      "break about money.\n"
-      "Exit codes: 0 closed or asked for, 65 refused.\n");
+  auto* close =
+      command(*breaks, "close", "Close a break, and book its difference; needs dual approval",
+              "  settlectl break close brk_01j9… --reason 'the bank paid it back on 24 Nov'\n\n"
+              "Another person approves the booking of a statement's break, and in production the end of any\n"
+              "break about money.\n"
+              "Exit codes: 0 closed or asked for, 65 refused.\n");
   close->add_option("ID", o->id, "brk_…")->required();
   close->add_option("--reason", o->reason, "Why, for the audit log; 1 to 500 characters")->required();
   close->add_option("--book-to", o->book_to,

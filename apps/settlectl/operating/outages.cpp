@@ -198,7 +198,7 @@ void add_resolve(CLI::App& app, Line& line) {
       app, "doubt resolve-all", "Record a bank's answer about many payments in doubt, with one approval",
       "  settlectl doubt resolve-all --connector DAKAR --outcome executed --reason 'statement, page 3'\n"
       "  settlectl doubt resolve-all --list unpaid.txt --outcome not_executed --reason 'letter of 17 Dec'\n\n"
-      "Takes effect when a second person approves the list. A payment that has changed by then is\n"
+      "Takes effect when another person approves the list. A payment that has changed by then is\n"
       "left out. Exit codes: 0 asked for, 65 refused (one of them is in no doubt).\n");
   c->add_option("--connector", o->name, "All that are in doubt over this connector");
   c->add_option("--list", o->file, "A file with their ids, one per line");

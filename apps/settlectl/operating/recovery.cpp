@@ -173,7 +173,7 @@ void add_recovery(CLI::App& app, Line& line) {
               "  settlectl server lost decide --reason 'restore of 5 January'\n"
               "  settlectl server lost decide --book brk_…=acc_… --reason 'funding'\n\n"
               "It includes each transfer that can be replayed, and each line whose account\n"
-              "is known. A second person approves it.\n");
+              "is known. Another person approves it.\n");
   decide->add_option("--book", o->book, "ITEM=ACCOUNT books a line to that account, or to suspense");
   decide->add_option("--waive", o->waive, "These lost payments or settings need not come again");
   decide->add_option("--cancel", o->cancel, "These orders of the backup must not be sent");
@@ -183,7 +183,7 @@ void add_recovery(CLI::App& app, Line& line) {
   auto* sign_off =
       command(*lost, "sign-off", "Sign the recovery off, so that payments go on; needs dual approval",
               "  settlectl server lost sign-off\n\n"
-              "What is still open is frozen, or goes to suspense. A second person approves it.\n");
+              "What is still open is frozen, or goes to suspense. Another person approves it.\n");
   sign_off->callback([&line] { line.run = [&line] { return request_sign_off(line.context); }; });
 }
 }  // namespace settled::ctl

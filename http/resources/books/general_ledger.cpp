@@ -37,13 +37,13 @@ void trial_balance_shape(Shape out, const TrialBalance& balance, Lang lang) {
   out.named("TrialBalance");
   out.text("from", to_string(balance.days.first), {.format = "date"});
   out.text("to", to_string(balance.days.last), {.format = "date"});
-  out.flag("closed", balance.closed, {"Two people have fixed these figures."});
+  out.flag("closed", balance.closed, {"The period is closed, so these figures are final."});
   out.list("accounts", balance.in_chart_order(), [&](const auto& one) {
     const auto& [account, row] = one;
     out.id_or_null("account", account.id, {"Null: all wallets, or all vostros."});
     out.text("kind", to_string(account.kind), {.as = "AccountKind"});
     out.text("name", account_title(account, balance, lang));
-    out.text_or_null("number", balance.chart.number_of(account), {"In the house's chart."});
+    out.text_or_null("number", balance.chart.number_of(account), {"In the institution's chart."});
     out.text("path", balance.chart.path_of(account), {"Its name in hledger's format."});
     figure_rows(out, row, account.currency);
   });
@@ -255,7 +255,7 @@ Resource general_ledger_resource() {
                .read = show_closing},
               {.method = "POST",
                .pattern = "/api/v1/closings/{period}",
-               .summary = "Ask to close a day or a month, which a second person approves",
+               .summary = "Ask to close a day or a month, which another person approves",
                .needs = Scope::reconciliation_write,
                .control = Control::two_people,
                .body = "Reason",

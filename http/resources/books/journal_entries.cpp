@@ -17,7 +17,7 @@ JournalEntry::Line entry_line_body(Body& in, Currency currency) {
   in.named("NewEntryLine", {"It has a debit or a credit."});
   JournalEntry::Line line;
   if (const auto account =
-          in.text("account", true, {"acc_…, or the kind of an account of the house, such as cost."})) {
+          in.text("account", true, {"acc_…, or the kind of an account of the institution, such as cost."})) {
     const auto kind = account_kind_from(*account);
     line.account = AccountId::from(*account).value_or(AccountId{});
     line.kind = kind.value_or(AccountKind::wallet);
@@ -63,7 +63,7 @@ ProposeEntry journal_entry_body(Body& in) {
     if (!entry.item) in.refuse_word("item", *item, verbatim("brk_…"));
   }
   if (const auto payment =
-          in.text("payment", false, {"The payment or slice of which it gives money back, set_…."})) {
+          in.text("payment", false, {"The payment or part of which it gives money back, set_…."})) {
     entry.payment = SettlementId::from(*payment).value_or(
         SettlementId{PayoutId::from(*payment).value_or(PayoutId{}).uuid});
     if (!entry.payment) in.refuse_word("payment", *payment, verbatim("set_…"));
@@ -93,7 +93,7 @@ void journal_entry_shape(Shape out, const Record& newest, const Records& records
   const auto shown = waits ? shown_text(newest, records) : "";
   out.named("JournalEntry");
   out.text("id", newest.name,
-           {"Also the name of its record of the kind journal_entry, which a second person approves."});
+           {"Also the name of its record of the kind journal_entry, which another person approves."});
   out.text("state", posted ? "posted" : to_string(newest.state), {.one_of = "proposed|posted|rejected"});
   out.text("reason", waits || versions.size() < 2 ? newest.reason : versions[versions.size() - 2].reason);
   out.money({entry.debits(), entry.currency}, {"The sum of its debits."});
@@ -241,7 +241,7 @@ Resource journal_entry_resource() {
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/journal-entries",
-               .summary = "Ask for a journal entry, which a second person approves",
+               .summary = "Ask for a journal entry, which another person approves",
                .needs = Scope::reconciliation_write,
                .control = Control::two_people,
                .moves_money = true,

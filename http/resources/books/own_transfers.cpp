@@ -73,7 +73,7 @@ void own_transfer_shape(Shape out, const OwnTransfer& transfer, const OperatorAc
                 action.text("shown", release ? release->shown : "");
                 action.text("digest", release ? hex_of(release->digest) : "");
               },
-              {"Only in the first answer to a person: the release that a second person approves."});
+              {"Only in the first answer to a person: the release that another person approves."});
 }
 
 void answer_own_transfer(PendingRequest& asker, const OwnTransfer& transfer) {
@@ -160,7 +160,7 @@ Resource own_transfer_resource() {
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/own-transfers",
-           .summary = "Move the house's money between two of its accounts, or record that it was moved",
+           .summary = "Move the institution's money between two of its accounts, or record that it was moved",
            .needs = Scope::operations_write,
            .control = Control::two_people,
            .moves_money = true,
@@ -174,14 +174,14 @@ Resource own_transfer_resource() {
            .read = order_own_transfer},
           {.method = "GET",
            .pattern = "/api/v1/own-transfers",
-           .summary = "Own transfers, newest first",
+           .summary = "Treasury transfers, newest first",
            .needs = Scope::operations_read,
            .answer = "[OwnTransfer]",
            .parameters = {"account"},
            .read = list_own_transfers},
           {.method = "GET",
            .pattern = "/api/v1/own-transfers/{id}",
-           .summary = "One own transfer",
+           .summary = "One treasury transfer",
            .needs = Scope::operations_read,
            .answer = "OwnTransfer",
            .refusals = {Errc::not_found},

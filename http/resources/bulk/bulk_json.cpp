@@ -122,7 +122,7 @@ void bulk_shape(Shape out, const BulkView& view, Lang lang) {
   out.list("remarks", view.remarks, [&](const Text& one) { out.text("message", one.in(lang)); },
            {"Of a draft: rows that pay one number twice, or under different names."});
   out.number("to_be_held", job.to_be_held,
-             {"Payments that a rule would hold for two people, as the check has found."});
+             {"Payments that a rule would send into review, as the check has found."});
   out.number("payments", job.payments());
   out.amount("needed", needed.minor, job.currency, {"Amounts and our fees."});
   out.amount("available", view.available.minor, job.currency);

@@ -62,7 +62,7 @@ ChangeCustomer customer_rows(Body& in, bool is_new, Micros now) {
     in.refuse_word("birth_date", to_string(*born), say("from_to", "1900-01-01", to_string(utc_day_of(now))));
   change.terms.tier = in.whole(
       "tier", false, 0, 9,
-      {"A new customer has that of its first wallet. In production, another one waits for a second person."});
+      {"A new customer has that of its first wallet. In production, another one waits for approval."});
   return change;
 }
 
@@ -78,9 +78,9 @@ ChangeCustomer customer_change_body(Body& in, Micros now) {
   auto change = customer_rows(in, false, now);
   change.terms.add_wallets = wallets_in_body(in, "add_wallets");
   change.terms.remove_wallets = wallets_in_body(in, "remove_wallets");
-  change.terms.anonymous =
-      in.flag("anonymous",
-              {"After the retention: erase its name, birth date, reference and numbers. Two people decide."});
+  change.terms.anonymous = in.flag(
+      "anonymous",
+      {"After the retention: erase its name, birth date, reference and numbers. That needs dual approval."});
   return change;
 }
 
@@ -135,7 +135,7 @@ Task list_customers(Call& call) {
       });
 }
 
-constexpr Route::OtherAnswer terms_wait{202, "A part of the change waits for a second person", "Customer"};
+constexpr Route::OtherAnswer terms_wait{202, "A part of the change waits for approval", "Customer"};
 }  // namespace
 
 Resource customer_resource() {
@@ -162,7 +162,7 @@ Resource customer_resource() {
            .read = list_customers},
           {.method = "GET",
            .pattern = "/api/v1/customers/{id}",
-           .summary = "A customer, and how much of its ceilings it has used",
+           .summary = "A customer, and how much of its limits it has used",
            .needs = Scope::operations_read,
            .answer = "Customer",
            .refusals = {Errc::not_found},

@@ -27,7 +27,7 @@ void freeze_shape(Shape out, const Record& record, const Records& records) {
   out.text("frozen_by", record.changed_by);
   out.time("at", record.at);
   out.flag("lift_proposed", records.proposed(record.kind, record.name) != nullptr,
-           {"A second person approves it as the record freeze/{id}."});
+           {"Another person approves it as the record freeze/{id}."});
 }
 
 ChangeRecord freeze_body(Body& in) {

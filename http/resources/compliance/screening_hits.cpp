@@ -25,7 +25,7 @@ void hit_shape(Shape out, const PartyHit& one, Lang lang) {
   out.number("score", one.hit.score, {"Up to 100. It holds from 80 on."});
   out.text("reason", one.hit.reason.in(lang));
   out.flag("holds", one.holds());
-  out.flag("cleared", one.cleared, {"Two people have cleared it as a namesake."});
+  out.flag("cleared", one.cleared, {"It is cleared as a false positive."});
   out.flag("frozen", one.frozen, {"Nothing can leave its account."});
   out.object("entry", [&] {
     out.text("reference", entry.reference);
@@ -137,7 +137,7 @@ Resource screening_hit_resource() {
                .read = list_wallet_hits},
               {.method = "POST",
                .pattern = "/api/v1/namesakes",
-               .summary = "Propose that a hit is a namesake",
+               .summary = "Propose that a sanctions match is a false positive",
                .needs = Scope::compliance_write,
                .control = Control::two_people,
                .body = "NewNamesake",

@@ -47,7 +47,7 @@ void screening_list_shape(Shape out, std::string_view name, const ListLoaded& li
   out.object_or_null("current", current != nullptr, with(list_version_shape, current ? *current : Record{}));
   out.object_or_null("proposed", proposed != nullptr,
                      with(list_version_shape, proposed ? *proposed : Record{}),
-                     {"A second person approves it as the record screening_list/{name}."});
+                     {"Another person approves it as the record screening_list/{name}."});
   out.list("history", std::vector(newest.rbegin(), newest.rend()), list_version_shape,
            {"The newest ten. The record has all."});
   out.list("warnings", lists.warnings, [&](const Text& one) { out.text("message", one.in(lang)); },
@@ -101,42 +101,41 @@ Task remove_screening_list(Call& call) {
 }  // namespace
 
 Resource screening_list_resource() {
-  return {
-      .schemas = R"json({
+  return {.schemas = R"json({
 "ListUpload": {"type": "object", "required": ["file"], "description": "Each parameter may be a field of the form.", "additionalProperties": true, "properties": {
   "file": {"type": "string", "format": "binary", "description": "The UN's XML, the EU's XML or CSV, or a sheet. OFAC's CSV files go into several fields of this name, or into one ZIP file."}}}
 })json",
-      .shapes = {described<list_version_shape>, described<screening_list_shape>},
-      .routes = {
-          {.method = "GET",
-           .pattern = "/api/v1/screening-lists",
-           .summary = "The sanctions lists, and what has changed in each",
-           .needs = Scope::operations_read,
-           .answer = "[ScreeningList]",
-           .read = list_screening_lists},
-          {.method = "POST",
-           .pattern = "/api/v1/screening-lists/{name}",
-           .summary = "Load a whole list, or its next version",
-           .needs = Scope::compliance_write,
-           .control = Control::two_people,
-           .body = "ListUpload",
-           .answer = "ScreeningList",
-           .parameters = list_settings(),
-           .refusals = {Errc::file_refused, Errc::forbidden, Errc::changed_meanwhile},
-           .other_answers = {{202, "All of it, or its removals, wait for a second person", "ScreeningList"}},
-           .read = load_screening_list,
-           .file_body = true},
-          {.method = "DELETE",
-           .pattern = "/api/v1/screening-lists/{name}",
-           .summary = "Propose to screen against a list no more",
-           .needs = Scope::compliance_write,
-           .control = Control::two_people,
-           .status = 202,
-           .answer = "RecordStory",
-           .refusals = {Errc::not_found},
-           .read = remove_screening_list,
-           .by_person = true},
-      }};
+          .shapes = {described<list_version_shape>, described<screening_list_shape>},
+          .routes = {
+              {.method = "GET",
+               .pattern = "/api/v1/screening-lists",
+               .summary = "The sanctions lists, and what has changed in each",
+               .needs = Scope::operations_read,
+               .answer = "[ScreeningList]",
+               .read = list_screening_lists},
+              {.method = "POST",
+               .pattern = "/api/v1/screening-lists/{name}",
+               .summary = "Load a whole list, or its next version",
+               .needs = Scope::compliance_write,
+               .control = Control::two_people,
+               .body = "ListUpload",
+               .answer = "ScreeningList",
+               .parameters = list_settings(),
+               .refusals = {Errc::file_refused, Errc::forbidden, Errc::changed_meanwhile},
+               .other_answers = {{202, "All of it, or its removals, wait for approval", "ScreeningList"}},
+               .read = load_screening_list,
+               .file_body = true},
+              {.method = "DELETE",
+               .pattern = "/api/v1/screening-lists/{name}",
+               .summary = "Propose to screen against a list no more",
+               .needs = Scope::compliance_write,
+               .control = Control::two_people,
+               .status = 202,
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found},
+               .read = remove_screening_list,
+               .by_person = true},
+          }};
 }
 
 }  // namespace settled

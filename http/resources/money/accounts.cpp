@@ -21,7 +21,7 @@ void account_proposal_shape(Shape out, const AccountChanged& changed, std::strin
   out.text("id", changed.account.id.text(), {"Of the account."});
   out.text("waits_for", "approval", {.more = R"({"const":"approval"})"});
   out.text("record", changed.proposal);
-  out.text("shown", changed.shown, {"What the second person approves."});
+  out.text("shown", changed.shown, {"What the approver approves."});
   out.text("digest", hex_of(sha256(changed.shown)));
   out.text("approve", path + "/approve", {"Where to send the digest."});
   out.object("account", with(account_shape, changed.account), {"As it is until the approval."});
@@ -214,7 +214,7 @@ Resource account_resource() {
            .answer = "Account",
            .refusals = {Errc::amount_decimals, Errc::amount_overflow, Errc::unknown_currency,
                         Errc::account_exists},
-           .other_answers = {{202, "Opened. Its credit line or its tier waits for a second person",
+           .other_answers = {{202, "Opened. Its credit line or its tier waits for approval",
                               "FundingProposal"}},
            .read = open},
           {.method = "GET",
@@ -260,7 +260,7 @@ Resource account_resource() {
            .answer = "Account",
            .refusals = {Errc::not_found, Errc::unknown_account, Errc::amount_decimals, Errc::amount_overflow,
                         Errc::account_exists},
-           .other_answers = {{202, "The credit line, the tier or the number waits for a second person",
+           .other_answers = {{202, "The credit line, the tier or the number waits for approval",
                               "FundingProposal"}},
            .read = change},
           {.method = "GET",
@@ -290,7 +290,7 @@ Resource account_resource() {
            .refusals = with_amount(with_key(
                {Errc::currency_mismatch, Errc::account_closed, Errc::account_unavailable, Errc::blocked_party,
                 Errc::reference_exists, Errc::not_found, Errc::unknown_account, Errc::forbidden})),
-           .other_answers = {{202, "Above the daily sum of one client: a second person approves it",
+           .other_answers = {{202, "Above the daily limit of one client: another person approves it",
                               "FundingProposal"}},
            .read = fund},
       }};

@@ -33,7 +33,7 @@ QuoteRequest quote_body(Body& in) {
   QuoteRequest request{in.money()};
   request.what = what.value_or(request.what);
   request.merchant =
-      in.line("merchant", false, 1, 64, {"For the house: whose prices apply. A merchant gets its own."})
+      in.line("merchant", false, 1, 64, {"For the institution: whose prices apply. A merchant gets its own."})
           .value_or("");
   return request;
 }

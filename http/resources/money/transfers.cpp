@@ -233,7 +233,7 @@ Resource transfer_resource() {
                                 Errc::unknown_account, Errc::account_closed, Errc::account_unavailable,
                                 Errc::insufficient_funds, Errc::amount_below_min, Errc::amount_above_max,
                                 Errc::risk_refused, Errc::operator_funds, Errc::bank_suspended}),
-               .other_answers = {{202, "Recorded, and held until two people have looked at it", "Transfer"}},
+               .other_answers = {{202, "Recorded, and in review", "Transfer"}},
                .read_orders = send},
               {.method = "GET",
                .pattern = "/api/v1/transfers",

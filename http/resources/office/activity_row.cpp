@@ -66,7 +66,7 @@ void activity_shape(Shape out, const ActivityItem& item, const ActivityPage& pag
   out.object("payee", with(activity_side_shape, payee));
   out.text_or_null("reference", s.order.obligation_id);
   out.text_or_null("purpose", s.order.purpose);
-  out.id_or_null("payout", s.order.payout.id, {"A payout that was cut has a row for each slice."});
+  out.id_or_null("payout", s.order.payout.id, {"A payout that was cut has a row for each part."});
   out.time("created_at", s.created_at);
 }
 

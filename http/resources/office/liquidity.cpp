@@ -30,7 +30,7 @@ void outlook_shape(Shape out, const LiquidityOutlook& outlook) {
   out.time("add_by", outlook.add_by,
            {"The last moment before runs_dry_at at which the banks are open, or now."});
   out.amount("refill", outlook.refill, currency,
-             {"The own transfer to make now, with a margin for a busy day. 0: none is needed yet."});
+             {"The treasury transfer to make now, with a margin for a busy day. 0: none is needed yet."});
   out.time("refill_by", outlook.refill_by, {"Its last moment."});
   out.list("expected", outlook.expected,
            [&](const auto& point) {

@@ -48,7 +48,7 @@ void day_shape(Shape out, const std::pair<const Currency, Overview::OfCurrency>&
     out.text("at", rfc3339(hour.first), {.format = "date-time"});
   });
   out.list("balances", one.second.balances, balance_shape,
-           {"The house's money at banks and operators, or a participant's own, at each hour. Above 100 "
+           {"The institution's money at banks and operators, or a participant's own, at each hour. Above 100 "
             "accounts only at both ends of the day; above 1,250 none."});
 }
 

@@ -16,10 +16,10 @@ void preview_shape(Shape out, const OrderPreview& found, Currency currency) {
     out.amount("amount", one.amount, currency);
   };
   out.list("route", found.route, step,
-           {"The first leg of a payment, or the slices of a payout. A participant gets it only for a "
+           {"The first leg of a payment, or the parts of a payout. A participant gets it only for a "
             "collection."});
   out.list("data", found.route, step,
-           {"The first leg of a payment, or the slices of a payout. A participant gets it only for a "
+           {"The first leg of a payment, or the parts of a payout. A participant gets it only for a "
             "collection."});
   out.json("next_cursor", "null", {.more = R"({"type":"null"})"});
 }

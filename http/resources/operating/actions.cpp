@@ -47,14 +47,14 @@ void action_shape(Shape out, const OperatorAction& action, const std::vector<Act
   out.text_or_null("verdict", action.verdict);
   out.text("reason", action.reason);
   out.text_or_null("bank_reference", action.bank_reference);
-  out.text("shown", action.shown, {"One fact per line: what the second person reads."});
+  out.text("shown", action.shown, {"One fact per line: what the approver reads."});
   out.text("digest", hex_of(action.digest));
   out.text("requested_by", action.requested_by);
   out.time("requested_at", action.requested_at);
   out.text_or_null("approved_by", action.approved_by);
   out.time("approved_at", action.approved_at);
   out.only_if(true).text_or_null("approve", open ? "/api/v1/actions/" + id + "/approve" : "",
-                                 {"Where the second person approves; in lists it is left out."});
+                                 {"Where the approver approves; in lists it is left out."});
 }
 
 template <ActionKind kind>
@@ -225,7 +225,7 @@ Resource action_resource() {
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/settlements/{id}/compensate",
-           .summary = "Ask for the money of a COMPLETED settlement to go back; a second person approves",
+           .summary = "Ask for the money of a COMPLETED settlement to go back; another person approves",
            .needs = Scope::operations_write,
            .control = Control::two_people,
            .body = "Reason",
@@ -236,7 +236,7 @@ Resource action_resource() {
            .by_person = true},
           {.method = "POST",
            .pattern = "/api/v1/settlements/{id}/recall",
-           .summary = "Ask for a bank to be asked to send a payment back; a second person approves",
+           .summary = "Ask for a bank to be asked to send a payment back; another person approves",
            .needs = Scope::compliance_write,
            .control = Control::two_people,
            .body = "Recall",
@@ -247,8 +247,7 @@ Resource action_resource() {
            .by_person = true},
           {.method = "POST",
            .pattern = "/api/v1/settlements/{id}/decide",
-           .summary =
-               "Ask for an order held for compliance to be released or rejected; a second person approves",
+           .summary = "Ask for an order in review to be released or rejected; another person approves",
            .needs = Scope::compliance_write,
            .control = Control::two_people,
            .body = "Decision",
@@ -259,7 +258,7 @@ Resource action_resource() {
            .by_person = true},
           {.method = "POST",
            .pattern = "/api/v1/unknowns/{id}/resolve",
-           .summary = "Say what became of an unknown outcome; a second person approves",
+           .summary = "Say what became of an unknown outcome; another person approves",
            .needs = Scope::operations_write,
            .control = Control::two_people,
            .body = "Resolution",
@@ -280,7 +279,7 @@ Resource action_resource() {
            .by_person = true},
           {.method = "POST",
            .pattern = "/api/v1/actions",
-           .summary = "Say what became of up to 1,000 payments in doubt; a second person approves the list",
+           .summary = "Say what became of up to 1,000 payments in doubt; another person approves the list",
            .needs = Scope::operations_write,
            .control = Control::two_people,
            .body = "ActionOnList",

@@ -118,7 +118,7 @@ Resource break_resource() {
                             Errc::insufficient_funds, Errc::blocked_party, Errc::bank_suspended,
                             Errc::account_closed, Errc::account_unavailable, Errc::reference_exists},
                .other_answers =
-                   {{202, "A second person approves the booking, or the compensation of a returned payment",
+                   {{202, "Another person approves the booking, or the compensation of a returned payment",
                      "RecordStory|Action"}},
                .read = close},
               {.method = "POST",

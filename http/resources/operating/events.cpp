@@ -57,9 +57,9 @@ void timeline_shape(Shape out, const EventPage& page, const Viewer& viewer) {
   out.list("data", as_story(page.items, viewer), event_shape);
   out.text_or_null("next_cursor", page.next > 0 ? event_id(0, page.next) : "");
   out.only_if(!page.exchanges.empty())
-      .list(
-          "exchanges", page.exchanges, exchange_shape,
-          {"On the first page, for the house: the first and the last 50 calls to banks, if there are any."});
+      .list("exchanges", page.exchanges, exchange_shape,
+            {"On the first page, for the institution: the first and the last 50 calls to banks, if there are "
+             "any."});
 }
 
 void nats_resent_shape(Shape out, const ResendEvents& request, const EventsResent& resent) {

@@ -11,7 +11,7 @@ namespace {
 void own_approval_shape(Shape out, const OwnApprovals::One& one, Lang lang) {
   const SettlementOrder& order = one.settlement->order;
   out.named("OwnApproval");
-  out.text("id", one.settlement->id.text(), {"Of its settlement; for a payout, of the first slice."});
+  out.text("id", one.settlement->id.text(), {"Of its settlement; for a payout, of the first part."});
   out.id_or_null("payout", order.payout.id);
   sentences_row(out, one.words, lang);
   out.money({order.payout.id ? order.payout.amount : order.amount.minor, order.amount.currency});
@@ -60,13 +60,13 @@ Resource own_approval_resource() {
       .routes = {
           {.method = "GET",
            .pattern = "/api/v1/approvals",
-           .summary = "The payments that wait for a participant's own second person, oldest first",
+           .summary = "The payments that wait for a participant's own approver, oldest first",
            .needs = or_own(Scope::operations_read),
            .answer = "[OwnApproval]",
            .read = list_own_approvals},
           {.method = "POST",
            .pattern = "/api/v1/approvals/{id}/approve",
-           .summary = "Let a payment go, as the second person of its participant",
+           .summary = "Let a payment go, as the approver of its participant",
            .needs = also_of_team(Scope::approve),
            .control = Control::two_people,
            .body = "Approval",
@@ -76,7 +76,7 @@ Resource own_approval_resource() {
            .by_person = true},
           {.method = "POST",
            .pattern = "/api/v1/approvals/{id}/reject",
-           .summary = "End a payment, as the second person of its participant",
+           .summary = "End a payment, as the approver of its participant",
            .needs = also_of_team(Scope::approve),
            .control = Control::free,
            .body = "Reason",

@@ -84,7 +84,7 @@ std::string slice_detail(const Settlement& s, Lang lang) {
 void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
   const SettlementPtr seen = as_seen(viewer, slice.filed.settlement);
   const Settlement& s = seen;
-  out.named("Slice", "A settlement. Only the house sees connector and what follows it.");
+  out.named("Slice", "A settlement. Only the institution sees connector and what follows it.");
   out.text("id", s.id.text());
   out.text_or_null("payout", is_slice(s.order) ? s.order.payout.id.text() : "",
                    {"Null, as status is, for an order between banks in a file."});
@@ -96,7 +96,7 @@ void slice_shape(Shape out, const SliceView& slice, const Viewer& viewer) {
   terms_rows(out, s.order, s.order.amount.minor, s.created_at);
   out.text("end_to_end_id", s.reference);
   out.text_or_null("bank_reference", s.bank_reference);
-  out.id_or_null("follows", s.order.parent, {"The slice whose place it has taken."});
+  out.id_or_null("follows", s.order.parent, {"The part whose place it has taken."});
   out.flag("followed", slice.followed);
   out.flag("dead_letter", !slice.followed && is_dead_letter(s), {"It can be dismissed."});
   out.flag("replayable", !slice.followed && !cannot_replay(s));

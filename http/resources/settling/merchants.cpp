@@ -315,7 +315,7 @@ Resource merchant_resource() {
                             export_merchant_statement, {"lang"}),
           {.method = "POST",
            .pattern = "/api/v1/merchants/{name}/settle",
-           .summary = "Settle a merchant now, by the plans that two people have approved",
+           .summary = "Settle a merchant now, by its approved plans",
            .needs = Scope::operations_write,
            .control = Control::two_people,
            .body = Route::no_body,

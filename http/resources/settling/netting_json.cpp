@@ -76,7 +76,7 @@ void netting_run_shape(Shape out, const RunFound& found, const NettingChoice& as
   out.text("state", to_string(run.state()), {.one_of = "open|waiting|at_bank|in_doubt|ended"});
   out.time("waits_until", run.state() == RunState::waiting ? run.wait_until : 0);
   out.flag("has_proposal", found.has_proposal,
-           {"The record netting_decision with its id waits for a second person."});
+           {"The record netting_decision with its id waits for approval."});
   for (const auto& [name, fate] : {std::pair("settled", NettingFate::settled),
                                    {"at_bank", NettingFate::at_bank},
                                    {"owed", NettingFate::owed},

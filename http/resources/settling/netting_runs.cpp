@@ -241,7 +241,7 @@ Resource netting_run_resource() {
                .read = retry_run},
               {.method = "POST",
                .pattern = "/api/v1/netting-runs/{id}/decide",
-               .summary = "Choose an option, or record the bank's word. A second person approves",
+               .summary = "Choose an option, or record the bank's answer. Another person approves",
                .needs = Scope::operations_write,
                .control = Control::two_people,
                .body = "NettingChoice",

@@ -25,7 +25,7 @@ Task show_directory(Call& call) {
 
 Resource bank_directory_resource() {
   return {.schemas = R"json({
-"BankDirectory": {"type": "object", "required": ["banks"], "properties": {"banks": {"type": "array", "description": "Empty: the house has loaded none.",
+"BankDirectory": {"type": "object", "required": ["banks"], "properties": {"banks": {"type": "array", "description": "Empty: the institution has loaded none.",
   "items": {"type": "object", "required": ["code", "bic"], "properties": {
     "code": {"type": "string", "description": "A national account number or clearing number begins with it. The longest one that fits counts."},
     "bic": {"$ref": "#/components/schemas/Bic"}, "name": {"type": "string"}}}}}}

@@ -140,7 +140,7 @@ Resource control_resource() {
   return {.shapes = {described<controls_shape>},
           .routes = {{.method = "GET",
                       .pattern = "/api/v1/controls",
-                      .summary = "The level of controls, its open holes, and what level 2 stops",
+                      .summary = "The level of controls, its open holes, and what strict controls would stop",
                       .needs = Scope::clients_write,
                       .answer = "Controls",
                       .refusals = {Errc::search_too_long},

@@ -67,7 +67,8 @@ void offspring_shape(Shape out, const Revocation& asked, const Offspring& found)
            {"One that they have made is removed. One that they have changed is disabled."});
   out.texts("identities", if_stolen(made.identities));
   out.list("proposals", if_stolen(made.proposals), record_name_shape);
-  out.texts("actions", if_stolen(found.in_ledger.actions), {"Requests for a second person, which end."});
+  out.texts("actions", if_stolen(found.in_ledger.actions),
+            {"Requests that wait for approval, which are cancelled."});
   out.texts("files", files, {"Files of payments that they have uploaded or signed. They are stopped."});
   out.list("changes", made.changes, record_name_shape,
            {"Other records that they have changed or approved. These stay: read them."});
@@ -77,7 +78,7 @@ void offspring_shape(Shape out, const Revocation& asked, const Offspring& found)
   out.texts("sent_orders", found.sent_orders,
             {"Those of them that may have left already, and end as their banks say."});
   out.texts("paid_orders", found.paid_orders,
-            {"Their slices of payouts and collections at banks that are paid. What comes back of them is not "
+            {"Their parts of payouts and collections at banks that are paid. What comes back of them is not "
              "sent again."});
 }
 

@@ -244,7 +244,7 @@ Task rotate(Call& call) {
       });
 }
 
-constexpr Route::OtherAnswer waits_for_second_half{202, "The key waits for a second person", "Key"};
+constexpr Route::OtherAnswer waits_for_second_half{202, "The key waits for approval", "Key"};
 }  // namespace
 
 void key_shape(Shape out, const AccessKey& key, Micros last_used, Micros now, const std::string& itself) {
@@ -252,7 +252,7 @@ void key_shape(Shape out, const AccessKey& key, Micros last_used, Micros now, co
   out.named("Key");
   out.only_if(!itself.empty() && key.proposed)
       .text("first_half", itself,
-            {"In its place, if a second person must approve the key: POST /api/v1/records/key/{id}/approve "
+            {"In its place, if the key needs dual approval: POST /api/v1/records/key/{id}/approve "
              "gives that person the second half."});
   out.only_if(!itself.empty() && !key.proposed)
       .text("key", itself, {"The key itself. Only the answer to its creation has it."});

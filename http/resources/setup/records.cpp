@@ -66,7 +66,7 @@ void story_shape(Shape out, const Records& records, const RecordStory& story, La
                        words_rows(out.only_if(story.words != nullptr), story.words ? *story.words : InWords{},
                                   lang);
                      },
-                     {"The newest version, if it waits for a second person."});
+                     {"The newest version, if it waits for approval."});
   out.list("history", std::vector(versions.rbegin(), versions.rend()), record_shape,
            {"All versions, the newest first."});
   out.only_if(!story.second_half.empty())
@@ -383,7 +383,7 @@ Resource record_resource() {
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/proposals",
-               .summary = "The changes of records that wait for a second person",
+               .summary = "The changes of records that wait for approval",
                .needs = or_own(Scope::settings_read),
                .answer = "Records",
                .read = list_proposals},
@@ -422,7 +422,7 @@ Resource record_resource() {
                .read = drop_record},
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/approve",
-               .summary = "Approve a change of a record, as the second person",
+               .summary = "Approve a change of a record, as the approver",
                .needs = also_of_team(Scope::approve),
                .control = Control::two_people,
                .body = "Approval",

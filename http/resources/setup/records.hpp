@@ -15,7 +15,7 @@ void answer_changed_record(PendingRequest& asker, const Records& records, std::s
 Task change_record(const ChangeRecord& change, Micros now);
 
 inline Route::OtherAnswer waits_for_second_person() {
-  return {202, "The change waits for a second person", "RecordStory"};
+  return {202, "The change waits for approval", "RecordStory"};
 }
 
 }  // namespace settled

@@ -290,7 +290,7 @@ BOOST_AUTO_TEST_CASE(the_service_tells_how_it_looks_after_itself) {
   check("jobs run dance", 65, "not_found");
   check("invariants", 0, "All hold");
   check("breaks", 0, "");
-  check("held", 0, "No order is held");
+  check("held", 0, "No order is in review");
   check("--api-key nonsense held", 77, "unauthorized");
   check("unknownz", 64, "Did you mean \"doubt\"?");
 }

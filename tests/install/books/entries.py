@@ -112,7 +112,7 @@ class Entries(BooksCase):
         self.approve(first).ok()
         self.assertEqual(self.approve(second).status, 409)
         self.assertEqual(self.awa.post(f"settlements/{payment}/compensate", reason="again").status, 409)
-        self.assertIn("The house has refunded 900", self.awa.ctl("settlement", "timeline", payment))
+        self.assertIn("The institution has refunded 900", self.awa.ctl("settlement", "timeline", payment))
         recall = self.awa.post(f"settlements/{payment}/recall", verdict="CUST", reason="advanced").ok()
         self.kofi.post(f"actions/{recall['id']}/approve", digest=recall["digest"]).ok()
         eventually(lambda: self.house.balance(self.house.treasury) == 10_000)

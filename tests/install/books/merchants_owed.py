@@ -212,7 +212,7 @@ class Overdue(OwedCase):
         self.ended("payouts/" + self.settlements()[0]["id"])
         waits("AC04", 1)
         self.two_people(f"settlements/{self.in_review()}/decide", verdict="reject")
-        waits("People have rejected", 2)
+        waits("Your staff have rejected", 2)
 
 
 unittest.main()

@@ -156,7 +156,7 @@ class Nettings(NettingCase):
         eventually(self.files_at_bank)
         self.house.start()
         for option in ("all", "release"):
-            self.refused(self.propose(option), 409, "has no verdict")
+            self.refused(self.propose(option), 409, "its outcome is not known")
         sent = self.kofi.get(self.path)["instructions"]
         self.assertEqual([one["state"] for one in sent], ["sent", "waiting", "waiting"])
         self.decide("executed", instruction=sent[0]["id"], bank_reference="letter 7")
@@ -320,7 +320,7 @@ class Restored(NettingCase):
         self.once("ended")
         self.house.restore_and_lift_quarantine()
         for leg, word in zip(legs, ("executed", "executed", "not_executed")):
-            self.refused(self.propose("all"), 409, "has no verdict")
+            self.refused(self.propose("all"), 409, "its outcome is not known")
             self.decide(word, instruction=leg, bank_reference="letter")
         self.refused(self.propose("release"), 422, "first ask the bank")
         self.propose("release", bank_reference="letter").ok(202)

@@ -129,7 +129,7 @@ class OneClock(WeekCase):
         self.assertNotIn("breaks", [one["kind"] for one in self.awa.get(f"closings/{MONDAY}")["open"]])
         entry = self.entry("cost", "tax", 300)
         self.approve(entry).ok()
-        self.refused(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="wrong", date=str(MONDAY)), 422, "cannot count earlier")
+        self.refused(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="wrong", date=str(MONDAY)), 422, "cannot have an earlier date")
 
     def test_8_a_far_date_is_refused_by_name(self):
         for path in ("closings/9999-12", "volumes?date=0001-01-01", "volumes?date=1970-01-01", "payments?created_from=0000-01-01",

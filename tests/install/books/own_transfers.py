@@ -141,7 +141,7 @@ class OwnTransfers(BooksCase):
     def test_a_line_that_people_have_booked_is_not_booked_again_by_a_transfer(self):
         self.bank_shows(self.source, (-30_000, "To ourselves"))
         self.close(self.breaks_of(self.source)[0], book_to="suspense")
-        self.refused(self.order(self.source, self.target, 30_000), 409, "have booked a line")
+        self.refused(self.order(self.source, self.target, 30_000), 409, "this transfer is booked already")
         transfer = self.move(self.source, self.target, 20_000)
         self.bank_shows(self.target, (19_900, "From ourselves"))
         (found,) = self.breaks_of(self.target)

@@ -138,13 +138,13 @@ class Compliance(Case):
         self.load("c", "Oleg Brashnikov,1960").ok(200)
         wallets = [self.house.wallet(name="Oleg Brashnikow")["id"]]
         customer = self.officer.post("customers", reference="K-3", name="Oleg Brashnikow", wallets=wallets).ok(201)["id"]
-        self.refused(self.officer.call("PATCH", "customers/" + customer, {"birth_date": "1990-01-01", "remove_wallets": wallets}), 422, "end a hit")
+        self.refused(self.officer.call("PATCH", "customers/" + customer, {"birth_date": "1990-01-01", "remove_wallets": wallets}), 422, "remove a sanctions match")
 
     def test_no_correction_gets_ahead_of_a_list_that_waits(self):
         wallet = self.house.wallet()
         path = "customers/" + self.officer.post("customers", reference="K-5", name='Pavel "Drozdenkow"', wallets=[wallet["id"]]).ok(201)["id"]
         self.load("e", "Pavel Drozdenkov,1960").ok(202)
-        self.refused(self.officer.call("PATCH", path, {"birth_date": "1990-01-01"}), 422, "end a hit")
+        self.refused(self.officer.call("PATCH", path, {"birth_date": "1990-01-01"}), 422, "remove a sanctions match")
         self.officer.call("PATCH", path, {"name": "Paul Diop"}).ok(200)
         self.kofi.approve("screening_list/e").ok()
         self.restart()
@@ -168,7 +168,7 @@ class Compliance(Case):
     def test_a_birth_date_ends_no_hit_of_a_customer_without_wallets(self):
         self.load("g", "Anton Grebnevsky,1960").ok(200)
         customer = self.officer.post("customers", reference="K-7", name="Anton Grebnewsky").ok(201)["id"]
-        self.refused(self.officer.call("PATCH", "customers/" + customer, {"birth_date": "1990-01-01"}), 422, "end a hit")
+        self.refused(self.officer.call("PATCH", "customers/" + customer, {"birth_date": "1990-01-01"}), 422, "remove a sanctions match")
 
     def test_the_same_list_again_leaves_a_proposal_waiting(self):
         self.load("d", "Zoran Kvetnik,", "Yuri Plazmov,").ok(200)

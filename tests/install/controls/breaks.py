@@ -240,7 +240,7 @@ class Breaks(Case):
             self.house.agree("reconciliation_rule/" + nostro["id"], fund_max="50000")
             self.evidence(nostro, 0, [(8_500, "For " + wallet["msisdn"])], -6)
             self.evidence(nostro, None, [(part, "For " + wallet["msisdn"]) for part in copy], -2)
-            self.refused(self.book(nostro, "unknown_to_us", book_to=wallet["id"]), 409, "no balance of the bank covers")
+            self.refused(self.book(nostro, "unknown_to_us", book_to=wallet["id"]), 409, "no statement's balance includes")
             self.evidence(nostro, 8_500, [], -1)
             self.refused(self.book(nostro, "unknown_to_us", book_to=wallet["id"]), 409, "two files")
             self.assertEqual(self.house.balance(wallet), 8_500)
@@ -261,7 +261,7 @@ class Breaks(Case):
             closed = self.follow_proposal(nostro, "unknown_to_us")
             self.assertEqual(self.house.balance(wallet), 9_000, way)
             self.awa.post(f"breaks/{closed}/close", reason="hers", book_to=wallet["id"]).ok(202)
-            self.assertIn("this account was funded with", str(self.kofi.get("records/break_closing/" + closed)))
+            self.assertIn("this account got a deposit of", str(self.kofi.get("records/break_closing/" + closed)))
 
     def test_a_credit_that_the_bank_corrects_or_books_again_funds_nothing_by_rule(self):
         for opening, amounts in ((0, [40_000]), (30_000, [9_000]), (9_000, [-9_000, 7_000]), (9_000, [-4_000, -5_000, 8_000])):
@@ -293,10 +293,10 @@ class Breaks(Case):
             opening, lines = (0, []) if kind == "unexplained" else (amount, [(-amount, "Correction")])
             self.house.accept(self.house.upload(nostro, opening, lines, reversal=kind == "returned"))
             closing = "break_closing/" + self.break_of(nostro, kind)
-            self.refused(self.book(nostro, kind), 422, "Say who bears")
+            self.refused(self.book(nostro, kind), 422, "Say which account bears")
             for bearer, is_warned in (("suspense", True), ("nothing", True), (wallet["id"], False)):
                 self.book(nostro, kind, book_to=bearer).ok(202)
-                self.assertEqual("leaves it the money" in str(self.kofi.get("records/" + closing)), is_warned)
+                self.assertEqual("the account keeps the money" in str(self.kofi.get("records/" + closing)), is_warned)
             self.kofi.approve(closing).ok()
             self.assertEqual((self.house.balance(wallet), self.house.balance(nostro)), (0, 0))
 

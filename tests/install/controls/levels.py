@@ -15,8 +15,8 @@ class Levels(Case):
         for client in (erp, rehearsed, self.awa):
             client.transfer(customer, other, 5_000).ok(201)
         said = self.awa.ctl("doctor", code=None)
-        for words in ("open at level 1: one key can end a break", f"the key {rehearsed.key_id} of rehearsed is a test key",
-                      f"the key {erp.key_id} of erp was made by awa alone", "70000 XOF in 1 fundings"):
+        for words in ("open at level 1: one key can close a break", f"the key {rehearsed.key_id} of rehearsed is a test key",
+                      f"the key {erp.key_id} of erp was made by awa alone", "70000 XOF in 1 deposits"):
             self.assertIn(words, said)
         self.assertNotIn("fewer than two people", said)
 
@@ -24,7 +24,7 @@ class Levels(Case):
         renewed = Client(house, half["first_half"] + self.kofi.approve("key/" + half["id"]).ok()["second_half"])
         house.start(security_controls=2)
         self.refused(rehearsed.call("GET", "accounts"), 401, "this is a test key")
-        self.refused(erp.transfer(customer, other, 1), 403, "only reads, because awa has made it alone")
+        self.refused(erp.transfer(customer, other, 1), 403, "can only read, because awa has made it without dual approval")
         erp.get("accounts")
         renewed.transfer(customer, other, 5_000).ok(201)
         self.assertNotIn("open at level 1", self.awa.ctl("doctor", code=None))

@@ -9,7 +9,7 @@ test_the_port_refuses_what_is_no_node_of_ours_and_works_with_the_next_version() 
   make_certificate foreign
   SETTLED_CLUSTER_CERTIFICATE=foreign.pem SETTLED_CLUSTER_KEY=foreign.key launch_node b
   use a
-  eventually cluster_says "b: no other node talks to it" "unknown ca"
+  eventually cluster_says "b: the other nodes refuse to connect to it" "unknown ca"
   answers_with 503 b health/node
   python3 -B "$SETTLED_SOURCE/tests/install/cluster_peer.py" "${port_of[a]}" "$(sql "select id from installation" "$books")"
   owns a

@@ -23,8 +23,8 @@ inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
     {"another_method", "another method, such as SWIFT", "une autre méthode, comme SWIFT"},
     {"amount_beyond_scheme", "the amount is more than {scheme} can carry",
      "le montant dépasse ce que {scheme} peut transmettre"},
-    {"smaller_or_slices", "a smaller amount; or the house sets slice_max",
-     "un montant plus petit ; ou la maison définit slice_max"},
+    {"smaller_or_slices", "a smaller amount; or the institution sets slice_max",
+     "un montant plus petit ; ou l'établissement définit slice_max"},
     {"needs_address", "{scheme} needs the beneficiary's town and country",
      "{scheme} exige la ville et le pays du bénéficiaire"},
     {"town_and_country", "both town and country", "la ville (town) et le pays (country)"},
@@ -46,7 +46,7 @@ inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
     {"layout_lacks", "a row must have {value}", "une ligne doit contenir {value}"},
 
     // Files that we send.
-    {"not_delivered", "{connector} could not be reached, and its file has never left: {why}",
+    {"not_delivered", "{connector} could not be reached, so its file was never sent: {why}",
      "{connector} était injoignable, et son fichier n'est jamais parti : {why}"},
 
     // Files that we get.
@@ -85,11 +85,11 @@ inline constexpr auto bank_file_catalogue = std::to_array<Phrase>({
     {"several_messages", "it has several messages, and we read one in a file",
      "il contient plusieurs messages, et nous en lisons un par fichier"},
     {"accepted_after_the_end",
-     "the bank has {reference} after all, which has ended here as not paid. Cancel or recall what was sent "
-     "in its place",
+     "the bank has accepted {reference} after all, although it is recorded here as not paid. Cancel or "
+     "recall what was sent in its place",
      "la banque a finalement reçu {reference}, clos ici comme non payé. Annulez ou rappelez ce qui a été "
      "envoyé à sa place"},
-    {"not_signed_in_time", "no file for {connector} could be signed, so it has never left: {why}",
+    {"not_signed_in_time", "no file for {connector} could be signed, so the payment was never sent: {why}",
      "aucun fichier pour {connector} n'a pu être signé, il n'est donc jamais parti : {why}"},
     {"follow_up_refused", "{connector} does not take this message: {why}. Ask the bank in another way",
      "{connector} n'accepte pas ce message : {why}. Demandez à la banque par une autre voie"},

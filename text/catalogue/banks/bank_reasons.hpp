@@ -60,7 +60,7 @@ inline constexpr auto reason_catalogue = std::to_array<Phrase>({
     {"reason_legl", "a legal decision forbids it", "une décision de justice l'interdit"},
     {"reason_md07", "the beneficiary has died", "le bénéficiaire est décédé"},
     {"reason_ms02", "the beneficiary has refused it", "le bénéficiaire l'a refusé"},
-    {"reason_house", "the house has refunded it", "l'établissement l'a remboursé"},
+    {"reason_house", "the institution has refunded it", "l'établissement l'a remboursé"},
     {"reason_reversed", "the operator has reversed the sale", "l'opérateur a annulé la vente"},
     {"reason_ms03", "the bank gives no reason", "la banque ne donne pas de motif"},
     {"reason_narr", "the reason is in the bank's answer", "le motif figure dans la réponse de la banque"},

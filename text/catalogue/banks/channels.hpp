@@ -55,8 +55,8 @@ inline constexpr auto channel_catalogue = std::to_array<Phrase>({
      "The ZIP file is damaged, is empty, or has a password. Ask the bank for it again, without one.",
      "Le fichier ZIP est abîmé, vide, ou a un mot de passe. Redemandez-le à la banque, sans mot de passe."},
     {"negative_receipt",
-     "The bank reports an error with a file: \"{words}\". No payment has ended by this. Ask the bank what it "
-     "has executed.",
+     "The bank reports an error with a file: \"{words}\". No payment has changed because of this. Ask the "
+     "bank what it has executed.",
      "La banque signale une erreur sur un fichier : « {words} ». Aucun paiement n'en est terminé. "
      "Demandez-lui ce qu'elle a exécuté."},
     {"unsigned_for_sibling",
@@ -70,10 +70,12 @@ inline constexpr auto channel_catalogue = std::to_array<Phrase>({
     {"doubt_nak", "SWIFT has refused the message (NAK), which the bank may still repair",
      "SWIFT a refusé le message (NAK), que la banque peut encore corriger"},
     {"mt_not_read",
-     "Of MT we read statements, MT900, and an ACK or NAK with our message; the last two only signed, if the "
-     "bank signs. Read this file yourself.",
-     "En MT, nous lisons les relevés, le MT900, et un ACK ou NAK suivi de notre message ; ces deux derniers "
-     "seulement signés, si la banque signe. Lisez ce fichier vous-même."},
+     "This MT message cannot be read automatically, so read it yourself. settled reads statements, MT900, "
+     "and an ACK or NAK that quotes our message. If the bank signs its files, an MT900, ACK or NAK must be "
+     "signed.",
+     "Ce message MT ne peut pas être lu automatiquement : lisez-le vous-même. settled lit les relevés, le "
+     "MT900, et un ACK ou un NAK qui cite notre message. Si la banque signe ses fichiers, un MT900, un ACK "
+     "ou un NAK doit être signé."},
     {"pgp_several", "Something follows its OpenPGP message. Ask the bank for one message in each file.",
      "Quelque chose suit son message OpenPGP. Demandez à la banque un message par fichier."},
     {"zip_name_twice", "The ZIP file has two parts of one name. Ask the bank to name them apart.",

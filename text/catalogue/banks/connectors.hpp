@@ -19,13 +19,13 @@ inline constexpr auto connector_catalogue = std::to_array<Phrase>({
      "{name} est de type {type}, et ses paiements en dépendent"},
     {"a_new_connector", "a new connector with another name", "un nouveau connecteur sous un autre nom"},
     {"connector_of_sandbox", "{name} belongs to the sandbox", "{name} appartient au bac à sable"},
-    {"connector_in_file", "{name} stands in the configuration, and would come back",
-     "{name} figure dans la configuration, et reviendrait"},
+    {"connector_in_file", "{name} is defined in the configuration file, so the next start would add it again",
+     "{name} est défini dans le fichier de configuration : le prochain démarrage le recréerait"},
     {"remove_from_file", "its removal from settled.toml, and a restart",
      "son retrait de settled.toml, puis un redémarrage"},
     {"connector_has_payments", "{name} has payments in flight: {count}",
      "{name} a des paiements en cours : {count}"},
-    {"drain_first", "the status draining, and this change when they have ended",
+    {"drain_first", "the status draining first, and this change when those payments are finished",
      "le statut draining, puis ce changement quand ils sont terminés"},
     {"secret_of_process",
      "this is one of the secrets of settled itself, which no bank may get. Name the bank's own",
@@ -73,9 +73,10 @@ inline constexpr auto connector_catalogue = std::to_array<Phrase>({
     {"certification_passed", "{name} has passed.", "{name} a réussi."},
     {"certification_failed", "{name} has NOT passed.", "{name} n'a PAS réussi."},
     {"truth_of_answers",
-     "This is not the sandbox, so the truth is what the bank answers. Compare the references with its books.",
-     "Ce n'est pas le bac à sable : la vérité est ce que la banque répond. Comparez les références avec ses "
-     "livres."},
+     "This is not the sandbox, so the results rest on the bank's own answers. Ask the bank to confirm each "
+     "reference in its books.",
+     "Ceci n'est pas le bac à sable : les résultats reposent sur les réponses de la banque. Demandez-lui de "
+     "confirmer chaque référence dans ses livres."},
 
     // settlectl.
     {"connector_unchanged", "Nothing has changed.", "Rien n'a changé."},

@@ -60,30 +60,24 @@ inline constexpr auto proof_catalogue = std::to_array<Phrase>({
      "{id} {name}. Relevés : {statements}. Lignes : {lines}, dont déjà connues : {repeated}."},
     {"file_known", "The same file was imported on {time}. Nothing was added.",
      "Le même fichier a été importé le {time}. Rien n'a été ajouté."},
-    {"file_is_evidence", "This file counts as the bank's word.", "Ce fichier fait foi."},
-    {"file_is_withdrawn", "This file is withdrawn: its lines do not count.",
+    {"file_is_evidence", "This file is an accepted statement.", "Ce fichier est un relevé accepté."},
+    {"file_is_withdrawn", "This file is withdrawn, so its lines are ignored.",
      "Ce fichier est retiré : ses lignes ne comptent pas."},
     {"file_is_unconfirmed",
-     "Its lines are matched. They end doubts and fund accounts only after two people have accepted the "
-     "file:\n"
-     "  settlectl statement accept {id} --reason …",
-     "Ses lignes sont rapprochées. Elles ne lèvent des doutes et ne créditent des comptes qu'une fois le "
-     "fichier "
-     "accepté par deux personnes :\n  settlectl statement accept {id} --reason …"},
+     "Its lines are matched. They resolve payments in doubt and credit deposits only after the file is "
+     "accepted, with dual approval:\n  settlectl statement accept {id} --reason …",
+     "Ses lignes sont rapprochées. Elles ne lèvent des doutes et ne créditent des dépôts qu'une fois le "
+     "fichier accepté, avec double validation :\n  settlectl statement accept {id} --reason …"},
     {"file_is_partly_faulty",
-     "The statements with errors do not count, unless two people accept the file. The other statements "
-     "count.",
-     "Les relevés en erreur ne comptent pas, sauf si deux personnes acceptent le fichier. Les autres relevés "
-     "comptent."},
+     "The statements with errors are ignored, unless the file is accepted with dual approval. The other "
+     "statements are used.",
+     "Les relevés en erreur sont ignorés, sauf si le fichier est accepté avec double validation. Les autres "
+     "relevés sont utilisés."},
     {"file_is_faulty",
-     "The file has errors, so the lines of the statements that have them do not count. Get it again from the "
-     "bank, or have two people accept "
-     "it:\n"
-     "  settlectl statement accept {id} --reason …",
-     "Le fichier contient des erreurs : les lignes des relevés concernés ne comptent pas. Redemandez-le à la "
-     "banque, ou faites-le "
-     "accepter "
-     "par deux personnes :\n  settlectl statement accept {id} --reason …"},
+     "The file has errors, so the statements that have them are ignored. Get it again from the bank, or "
+     "accept it with dual approval:\n  settlectl statement accept {id} --reason …",
+     "Le fichier contient des erreurs : les relevés concernés sont ignorés. Redemandez-le à la banque, ou "
+     "acceptez-le avec double validation :\n  settlectl statement accept {id} --reason …"},
     {"no_files", "No statement yet. settlectl statement import FILE brings one.",
      "Aucun relevé pour l'instant. settlectl statement import FICHIER en importe un."},
     {"no_columns_to_save", "The file is no sheet, so there is no mapping to save.",

@@ -111,11 +111,11 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
      "Le montant {amount} a plus de décimales que {currency}. Interrogez la banque."},
     {"entry_no_day", "\"{value}\" is no day of the calendar, so this date stays empty.",
      "« {value} » n'est pas un jour du calendrier : cette date reste vide."},
-    {"balance_without_direction", "The balance says neither CRDT nor DBIT, and counts as a credit.",
+    {"balance_without_direction", "The balance says neither CRDT nor DBIT, and is read as a credit.",
      "Le solde n'indique ni CRDT ni DBIT, et compte comme créditeur."},
-    {"status_missing", "The entry has no status, and counts as booked.",
+    {"status_missing", "The entry has no status, and is read as booked.",
      "L'écriture n'a pas de statut, et compte comme comptabilisée."},
-    {"status_unknown", "The status \"{value}\" is unknown, so the entry does not count as booked.",
+    {"status_unknown", "The status \"{value}\" is unknown, so the entry is not read as booked.",
      "Le statut « {value} » est inconnu : l'écriture ne compte pas comme comptabilisée."},
 
     // settlectl statement check.

@@ -8,13 +8,14 @@ namespace settled {
 inline constexpr auto incoming_catalogue = std::to_array<Phrase>({
     {"names_no_wallet", "It names no wallet of ours.", "Il ne désigne aucun de nos portefeuilles."},
     {"wallet_is_frozen", "Its wallet is frozen.", "Son portefeuille est gelé."},
-    {"rail_has_objected", "Its rail has said something else about it: see its break bank_notice.",
+    {"rail_has_objected",
+     "The payment scheme has since reported something else about it: see its break bank_notice.",
      "Son réseau en a dit autre chose : voir son écart bank_notice."},
-    {"not_while_restoring", "A backup was restored, so no money is taken in yet.",
+    {"not_while_restoring", "A backup was restored, so no incoming payment is credited yet.",
      "Une sauvegarde a été restaurée : aucun fonds n'est encore accepté."},
     {"arrived_as", "The money with the reference {reference} has come in as {payment}.",
      "Les fonds de référence {reference} sont entrés sous {payment}."},
-    {"close_not_credited", "nothing; if it is in suspense, close its break not_credited",
+    {"close_not_credited", "no deposit; if the money is in suspense, close its break not_credited",
      "rien ; s'ils sont en compte d'attente, fermez leur écart not_credited"},
     {"is_going_back", "A refund of {payment} is under way.", "Un remboursement de {payment} est en cours."},
 
@@ -41,20 +42,23 @@ inline constexpr auto incoming_catalogue = std::to_array<Phrase>({
      "Une partie a un alias ou un numéro, pas les deux."},
     {"wallet_or_position",
      "a wallet or vostro in {currency}; or its nostro, if the money is not there. To return it, refund the "
-     "payment. To hold it, leave the break open",
+     "payment. To keep it in suspense, leave the break open",
      "un portefeuille ou un vostro en {currency} ; ou son nostro, si les fonds n'y sont pas. Pour les "
-     "renvoyer, remboursez le paiement. Pour les retenir, laissez l'écart ouvert"},
+     "renvoyer, remboursez le paiement. Pour les garder en attente, laissez l'écart ouvert"},
     {"text_unreadable", "Its payer's name or its motif has control characters, so it was not screened.",
      "Le nom du payeur ou le motif a des caractères de contrôle : il n'a pas été filtré."},
     {"request_paid_twice", "It is a second payment of the request {payment}.",
      "C'est un second paiement de la demande {payment}."},
-    {"funded_otherwise", "People have booked its reference before, with another amount or to no customer.",
+    {"funded_otherwise",
+     "Your staff have booked its reference before, with another amount or to no customer.",
      "Sa référence a déjà été passée à la main, pour un autre montant ou sans client."},
     {"given_back_elsewhere",
-     "The rail shows that {payment} has gone back to its payer, without a refund here. One is made if the "
-     "account allows it. See that it has ended, or else take the money from whoever has it.",
-     "Le réseau indique que {payment} est retourné au payeur, sans remboursement ici. Il en est créé un si "
-     "le compte le permet. Vérifiez qu'il a abouti, sinon reprenez la somme à qui la détient."},
+     "The payment scheme shows that {payment} has gone back to its payer, although it was not refunded here. "
+     "settled books that refund if the account has the money. If the refund fails, recover the money from "
+     "the account's holder.",
+     "Le système de paiement montre que {payment} est retourné à son payeur, sans avoir été remboursé ici. "
+     "settled comptabilise ce remboursement si le compte a les fonds. S'il échoue, récupérez l'argent auprès "
+     "du titulaire du compte."},
     {"incoming_is_refused", "The last transfer that came in over {connector} was refused: {why}",
      "Le dernier transfert entrant par {connector} a été refusé : {why}"},
 });

@@ -9,7 +9,7 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"own_price_name", "a name such as XOF-collect@shop, where shop is a participant",
      "un nom tel que XOF-collect@shop, où shop est un participant"},
     {"plan_pays_to",
-     "From now on, the money of {merchant} in the wallet {wallet} is paid by itself to {name}, account "
+     "From now on, the money of {merchant} in the wallet {wallet} is paid automatically to {name}, account "
      "{account} at {bank}.",
      "Désormais, les fonds de {merchant} dans le portefeuille {wallet} sont versés d'office à {name}, compte "
      "{account} chez {bank}."},
@@ -23,11 +23,13 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "le portefeuille dispose de {left} pour ce paiement, et {amount} est demandé. Le reste est la réserve "
      "de son plan, que seuls les remboursements peuvent utiliser"},
     {"refund_takes_reserve",
-     "This refund can take its whole amount from the merchant's reserve, which only the house may allow",
-     "Ce remboursement peut être pris en entier sur la réserve du marchand, ce que seule la maison peut "
+     "This refund can take its whole amount from the merchant's reserve, which only the institution may "
+     "allow",
+     "Ce remboursement peut être pris en entier sur la réserve du marchand, ce que seul l'établissement peut "
      "autoriser"},
-    {"house_refunds", "a smaller amount, more money in the wallet, or a refund that the house sends",
-     "un montant plus faible, plus de fonds dans le portefeuille, ou un remboursement envoyé par la maison"},
+    {"house_refunds", "a smaller amount, more money in the wallet, or a refund that the institution sends",
+     "un montant plus faible, plus de fonds dans le portefeuille, ou un remboursement envoyé par "
+     "l'établissement"},
     {"other_plan_came_first",
      "Since this was proposed, the merchant has got a plan with another bank account, so this account must "
      "wait. Propose it again.",
@@ -47,7 +49,7 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"plan_has_changed", "Its plan has just changed. The next run takes the new one.",
      "Son plan vient de changer. Le prochain passage prendra le nouveau."},
     {"earlier_payout_may_be_paid",
-     "It has the money of {slice}, and no bank has shown that this has come back.",
+     "It includes the money of {slice}, and no bank has shown that this has come back.",
      "Il contient le montant de {slice}, dont aucune banque n'a montré le retour."},
     {"no_merchants_wallet",
      "{name} is no wallet of a participant. A plan has the id of its wallet as its name.",
@@ -57,22 +59,22 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"no_such_merchant", "There is no such merchant.", "Ce marchand n'existe pas."},
     {"no_merchant_settlement", "No merchant's settlement has this id.",
      "Aucun règlement de marchand n'a cet identifiant."},
-    {"merchant_has_no_plan", "No wallet of this merchant has a plan. Two people set a merchant_plan.",
-     "Aucun portefeuille de ce marchand n'a de plan. Deux personnes définissent un merchant_plan."},
+    {"merchant_has_no_plan",
+     "No wallet of this merchant has a plan. Set a merchant_plan, with dual approval.",
+     "Aucun portefeuille de ce marchand n'a de plan. Définissez un merchant_plan, avec double validation."},
     {"new_account_waits", "Its bank account has changed, and gets nothing before {time}.",
      "Son compte bancaire a changé, et rien n'y est versé avant {time}."},
     {"not_settled_because", "{merchant} ({wallet}) is not settled: {why}",
      "{merchant} ({wallet}) n'est pas réglé : {why}"},
-    {"job_merchants", "merchants' settlements made: {count}; held back: {held}",
-     "règlements de marchands effectués : {count} ; retenus : {held}"},
+    {"job_merchants", "merchants' settlements made: {count}; postponed: {held}",
+     "règlements de marchands effectués : {count} ; reportés : {held}"},
     {"own_payrolls_max",
      "A participant can have {count} drafts, and one file that is being checked. Stop a draft, or wait.",
      "Un participant peut avoir {count} brouillons, et un fichier en cours de contrôle. Arrêtez un "
      "brouillon, ou attendez."},
-    {"merchant_signs_first",
-     "{merchant} has its own rule of two people. Its second person signs this file first.",
-     "{merchant} a sa propre règle des deux personnes. Sa seconde personne signe d'abord ce fichier."},
-    {"house_approves_next", "This file is signed. The house approves it next.",
+    {"merchant_signs_first", "{merchant} has its own dual approval. Its approver signs this file first.",
+     "{merchant} a sa propre double validation. Son approbateur signe d'abord ce fichier."},
+    {"house_approves_next", "This file is signed. The institution approves it next.",
      "Ce fichier est signé. L'établissement l'approuve ensuite."},
     {"only_uploader_submits", "Only {client}, who has uploaded this file, can submit it.",
      "Seul {client}, qui a déposé ce fichier, peut le soumettre."},
@@ -91,15 +93,15 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"col_merchant_tax", "tax", "taxe"},
     {"col_paid_out", "paid out", "versé"},
     {"earlier_was_dismissed",
-     "It has the money of {slice}, which was dismissed. If that was paid another way, reject this and take "
-     "the sum out of the wallet.",
+     "It includes the money of {slice}, which was dismissed. If that was paid another way, reject this and "
+     "take the sum out of the wallet.",
      "Il contient l'argent de {slice}, qui a été écarté. S'il a été payé autrement, rejetez celui-ci et "
      "retirez la somme du portefeuille."},
     {"earlier_not_released",
-     "It has the money of {slice}, which was held and never released. Its timeline has the reason, which may "
-     "still apply.",
-     "Il contient l'argent de {slice}, retenu et jamais libéré. Son historique en donne le motif, qui peut "
-     "encore valoir."},
+     "It includes the money of {slice}, which was in review and never released. Its timeline has the reason, "
+     "which may still apply.",
+     "Il contient l'argent de {slice}, mis en examen et jamais libéré. Son historique en donne le motif, qui "
+     "peut encore valoir."},
     {"account_has_returned", "The same bank account has returned {slice}: {reason}.",
      "Le même compte bancaire a retourné {slice} : {reason}."},
     {"plan_needs_address",
@@ -118,7 +120,7 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "La banque n'a pas payé {payout} : {reason}. Remplacez le compte bancaire, ou vérifiez-le et lancez le "
      "reversement à la main."},
     {"people_have_rejected",
-     "People have rejected or cancelled {payout}. Settle the merchant by hand when it may be paid again.",
+     "Your staff have rejected or cancelled {payout}. Settle the merchant by hand when it may be paid again.",
      "{payout} a été rejeté ou annulé par des personnes. Lancez le reversement à la main quand le marchand "
      "peut de nouveau être payé."},
     {"concern_merchant_overdue", "A merchant's settlement is overdue",
@@ -128,7 +130,7 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Levez la cause. La tâche merchants réessaie toutes les dix minutes, sauf si la cause demande une "
      "personne."},
     {"concern_merchant_waits", "A merchant's settlement waits", "Le reversement d'un marchand attend"},
-    {"remedy_merchant_waits", "It is paid by itself when its cause has ended.",
+    {"remedy_merchant_waits", "It is paid automatically when its cause is gone.",
      "Il sera payé d'office quand sa cause aura pris fin."},
     {"further_merchants", "further wallets: {count}", "autres portefeuilles : {count}"},
     {"ctl_next_settlement", "The next settlement is at {time}, and has {amount} {currency} so far.",
@@ -192,14 +194,14 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
     {"lost_order_is_booked", "the order of this line has come again as {id}, which books it",
      "l'ordre de cette ligne est revenu sous {id}, qui la comptabilise"},
     {"hold_keeps_account",
-     "Its statements may show payments that a restore has lost. Close it after the merchant_hold.",
-     "Ses relevés peuvent montrer des paiements qu'une restauration a perdus. Clôturez-le après le "
-     "merchant_hold."},
+     "Its statements may show payments that a restore has lost. Close it after the recovery is signed off.",
+     "Ses relevés peuvent montrer des paiements qu'une restauration a perdus. Clôturez-le après la "
+     "validation de la reprise."},
     {"settlement_not_sent_after_restore", "a backup was restored, so its money waits for the next settlement",
      "une sauvegarde a été restaurée : son montant attend le prochain reversement"},
     {"needs_hold_after_restore",
-     "Merchants' plans and settlement banks need security.controls = 2, because only that level keeps a "
-     "restored backup from paying them again. Set it, restart, and back up the configuration.",
+     "Merchants' plans and settlement banks need strict controls (security.controls = 2), because only these "
+     "keep a restored backup from paying them again. Set that, restart, and back up the configuration.",
      "Les plans des marchands et les banques de règlement exigent security.controls = 2, car seul ce niveau "
      "empêche une sauvegarde restaurée de les payer de nouveau. Réglez-le, redémarrez, et sauvegardez la "
      "configuration."},

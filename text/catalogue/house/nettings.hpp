@@ -24,19 +24,21 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "Take what is still owed out of the netting {id}. Orders or another netting can then settle it.",
      "Retirer de la compensation {id} ce qui reste dû. Des ordres ou une autre compensation pourront le "
      "régler."},
-    {"decide_executed", "The settlement bank has executed the instruction {id}. Its word: {reference}.",
+    {"decide_executed",
+     "The settlement bank has executed the instruction {id}. Its confirmation: {reference}.",
      "La banque de règlement a exécuté l'instruction {id}. Sa confirmation : {reference}."},
     {"decide_not_executed",
-     "The settlement bank has not executed the instruction {id}, and never will. Its word: {reference}. "
-     "These sums can then be sent again.",
+     "The settlement bank has not executed the instruction {id}, and never will. Its confirmation: "
+     "{reference}. These sums can then be sent again.",
      "La banque de règlement n'a pas exécuté l'instruction {id}, et ne le fera pas. Sa confirmation : "
      "{reference}. Ces sommes pourront être renvoyées."},
     {"run_has_ended", "Nothing is owed in this netting any more.",
      "Plus rien n'est dû dans cette compensation."},
-    {"instruction_may_have_left", "An instruction may have reached the settlement bank, and has no verdict.",
+    {"instruction_may_have_left",
+     "An instruction may have reached the settlement bank, and its outcome is not known.",
      "Une instruction a pu atteindre la banque de règlement, et n'a pas de verdict."},
     {"record_banks_word",
-     "wait for the bank's report, or record its word with the option executed or not_executed",
+     "wait for the bank's report, or record its answer with the option executed or not_executed",
      "attendez le rapport de la banque, ou enregistrez sa réponse avec l'option executed ou not_executed"},
     {"funds_are_known", "The funds on our vostros are known. Leave this out.",
      "Les fonds de nos comptes vostro sont connus. Omettez ce champ."},
@@ -64,10 +66,13 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "them, for example as {id}.",
      "Une sauvegarde a été restaurée à {time}. Si ces obligations sont antérieures, demandez d'abord à la "
      "banque si elle les a reçues, par exemple sous {id}."},
-    {"concern_netting", "A netting is held up, or its settlement bank has not answered",
+    {"concern_netting", "A netting is blocked, or its settlement bank has not answered",
      "Une compensation est bloquée, ou sa banque de règlement n'a pas répondu"},
-    {"remedy_netting", "settlectl settlement netting list --open shows it, and show its options.",
-     "settlectl settlement netting list --open l'affiche, et show ses options."},
+    {"remedy_netting",
+     "Find it with settlectl settlement netting list --open. settlectl settlement netting show ID then gives "
+     "its options.",
+     "Trouvez-la avec settlectl settlement netting list --open. settlectl settlement netting show ID donne "
+     "ensuite ses options."},
     {"run_too_large",
      "{count} orders wait, and such a netting takes {most}. Name fewer banks, or set resolves_gridlock on "
      "their window.",
@@ -87,16 +92,16 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "Le connecteur {name} ne prend pas d'instruction pour cette banque de règlement."},
     {"iso_connector_or_sheet", "a connector of the type iso20022 with holder_bic, or the message sheet",
      "un connecteur de type iso20022 avec holder_bic, ou le message sheet"},
-    {"instruction_needs_two", "Two people decide each instruction to a settlement bank.",
-     "Deux personnes décident de chaque instruction à une banque de règlement."},
+    {"instruction_needs_two", "Each instruction to a settlement bank needs dual approval.",
+     "Chaque instruction à une banque de règlement demande une double validation."},
     {"taken_by_run",
-     "The obligation {id} of {from} to {to} belongs to the netting {run}, which has not ended. Two people "
-     "can release what it still owes.",
-     "L'obligation {id} de {from} envers {to} appartient à la compensation {run}, qui n'est pas terminée. "
-     "Deux personnes peuvent libérer ce qui y reste dû."},
+     "The obligation {id} of {from} to {to} belongs to the netting {run}, which is still open. The option "
+     "release frees what it still owes.",
+     "L'obligation {id} de {from} envers {to} appartient à la compensation {run}, qui est encore ouverte. "
+     "L'option release libère ce qui y reste dû."},
     {"claimed_by_run",
      "The bank of the netting {run} may have settled the obligation {id} of {from} to {to} after all. It "
-     "waits until that netting has ended.",
+     "waits until that netting is closed.",
      "La banque de la compensation {run} a peut-être tout de même réglé l'obligation {id} de {from} envers "
      "{to}. Celle-ci attend la fin de cette compensation."},
     {"job_nettings", "open nettings: {count}; orders netted: {orders}",
@@ -106,15 +111,15 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
     {"order_needs_partial", "The order matters only if a part can settle. Add \"partial\": true.",
      "L'ordre ne compte que si une partie peut être réglée. Mettez « partial » à true."},
     {"bank_takes_listed",
-     "A settlement bank takes a list of obligations, and two people decide which part of it leaves. Leave "
-     "out window and partial.",
-     "Une banque de règlement prend une liste d'obligations, et deux personnes décident de la part qui est "
-     "envoyée. Omettez window et partial."},
+     "A settlement bank takes a list of obligations, and you decide later, with dual approval, which part of "
+     "it is sent. Leave out window and partial.",
+     "Une banque de règlement prend une liste d'obligations, et vous décidez ensuite, avec double "
+     "validation, de la part qui est envoyée. Omettez window et partial."},
     {"not_with_this_option", "This option does not use it. Leave it out.",
      "Cette option ne l'utilise pas. Omettez-le."},
-    {"no_sheet_now", "No sheet of this netting may go to the bank now. Two people decide each one.",
-     "Aucun tableau de cette compensation ne peut partir à la banque maintenant. Deux personnes décident de "
-     "chacun."},
+    {"no_sheet_now", "No sheet of this netting may go to the bank now. Each one needs dual approval.",
+     "Aucun tableau de cette compensation ne peut partir à la banque maintenant. Chacun demande une double "
+     "validation."},
     {"hub_has_no_positions", "The hub has no positions in this currency that add up.",
      "Le hub n'a pas de positions équilibrées dans cette devise."},
     {"sheet_titles", "reference;participant;debit;credit;currency",
@@ -128,47 +133,47 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
     {"ctl_left_over", "Obligations left over: {count}. At most {most} are shown; --json has all.",
      "Obligations restantes : {count}. {most} au plus sont affichées ; --json les donne toutes."},
     {"ctl_decide_with",
-     "Two people choose, wait or release it: settlectl settlement netting decide {id} OPTION --reason …",
-     "Deux personnes choisissent, attendent ou la libèrent : settlectl settlement netting decide {id} OPTION "
+     "Choose an option, with dual approval: settlectl settlement netting decide {id} OPTION --reason …",
+     "Choisissez une option, avec double validation : settlectl settlement netting decide {id} OPTION "
      "--reason …"},
     {"col_funds_before", "before", "avant"},
     {"col_funds_after", "after", "après"},
-    {"col_held_up_by", "held up by", "bloquée par"},
+    {"col_held_up_by", "blocked by", "bloquée par"},
     {"col_owed_since", "since", "depuis"},
     {"decide_pay_back",
      "Pay back the executed legs of the netting {id}. Its obligations stay taken; release them afterwards.",
      "Rembourser les mouvements exécutés de la compensation {id}. Ses obligations restent prises ; "
      "libérez-les ensuite."},
     {"restored_run_sends_nothing",
-     "A backup was restored, so this netting sends nothing. Record the bank's word about each instruction.",
+     "A backup was restored, so this netting sends nothing. Record the bank's answer about each instruction.",
      "Une sauvegarde a été restaurée : cette compensation n'envoie rien. Enregistrez la réponse de la banque "
      "pour chaque instruction."},
-    {"hub_settlement_is_over", "This settlement of the hub has ended. Nothing is to be paid.",
+    {"hub_settlement_is_over", "This settlement of the hub is closed. Nothing is to be paid.",
      "Ce règlement du hub est terminé. Rien n'est à payer."},
     {"ctl_run_released",
      "Released, and not settled here: {amount}. To net the same file again, name a new --key.",
      "Libéré, et non réglé ici : {amount}. Pour compenser de nouveau le même fichier, indiquez une autre "
      "--key."},
     {"ctl_run_reopened",
-     "Released, but held until this netting has ended: {amount}. The option release pays back what the bank "
-     "has executed.",
-     "Libéré, mais retenu jusqu'à la fin de cette compensation : {amount}. L'option release rembourse ce que "
-     "la banque a exécuté."},
+     "Released, but blocked until this netting is closed: {amount}. The option release pays back what the "
+     "bank has executed.",
+     "Libéré, mais bloqué jusqu'à la clôture de cette compensation : {amount}. L'option release rembourse ce "
+     "que la banque a exécuté."},
     {"ctl_run_waits", "It waits until {time}.", "Elle attend jusqu'à {time}."},
     {"ctl_record_word",
-     "Without a report, two people record the bank's word: settlectl settlement netting decide {id} executed "
-     "(or not_executed) --instruction …",
-     "Sans compte rendu, deux personnes enregistrent la réponse de la banque : settlectl settlement netting "
-     "decide {id} executed (ou not_executed) --instruction …"},
+     "Without a report, record the bank's answer, with dual approval: settlectl settlement netting decide "
+     "{id} executed (or not_executed) --instruction …",
+     "Sans compte rendu, enregistrez la réponse de la banque, avec double validation : settlectl settlement "
+     "netting decide {id} executed (ou not_executed) --instruction …"},
 
     {"nettings_may_be_lost",
      "A settlement bank may have executed a netting that the restored backup lacks. So nothing is sent, and "
      "no obligation is settled. If you use such a bank, ask it, enter each lost netting again, and record "
-     "its word. Then two people end this: settlectl record remove netting_hold {name}",
+     "its answer. Then resume, with dual approval: settlectl record remove netting_hold {name}",
      "Une banque de règlement a peut-être exécuté une compensation absente de la sauvegarde restaurée. Rien "
      "n'est donc envoyé, et aucune obligation n'est réglée. Si vous avez une telle banque, interrogez-la, "
-     "ressaisissez chaque compensation perdue, et enregistrez sa réponse. Puis deux personnes y mettent fin "
-     ": settlectl record remove netting_hold {name}"},
+     "ressaisissez chaque compensation perdue, et enregistrez sa réponse. Puis reprenez, avec double "
+     "validation : settlectl record remove netting_hold {name}"},
     {"end_netting_hold",
      "Obligations between banks are settled again. Approve only if you have used no settlement bank, even "
      "after the backup; or if each has listed its instructions since then, and a netting here shows each of "
@@ -177,8 +182,8 @@ inline constexpr auto netting_catalogue = std::to_array<Phrase>({
      "banque de règlement, même après la sauvegarde ; ou si chacune a listé ses instructions depuis lors, et "
      "qu'une compensation montre ici chacune d'elles. Une compensation perdue, saisie plus tard, est payée "
      "deux fois."},
-    {"concern_restore_hold", "Money is held since a restore",
-     "Des fonds sont bloqués depuis une restauration"},
+    {"concern_restore_hold", "Payments are stopped since a restore",
+     "Les paiements sont arrêtés depuis une restauration"},
     {"remedy_restore_hold", "Follow the list of settlectl server lost, up to the sign-off.",
      "Suivez la liste de settlectl server lost, jusqu'à la clôture."},
     {"bic_of_a_bank", "the BIC of the bank whose part you want to see",
