@@ -111,8 +111,11 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "before a restored backup",
      "un fichier approuvé, DONE ou STOPPED, avec des lignes échouées ou jamais envoyées ; pas un fichier "
      "d'avant une restauration"},
-    {"bulk_verbs", "approve, pause, resume, stop, rerun: each in its state",
-     "approve, pause, resume, stop, rerun : chacun dans son état"},
+    {"bulk_verbs",
+     "approve a checked payroll, pause a running one, resume a paused one, stop an unfinished one, or rerun "
+     "one that has ended",
+     "approuver une paie vérifiée, suspendre une paie en cours, reprendre une paie suspendue, arrêter une "
+     "paie inachevée, ou relancer une paie terminée"},
     {"bulk_too_many", "{count} files are being read already",
      "{count} fichiers sont déjà en cours de lecture"},
 

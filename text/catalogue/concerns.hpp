@@ -12,8 +12,10 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
     {"remedy_database", "Bring PostgreSQL back. settled goes on by itself.",
      "Rétablissez PostgreSQL. settled reprend de lui-même."},
     {"concern_sends_stopped", "No payment is sent", "Aucun paiement ne part"},
-    {"remedy_sends_stopped", "Read the cause, and run settlectl server invariants.",
-     "Lisez la cause, et lancez settlectl server invariants."},
+    {"remedy_sends_stopped",
+     "Read the cause. After a restore, run settlectl server lost. Otherwise run settlectl server invariants.",
+     "Lisez la cause. Après une restauration, lancez settlectl server lost. Sinon, lancez settlectl server "
+     "invariants."},
     {"concern_seals", "The sealed history may be forged", "L'historique scellé est peut-être falsifié"},
     {"remedy_seals", "Call your security officer.", "Appelez le responsable de la sécurité."},
     {"concern_disk", "The disk is nearly full", "Le disque est presque plein"},

@@ -64,8 +64,10 @@ inline constexpr auto office_catalogue = std::to_array<Phrase>({
     {"too_many_edits", "more than {most} rows would be corrected or dropped",
      "plus de {most} lignes seraient corrigées ou retirées"},
     {"edit_unclear", "it is not clear what to do with this row", "on ne sait pas quoi faire de cette ligne"},
-    {"cells_or_drop", "each row once, with either new cells or drop",
-     "chaque ligne une fois, avec soit de nouvelles cellules, soit drop"},
+    {"cells_or_drop",
+     "a list that names each row once, with its corrected cells or with drop to remove the row",
+     "une liste qui nomme chaque ligne une fois, avec ses cellules corrigées, ou avec drop pour retirer la "
+     "ligne"},
     {"pay_time_form", "a day or a time from today to a year ahead, such as 2027-01-29T08:00",
      "un jour ou une heure entre aujourd'hui et dans un an, par exemple 2027-01-29T08:00"},
     {"row_dropped", "Row {row} is dropped.", "La ligne {row} est retirée."},

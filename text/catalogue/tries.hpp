@@ -127,10 +127,10 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "{id} a été ordonné depuis, avec le même montant et le même bénéficiaire ou la même référence. Son "
      "émetteur l'a peut-être voulu à la place de ce paiement."},
     {"equal_to_retry",
-     "{id} has the same amount and the same payee or reference, and replaces a payment that had ended "
-     "unpaid. The sender of this payment may not know that.",
-     "{id} a le même montant et le même bénéficiaire ou la même référence, et remplace un paiement resté "
-     "impayé. L'émetteur de ce paiement l'ignore peut-être."},
+     "This order may be a duplicate. An earlier payment ended unpaid, and was already sent again as {id}, "
+     "with the same amount and the same payee or reference. The sender may not know that.",
+     "Cet ordre est peut-être un doublon. Un paiement resté impayé a déjà été renvoyé sous {id}, avec le "
+     "même montant et le même bénéficiaire ou la même référence. L'émetteur l'ignore peut-être."},
     {"retry_needs_scope", "Only a client that may order this payment can send it again.",
      "Seul un client autorisé à ordonner ce paiement peut le renvoyer."},
 });
