@@ -86,7 +86,10 @@ class ListWork : BlockingAsker {
       watch = {};
     std::set<AccountId> listed;
     for (const PartyHit& one : watch.hits)
-      if (!one.frozen) listed.insert(one.wallet);
+      if (one.wallet && !one.frozen) listed.insert(one.wallet);
+    if (const auto refused = std::ranges::count(watch.hits, AccountId{}, &PartyHit::wallet); refused > 0)
+      concerns.push_back(
+          {ConcernKind::screening, "refused", say_compliance("parties_were_refused"), 0, refused});
     if (!listed.empty())
       concerns.push_back(
           {ConcernKind::screening, "wallets", say_compliance("wallets_are_listed"), 0, std::ssize(listed)});
@@ -166,6 +169,8 @@ class ListWork : BlockingAsker {
       std::ranges::copy_if(ask<HitsFound>(settings_.ledger, std::move(some)).hits, std::back_inserter(all),
                            &PartyHit::holds);
     }
+    for (PartyHit& one : ask<HitsFound>(settings_.ledger, ReadHits{.of_refused = true}).hits)
+      if (one.holds() && std::ranges::count(all, one.id, &PartyHit::id) == 0) all.push_back(std::move(one));
     return all;
   }
 

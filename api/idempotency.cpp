@@ -54,11 +54,13 @@ Digest order_digest(const OrderIn& in) {
 }
 
 Digest payment_digest(const SettlementOrder& o, std::string_view refund_of) {
+  const bool names_provider = !o.payer.provider.empty() || !o.payee.provider.empty();
   return sha256(
       lines({std::string(to_string(o.kind())) + "/1", refund_of, o.payer.phone.text() + o.payer.id.text(),
              o.payee.phone.text() + o.payee.id.text(), o.payer.bank, o.payee.bank,
              named_account(o) ? named_account(o).text() : "", std::to_string(o.amount.minor),
-             o.amount.currency.code(), o.obligation_id, o.purpose, o.metadata}));
+             o.amount.currency.code(), o.obligation_id, o.purpose, o.metadata}) +
+      (names_provider ? lines({"providers", o.payer.provider, o.payee.provider}) : ""));
 }
 
 Digest own_transfer_digest(const SettlementOrder& o) {

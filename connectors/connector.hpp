@@ -8,8 +8,10 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace settled {
 
@@ -36,6 +38,12 @@ class StatementSource;  // connectors/statement_source.hpp
 
 class RailFeed;      // connectors/rail_feed.hpp
 struct FileChannel;  // connectors/bank_files/file_connector.hpp
+
+/// What a certification has found out about a setting on which the rail's documents disagree.
+struct TriedSetting {
+  std::string name, in_use;
+  std::vector<std::string> accepted = {};  // the values that the rail takes
+};
 
 class Connector {
  public:
@@ -67,6 +75,10 @@ class Connector {
   virtual HolderSource* holders() { return nullptr; }
   /// For an aggregator: the provider at which it would pay this number, or an empty text if it reaches none.
   virtual std::optional<std::string> provider_of(PhoneNumber) const { return std::nullopt; }
+  /// For an aggregator: a sentence for each provider that has lately refused payments as such, by a name.
+  virtual std::map<std::string, Text> closed_providers() const { return {}; }
+  /// Tries each value of such settings with this test order, and moves no money. It blocks.
+  virtual std::vector<TriedSetting> try_settings(const SettlementOrder&) { return {}; }
   /// Null: nothing happens on its rail without an order of ours.
   virtual RailFeed* feed() { return nullptr; }
   /// Null: its bank takes no files. It lives as long as the connector.

@@ -25,9 +25,6 @@ struct WrongSetting : SecurityError {
   std::string setting;
 };
 
-/// Tells whether a sanctions list has this name. Nothing: the ledger has not answered.
-using ScreenName = std::function<void(const std::string& name, std::function<void(std::optional<bool>)>)>;
-
 /// What a connector gets beside its own settings: the settings that all types have, and what the process
 /// shares with its connectors.
 struct ConnectorContext {
@@ -43,7 +40,7 @@ struct ConnectorContext {
   std::shared_ptr<FileQueue> queue = {};  // if it takes files; the same for all its versions
   /// As they are now. Valid until the thread asks again.
   std::function<std::shared_ptr<const Records>()> records = {};
-  ScreenName screen = {};
+  bool has_dual_approval = false;  // its settings are a record, and not from the configuration file
   bool controls_by_effect = false;
 };
 

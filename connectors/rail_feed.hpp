@@ -22,8 +22,12 @@ class RailFeed {
   };
   /// Gets the rail's id. False: it was dealt with before.
   using IsNews = std::function<bool(const std::string& id)>;
+  struct Reading {
+    std::vector<Received> payments = {};
+    std::string gap = {};  // why it may have skipped others; empty: it has not
+  };
   /// What has become final since then.
-  virtual std::vector<Received> received_since(Micros since, const IsNews& is_news) = 0;
+  virtual Reading received_since(Micros since, const IsNews& is_news) = 0;
 
   struct Returned {
     std::string reference, id_at_rail;
@@ -37,6 +41,7 @@ class RailFeed {
   struct RecallState {
     bool is_asked = false, is_answered = false;
     std::string refusal = {};  // its code
+    bool has_come_back = false;
   };
   virtual RecallState recall_of(const Settlement& payment) = 0;
   /// Each call is a new request to the payee.

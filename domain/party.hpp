@@ -45,8 +45,10 @@ struct Party {
   std::string bank = {};
   PhoneNumber phone = {};
   PartyId id = {};        // in place of `phone`
-  std::string name = {};  // of the holder of an IBAN
+  std::string name = {};  // of the holder: with an IBAN, or as a rail has told it
   AccountId account = {};
+  /// With `phone`: the code of its wallet's provider. Empty: the network that has issued the number.
+  std::string provider = {};
 };
 
 }  // namespace settled

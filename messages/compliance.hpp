@@ -6,6 +6,7 @@
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/compliance/screening_lists.hpp"
 #include "domain/rules/wallet_limits.hpp"
+#include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
 #include "messages/records.hpp"
 
@@ -47,6 +48,7 @@ struct ReadHits {
   SettlementId payment = {};
   std::vector<AccountId> wallets = {};
   ScreenedName name = {};
+  bool of_refused = false;  // also those for which a payment was refused without a review
 };
 struct PartyHit {
   std::string id;  // the same for this party, name and version of the entry
@@ -69,6 +71,11 @@ struct ClearNamesake {
   Caller caller;
   ReadHits among;
   std::string hit, reason;
+};
+
+/// A rail has offered this payment, and was refused because of a list. Answered with Count.
+struct NoteRefusedParty {
+  SettlementOrder order;
 };
 
 /// Makes a customer, or changes what is given. Answered with CustomersFound.

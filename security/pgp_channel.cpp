@@ -7,6 +7,7 @@
 #include "text/words.hpp"
 
 #include <algorithm>
+#include <array>
 #include <limits>
 #include <mutex>
 #include <rnp/rnp_err.h>
@@ -15,6 +16,8 @@
 namespace settled {
 namespace {
 constexpr Micros without_end = std::numeric_limits<Micros>::max();
+/// How far the other side's clock may be ahead of ours.
+constexpr Micros clock_ahead_max = 10 * 60 * one_second;
 
 void expect_rnp(rnp_result_t result) {
   if (result != RNP_SUCCESS) throw SecurityError(say_channel("pgp_failed", rnp_result_to_string(result)));
@@ -82,7 +85,7 @@ PgpKey described_key(const RnpLibrary& library, const char* fingerprint) {
 
 /// Returns all that the library has then, the oldest first.
 PgpKeys import_keys(const RnpLibrary& library, const std::string& text, std::uint32_t more_flags = 0) {
-  if (const auto armour = text + '\n';
+  if (const auto armour = std::string(trimmed(text)) + '\n';
       rnp_import_keys(library.handle, RnpBytes(armour).handle, RNP_LOAD_SAVE_PUBLIC_KEYS | more_flags,
                       nullptr) != RNP_SUCCESS)
     throw SecurityError(say_channel("pgp_no_keys"));
@@ -104,11 +107,46 @@ std::string signer_of(rnp_op_verify_signature_t signature) {
   return fingerprint.handle;
 }
 
+/// librnp takes such a key for invalid, and gives no reason.
+bool certifies_itself_with_sha1(const PgpKey& key) {
+  const auto is_sha1 = [](rnp_signature_handle_t signature) {
+    RnpOwner<char*, rnp_buffer_destroy> hash;
+    return rnp_signature_get_hash_alg(signature, &hash.handle) == RNP_SUCCESS &&
+           std::string_view(hash.handle) == RNP_ALGNAME_SHA1;
+  };
+  using Signature = RnpOwner<rnp_signature_handle_t, rnp_signature_handle_destroy>;
+  RnpOwner<rnp_uid_handle_t, rnp_uid_handle_destroy> user;
+  Signature first;
+  // The certification of a primary key stands with its user's name, that of a subkey with the subkey.
+  const rnp_result_t found = rnp_key_get_uid_handle_at(key.handle.get(), 0, &user.handle) == RNP_SUCCESS
+                                 ? rnp_uid_get_signature_at(user.handle, 0, &first.handle)
+                                 : rnp_key_get_signature_at(key.handle.get(), 0, &first.handle);
+  return found == RNP_SUCCESS && is_sha1(first.handle);
+}
+
+/// Returns why a signature by a valid key was not accepted.
+Text cause_of_bad(rnp_op_verify_signature_t signature) {
+  std::uint32_t made_at = 0, lasts = 0;
+  expect_rnp(rnp_op_verify_signature_get_times(signature, &made_at, &lasts));
+  RnpOwner<char*, rnp_buffer_destroy> hash;
+  expect_rnp(rnp_op_verify_signature_get_hash(signature, &hash.handle));
+  const std::string_view algorithm = hash.handle;
+  if (algorithm == RNP_ALGNAME_SHA1 || algorithm == RNP_ALGNAME_MD5)
+    return say_channel("pgp_weak_signature", algorithm);
+  if (made_at * one_second > wall_time() + clock_ahead_max)
+    return say_channel("pgp_signed_in_future", rfc3339(made_at * one_second));
+  if (rnp_op_verify_signature_get_status(signature) == RNP_ERROR_SIGNATURE_EXPIRED)
+    return say_channel("pgp_signature_has_ended");
+  return say_channel("pgp_bad_signature");
+}
+
 /// librnp ignores what follows the first message. It asks for bytes in blocks, so the packets are measured
 /// here (RFC 9580, 4.2).
 bool has_more_than_one_message(std::string_view rest) {
-  if (constexpr std::string_view armour = "-----BEGIN PGP"; trimmed(rest).starts_with(armour))
-    return rest.find(armour) != rest.rfind(armour);
+  if (trimmed(rest).starts_with("-----BEGIN PGP")) {
+    constexpr std::string_view end = "\n-----END PGP";
+    return rest.find(end) != rest.rfind(end);
+  }
   const auto skip = [&](std::size_t size) { rest.remove_prefix(std::min(size, rest.size())); };
   const auto number = [&](std::size_t bytes) {
     std::size_t value = 0;
@@ -116,11 +154,15 @@ bool has_more_than_one_message(std::string_view rest) {
     skip(bytes);
     return value;
   };
-  constexpr std::size_t new_form = 0x40, encrypted_data = 0xD2, aead_data = 0xD4;
-  for (std::size_t head = 0; !rest.empty() && head != encrypted_data && head != aead_data;) {
-    head = number(1);
+  constexpr std::size_t is_packet = 0x80, new_form = 0x40, to_the_end = 3, signature = 2;
+  constexpr auto with_content = std::to_array<std::size_t>({8, 9, 11, 18, 20});
+  for (bool has_content = false; !trimmed(rest).empty();) {
+    const auto head = number(1);
+    const auto tag = (head & new_form) == 0 ? head >> 2U & 0xFU : head & 0x3FU;
+    if (has_content && ((head & is_packet) == 0 || tag != signature)) return true;
+    has_content = has_content || std::ranges::count(with_content, tag) > 0;
     if ((head & new_form) == 0) {
-      skip(number(1U << (head & 3U)));
+      skip((head & 3U) == to_the_end ? rest.size() : number(1U << (head & 3U)));
       continue;
     }
     auto size = number(1);
@@ -128,7 +170,16 @@ bool has_more_than_one_message(std::string_view rest) {
     if (size >= 192) size = size == 255 ? number(4) : (size - 192) * 256 + number(1) + 192;
     skip(size);
   }
-  return !trimmed(rest).empty();
+  return false;
+}
+
+/// True for the first packet of a message that is signed but not encrypted: a one-pass signature, or
+/// compressed data. Text can begin with the same byte, but has no control character right behind it.
+bool begins_signed_message(std::string_view bytes) {
+  constexpr std::string_view first_bytes = "\x90\xC4\xA0\xA1\xA2\xA3\xC8";
+  constexpr std::size_t head_size_max = 7;
+  return first_bytes.find(bytes.front()) != std::string_view::npos &&
+         std::ranges::any_of(bytes.substr(1, head_size_max - 1), [](unsigned char c) { return c <= 3; });
 }
 }  // namespace
 
@@ -144,8 +195,7 @@ struct PgpChannel::Rings {
     const PgpKey* key = key_with(theirs, signer);
     if (!key) return say_channel("pgp_unknown_signer");
     if (!key->is_valid()) return say_channel("pgp_signer_has_ended");
-    return rnp_op_verify_signature_get_status(signature) == RNP_SUCCESS ? Text()
-                                                                        : say_channel("pgp_bad_signature");
+    return rnp_op_verify_signature_get_status(signature) == RNP_SUCCESS ? Text() : cause_of_bad(signature);
   }
 };
 
@@ -195,14 +245,17 @@ std::string PgpChannel::sealed(std::string_view bytes, const std::string& file_n
   return std::move(out.bytes);
 }
 
-// librnp also succeeds without encryption, without a signature, and with our own.
-std::string PgpChannel::opened(std::string_view message, std::size_t bytes_max) const {
+// librnp also succeeds with our own signature, and with encryption that has no check of its integrity.
+OpenedPgp PgpChannel::opened(std::string_view message, std::size_t bytes_max) const {
   const std::lock_guard lock(rings_->mutex);
   const RnpBytes in(message);
   RnpSink out(bytes_max);
   RnpOwner<rnp_op_verify_t, rnp_op_verify_destroy> operation;
   expect_rnp(rnp_op_verify_create(&operation.handle, rings_->library.handle, in.handle, out.output.handle));
+  expect_rnp(rnp_set_timestamp(rings_->library.handle,
+                               static_cast<std::uint64_t>((wall_time() + clock_ahead_max) / one_second)));
   const rnp_result_t result = rnp_op_verify_execute(operation.handle);
+  expect_rnp(rnp_set_timestamp(rings_->library.handle, 0));
   rnp_output_finish(out.output.handle);
   if (out.overflows) throw SecurityError(say_channel("unpacks_without_end", bytes_max >> 20U));
 
@@ -217,29 +270,32 @@ std::string PgpChannel::opened(std::string_view message, std::size_t bytes_max) 
   }
   if (result != RNP_SUCCESS) throw SecurityError(say_channel("pgp_unreadable", rnp_result_to_string(result)));
   bool is_intact = false;
-  expect_rnp(rnp_op_verify_get_protection_info(operation.handle, nullptr, nullptr, &is_intact));
-  if (!is_intact) throw SecurityError(say_channel("pgp_not_encrypted"));
-  if (signatures == 0) throw SecurityError(say_channel("pgp_unsigned"));
-
-  return std::move(out.bytes);
+  RnpOwner<char*, rnp_buffer_destroy> encryption;
+  expect_rnp(rnp_op_verify_get_protection_info(operation.handle, &encryption.handle, nullptr, &is_intact));
+  if (!is_intact && std::string_view(encryption.handle) != "none")
+    throw SecurityError(say_channel("pgp_no_integrity"));
+  return {std::move(out.bytes), is_intact, signatures > 0};
 }
 
 Micros end_of_pgp_keys(const std::string& keys) {
   Micros signs_until = 0, encrypts_until = 0;
+  bool has_sha1 = false;
   for (const RnpLibrary library; const PgpKey& key : import_keys(library, keys)) {
+    has_sha1 = has_sha1 || (key.ends_at == 0 && certifies_itself_with_sha1(key));
     if (key.signs) signs_until = std::max(signs_until, key.ends_at);
     if (key.encrypts) encrypts_until = std::max(encrypts_until, key.ends_at);
   }
   const Micros end = std::min(signs_until, encrypts_until);
-  if (end == 0) throw SecurityError(say_channel("pgp_keys_unfit"));
+  if (end == 0)
+    throw SecurityError(has_sha1 ? say_channel("pgp_key_with_sha1") : say_channel("pgp_keys_unfit"));
   return end == without_end ? 0 : end;
 }
 
 bool looks_like_pgp(std::string_view bytes) {
   // Some programs begin with a marker packet.
   return trimmed(bytes).starts_with("-----BEGIN PGP") ||
-         (bytes.size() > 5 &&
-          (begins_pgp_message(static_cast<unsigned char>(bytes.front())) || bytes.substr(1, 4) == "\x03PGP"));
+         (bytes.size() > 5 && (begins_pgp_message(static_cast<unsigned char>(bytes.front())) ||
+                               begins_signed_message(bytes) || bytes.substr(1, 4) == "\x03PGP"));
 }
 
 }  // namespace settled

@@ -10,6 +10,11 @@
 
 namespace settled {
 
+struct OpenedPgp {
+  std::string bytes;
+  bool was_encrypted = false, was_signed = false;
+};
+
 /// Thread-safe. Each function throws SecurityError.
 class PgpChannel {
  public:
@@ -19,8 +24,8 @@ class PgpChannel {
   /// Signed by our oldest valid key, which the other side knows best. Each valid key of both sides can read
   /// it.
   std::string sealed(std::string_view bytes, const std::string& file_name, bool armoured) const;
-  /// Only of a message that is encrypted, intact, and signed by a valid key of the other side.
-  std::string opened(std::string_view message, std::size_t bytes_max) const;
+  /// Opens one layer of a message. If it has signatures, each must be by a valid key of the other side.
+  OpenedPgp opened(std::string_view message, std::size_t bytes_max) const;
 
  private:
   struct Rings;

@@ -301,12 +301,21 @@ CREATE TABLE public.settlement_transactions (
     tax bigint DEFAULT 0 NOT NULL,
     tax_account uuid,
     reasons text DEFAULT ''::text NOT NULL,
+    payer_provider text DEFAULT ''::text NOT NULL,
+    payee_provider text DEFAULT ''::text NOT NULL,
+    provider_reference text DEFAULT ''::text NOT NULL,
     CONSTRAINT refunded_once CHECK (((refunded >= 0) AND (refunded <= amount))),
     CONSTRAINT settlement_transactions_amount_check CHECK ((amount > 0))
 )
 PARTITION BY RANGE (id);
 
 COMMENT ON TABLE public.settlement_transactions IS 'A payment of any kind with its parties, accounts, state and the reasons why it waits.';
+
+COMMENT ON COLUMN public.settlement_transactions.payer_provider IS 'The provider of the payer''s mobile wallet, if the order names one.';
+
+COMMENT ON COLUMN public.settlement_transactions.payee_provider IS 'The provider of the payee''s mobile wallet, if the order names one.';
+
+COMMENT ON COLUMN public.settlement_transactions.provider_reference IS 'Behind an aggregator, the provider''s own id of the payment.';
 
 CREATE FUNCTION public.posting_of(s public.settlement_transactions, account uuid) RETURNS bigint
     LANGUAGE sql IMMUTABLE

@@ -11,7 +11,7 @@
 
 namespace settled {
 namespace {
-constexpr std::array<FailpointPlace, 39> places{{
+constexpr std::array<FailpointPlace, 40> places{{
     {"migration_step_k", "migration k has run and is not committed"},
     {"takeover_between_take_and_recover", "the books are taken over, no settlement has its actor again"},
     {"after_parse", "an order is read and nobody was asked to write it down"},
@@ -52,6 +52,7 @@ constexpr std::array<FailpointPlace, 39> places{{
     {"before_answer_commit", "a report of the bank is read and not recorded"},
     {"after_answer_commit", "the report is durable, the ledger knows nothing of it"},
     {"before_file_archive", "all that follows from a bank's file is durable, and it is still in the inbox"},
+    {"between_feed_pages", "a page of a rail's incoming payments is read, and none of them is booked"},
 }};
 
 enum class Action : std::uint8_t { kill, raise, stop, delay, sqlstate };

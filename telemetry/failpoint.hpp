@@ -8,7 +8,6 @@
 // `@N` acts only the Nth time, `*M` only the first M times. `~OBLIGATION` acts only for the order with this
 // obligation, at places that know their order. `sqlstate` is for places inside a transaction: the server
 // raises this error there. A code of class 08 cuts the connection.
-// raises that error there; a code of class 08 cuts the connection.
 #pragma once
 #include <atomic>
 #include <span>

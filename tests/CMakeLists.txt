@@ -187,7 +187,7 @@ set_tests_properties(mojaloop_peer PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time
                      ENVIRONMENT "${test_environment}")
 
 add_custom_target(rail_peers DEPENDS settled settled-sandbox settlectl)
-foreach(name being_paid sdk_check pi_spi_shapes)
+foreach(name being_paid sdk_check)
   add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/rails/rail_peers ${name})
   set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit} LABELS "e2e" RESOURCE_LOCK prism
                        ENVIRONMENT "${test_environment}")

@@ -66,7 +66,9 @@ Text term_in_words(std::string_view term) {
 }
 
 Text exclusion_in_words(std::string_view reason) {
-  static constexpr std::array<Word, 10> words{{
+  static constexpr std::array<Word, 12> words{{
+      {"provider", [] { return say_payment("way_provider"); }},
+      {"checkout", [] { return say_payment("way_checkout"); }},
       {"currency", [] { return say_payment("way_currency"); }},
       {"country", [] { return say_payment("way_country"); }},
       {"amount", [] { return say_payment("way_amount"); }},

@@ -186,7 +186,8 @@ class Reconciliation {
         if (fetched.refusal.code == Errc::ok) {
           note_import(fetched, {});
         } else if (fetched.refusal.code != Errc::not_found) {  // a bank has no statement of a holiday
-          add_trouble(account, fetched.refusal.detail.in(Lang::en));
+          const bool is_not_ready = fetched.refusal.code == Errc::overloaded;
+          if (!is_not_ready) add_trouble(account, fetched.refusal.detail.in(Lang::en));
           break;
         }
       }

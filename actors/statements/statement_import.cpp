@@ -235,14 +235,14 @@ StatementImported fetch_statement(const ReconcilerSettings& settings, StatementS
   Import import(settings, store);
   const Account* account = import.account(request.account);
   const auto bank = import.source_of(account);
-  if (account->external_id.empty())
+  if (account->external_id.empty() && bank.source->needs_account_number())
     throw FileRefused({Errc::missing_field, "account",
                        say_reconciliation("no_external_id", account->id.text()),
                        say_reconciliation("set_external_id")});
   const ImportStatement fetched{
       .caller = request.caller,
       .content = Import::answer_of_bank(bank.source->statement_of(*account, request.day)),
-      .file_name = account->external_id + ' ' + request.day,
+      .file_name = (account->external_id.empty() ? account->bank : account->external_id) + ' ' + request.day,
       .account = account->id};
   return import.run(fetched, bank.connector, [&] { return fetched.content; });
 } catch (FileRefused& refused) {

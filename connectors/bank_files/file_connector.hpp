@@ -34,7 +34,7 @@ struct FileChannel {
   /// Like `transport`, for another thread.
   std::function<std::unique_ptr<FileTransport>()> new_transport = {};
 
-  bool bank_signs() const { return verified || packing.pgp; }
+  bool bank_signs() const { return verified || packing.bank_signs(); }
   /// Signed and packed. Throws SecurityError.
   PackedFile ready_to_send(const FileHead& head, WrittenFile written) const;
   struct Content {

@@ -102,6 +102,8 @@ FileSettingList packing_settings() {
       setting::secret<S>("pgp_bank_key", &S::pgp_bank_key)
           .means("the bank's public keys, armoured. Each can read our files, and one must have signed the "
                  "bank's"),
+      setting::choice<S>("pgp_bank_files", part_of<&S::packing, &Packing::promise>, pgp_promises)
+          .means("what the bank promises to do to each of its files. \"encrypted\" needs dual approval"),
       setting::on_off<S>("pgp_armor", part_of<&S::packing, &Packing::armoured>)
           .means("our encrypted files are text"),
       setting::text<S>("pgp_ending", part_of<&S::packing, &Packing::pgp_ending>, "such as \".gpg\"")
@@ -131,7 +133,7 @@ FileSettingList reading_settings() {
   const std::set<std::string> needed{
       "url",      "inbox",         "archive",      "quarantine",     "user",         "host_key",
       "ssh_key",  "password",      "bearer_token", "paying_bank",    "poll_every_s", "poll_hours",
-      "calendar", "stable_for_ms", "pgp_key",      "pgp_passphrase", "pgp_bank_key"};
+      "calendar", "stable_for_ms", "pgp_key",      "pgp_passphrase", "pgp_bank_key", "pgp_bank_files"};
   auto all = file_settings({});
   std::erase_if(all, [&](const auto& one) { return !needed.contains(one.name); });
   std::ranges::find(all, "paying_bank", &Setting<FileBankSettings>::name)->meaning =
@@ -154,7 +156,10 @@ std::vector<std::string> reading_problems(const FileBankSettings& settings, cons
   unless(!settings.payouts.bank.empty(),
          "paying_bank is missing. Write the BIC of the bank that takes the files.");
   unless(settings.pgp_key.empty() == settings.pgp_bank_key.empty(),
-         "pgp_key and pgp_bank_key go together: files are signed and encrypted both ways.");
+         "pgp_key and pgp_bank_key go together: our files are signed with one and encrypted for the other.");
+  unless(settings.packing.promise != PgpPromise::encrypts || !line.url.starts_with("http://"),
+         "pgp_bank_files = \"encrypted\" needs SFTP or HTTPS, because then only the channel proves that a "
+         "file is the bank's.");
   unless(within_hours(settings.rules.poll_hours, 0).has_value(),
          "poll_hours is not of the form \"06:00-20:00\".");
   std::erase(wrong, "");

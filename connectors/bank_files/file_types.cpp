@@ -51,6 +51,11 @@ std::shared_ptr<Connector> make_file_connector(const Own& own, std::shared_ptr<c
   if (const auto& name = own.rules.calendar;
       !name.empty() && !find_calendar(rules_from(*context.records()).calendars, name))
     throw WrongSetting("calendar", "there is no calendar " + name + ". settlectl calendar lists them");
+  if (own.packing.promise == PgpPromise::encrypts && !context.has_dual_approval)
+    throw WrongSetting(
+        "pgp_bank_files",
+        "unsigned files count only with dual approval, which the configuration file does not have. "
+        "Add this connector with settlectl connector add");
   const auto new_transport = [line, http = context.http] {
     return line.is_sftp() ? sftp_transport(line) : https_transport(line, http);
   };

@@ -12,7 +12,7 @@
 
 namespace settled {
 namespace {
-constexpr std::size_t files_inside_max = 1'000, layers_max = 3, short_id_size = 12;
+constexpr std::size_t files_inside_max = 1'000, layers_max = 4, short_id_size = 12;
 
 std::string short_id_of(const std::string& message_id) {
   return message_id.substr(message_id.size() - short_id_size);
@@ -46,27 +46,37 @@ std::string ending_of(std::string_view name) {
 /// Throws SecurityError.
 class Unpacker {
  public:
-  explicit Unpacker(const std::optional<PgpChannel>& pgp) : pgp_(pgp) {}
+  explicit Unpacker(const Packing& packing) : packing_(packing) {}
 
   void add(UnpackedFile file, std::size_t layer = 0) {
     if (layer > layers_max || files.size() == files_inside_max)
       throw SecurityError(say_channel("too_many_inside", files_inside_max));
-    if (looks_like_pgp(file.bytes)) return add(decrypted(file), layer + 1);
+    if (looks_like_pgp(file.bytes)) return add(opened(file), layer + 1);
     if (file.bytes.starts_with("PK\x03\x04"))
       if (const ZipFile zip(FileBytes(file.bytes), bytes_left_);
           !zip.has("[Content_Types].xml"))  // no workbook
         return add_parts(zip, file, layer);
-    if (pgp_ && !file.is_signed && receipt_in(file) == Receipt::none)
-      throw SecurityError(say_channel("pgp_not_encrypted"));
+    if (receipt_in(file) == Receipt::none) expect_promise_kept(file);
     files.push_back(std::move(file));
   }
 
   std::vector<UnpackedFile> files;
 
  private:
-  UnpackedFile decrypted(const UnpackedFile& file) {
-    if (!pgp_) throw SecurityError(say_channel("pgp_not_set_up"));
-    UnpackedFile inner{file.name, pgp_->opened(file.bytes, bytes_left_), true};
+  /// Only the innermost file is judged, because a bank may sign in one layer and encrypt in another.
+  void expect_promise_kept(const UnpackedFile& file) const {
+    if (packing_.bank_encrypts() && !file.was_encrypted)
+      throw SecurityError(say_channel("pgp_not_encrypted"));
+    if (packing_.bank_signs() && !file.is_signed) throw SecurityError(say_channel("pgp_unsigned"));
+  }
+
+  UnpackedFile opened(const UnpackedFile& file) {
+    if (!packing_.pgp) throw SecurityError(say_channel("pgp_not_set_up"));
+    OpenedPgp layer = packing_.pgp->opened(file.bytes, bytes_left_);
+    UnpackedFile inner{.name = file.name,
+                       .bytes = std::move(layer.bytes),
+                       .is_signed = file.is_signed || layer.was_signed,
+                       .was_encrypted = file.was_encrypted || layer.was_encrypted};
     bytes_left_ -= inner.bytes.size();
     if (const auto ending = ending_of(file.name); ending == ".pgp" || ending == ".gpg" || ending == ".asc")
       inner.name.resize(file.name.size() - ending.size());
@@ -83,7 +93,7 @@ class Unpacker {
       if (part.size > bytes_left_)
         throw SecurityError(say_channel("unpacks_without_end", bank_file_bytes_max >> 20U));
       bytes_left_ -= part.size;
-      UnpackedFile inner{whole.name + '/' + name, "", whole.is_signed};
+      UnpackedFile inner{whole.name + '/' + name, "", whole.is_signed, {}, whole.was_encrypted};
       const Pieces next = zip.part(part.name);
       for (auto piece = next(); !piece.empty(); piece = next()) inner.bytes += piece;
       if (zip.fault() != ZipFile::Fault::none || inner.bytes.size() != part.size)
@@ -93,7 +103,7 @@ class Unpacker {
     if (files.size() == before) throw SecurityError(say_channel("zip_unreadable"));
   }
 
-  const std::optional<PgpChannel>& pgp_;
+  const Packing& packing_;
   std::size_t bytes_left_ = bank_file_bytes_max;
 };
 }  // namespace
@@ -106,7 +116,7 @@ PackedFile Packing::packed(const FileHead& head, WrittenFile written) const {
 }
 
 std::vector<UnpackedFile> Packing::unpacked(PackedFile file) const {
-  Unpacker unpacker(pgp);
+  Unpacker unpacker(*this);
   try {
     unpacker.add({file.name, file.bytes});
   } catch (const SecurityError& wrong) {

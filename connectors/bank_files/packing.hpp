@@ -4,6 +4,8 @@
 #include "formats/payments/payment_format.hpp"
 #include "security/pgp_channel.hpp"
 
+#include <array>
+
 namespace settled {
 
 inline constexpr std::size_t bank_file_bytes_max = 128U << 20U;
@@ -16,13 +18,26 @@ struct UnpackedFile {
   std::string name, bytes;
   bool is_signed = false;  // by the bank's OpenPGP key
   Text problem = {};       // then the bytes are as they came
+  bool was_encrypted = false;
 };
+
+/// What a bank promises to do to each of its files with OpenPGP.
+enum class PgpPromise : std::uint8_t { both, signs, encrypts };
+inline constexpr std::array pgp_promises{PgpPromise::both, PgpPromise::signs, PgpPromise::encrypts};
+constexpr std::string_view to_string(PgpPromise promise) {
+  constexpr std::array<std::string_view, 3> names{"signed_and_encrypted", "signed", "encrypted"};
+  return names.at(static_cast<std::size_t>(promise));
+}
 
 struct Packing {
   std::string file_name = "{message_id}{ending}";
   bool zip = false, armoured = false;
   std::string pgp_ending = ".pgp";
   std::optional<PgpChannel> pgp = {};
+  PgpPromise promise = PgpPromise::both;
+
+  bool bank_signs() const { return pgp && promise != PgpPromise::encrypts; }
+  bool bank_encrypts() const { return pgp && promise != PgpPromise::signs; }
 
   /// Other bytes each time, so keep them for a second upload. Throws SecurityError.
   PackedFile packed(const FileHead& head, WrittenFile written) const;

@@ -266,9 +266,19 @@ CertificationReport certify(const CertificationPlan& plan) {
                                               : "passed"));
     return json.done();
   });
+  const auto settings = json_array(plan.connector.try_settings(plan.order), [&](const TriedSetting& one) {
+    const bool is_wrong = !one.accepted.empty() && std::ranges::count(one.accepted, one.in_use) == 0;
+    report.passed = report.passed && !is_wrong;
+    return JsonObject{}
+        .text("name", one.name)
+        .text("in_use", one.in_use)
+        .raw("accepted", json_strings(one.accepted))
+        .done();
+  });
   report.json.raw("passed", json_flag(report.passed))
       .text("truth", plan.far_end.is_sandbox() ? "sandbox" : "answers")
       .raw("cases", cases)
+      .raw("settings", settings)
       .raw("capabilities", capabilities_json(plan.connector.capability(), found));
   return report;
 }

@@ -20,7 +20,7 @@ struct CertificationPlan {
 
 struct CertificationReport {
   bool passed = false;
-  /// Has `passed`, `truth`, `cases` and `capabilities` of the API's Certification.
+  /// Has `passed`, `truth`, `cases`, `settings` and `capabilities` of the API's Certification.
   JsonObject json;
 };
 

@@ -174,7 +174,8 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
                       .bank_reference = said->id,
                       .code = std::string(payee_found),
                       .detail = "the scheme has found the payee, and the quote comes next",
-                      .reached = Reached::held_back};
+                      .reached = Reached::held_back,
+                      .holder = said->payee};
   }
 
   // ---- Send 2: the id is recorded, so money may move

@@ -121,6 +121,11 @@ std::optional<SdkAnswer> SdkAnswer::read(std::string_view body) {
   if (said.code.empty()) said.code = one_line(at(root, "/statusCode"));
   said.message = at(root, error + "/errorDescription");
   said.message = one_line(said.message.empty() ? at(root, "/message") : said.message);
+  for (const char* part : {"/to/firstName", "/to/middleName", "/to/lastName"})
+    if (const auto name = at(root, part); !name.empty())
+      said.payee.append(said.payee.empty() ? "" : " ").append(name);
+  if (said.payee.empty()) said.payee = at(root, "/to/displayName");
+  said.payee = one_line(said.payee);
   said.quoted = !root.at_pointer(quote).get(object);
   said.amount = wrapped(root, quote, "/transferAmount/amount");
   said.currency = wrapped(root, quote, "/transferAmount/currency");

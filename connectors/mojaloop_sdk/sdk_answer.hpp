@@ -21,6 +21,7 @@ struct SdkAnswer {
   std::string cause;    // of ABORTED: "5001: Payee FSP insufficient liquidity"
   std::string code;     // of an error: the four digits of Mojaloop, or an HTTP status
   std::string message;  // of an error: one line, without phone numbers
+  std::string payee;    // the name that the payee's house has given
 
   // The quote. An error after it may come from the transfer itself.
   bool quoted = false;

@@ -4,8 +4,10 @@
 #include "connectors/operators/operator_codes.hpp"
 #include "connectors/operators/operator_line.hpp"
 #include "connectors/pawapay/providers.hpp"
+#include "connectors/pawapay/statements.hpp"
 #include "domain/bank_files/bank_file.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/statements/bank_amount.hpp"
 #include "text/json/json_text.hpp"
 #include "text/words.hpp"
 
@@ -35,6 +37,9 @@ RailAnswer failure_in(const OperatorAnswer& said, const std::string& below) {
                                  {"PAYMENT_NOT_APPROVED", refused_by_customer},
                                  {"INSUFFICIENT_BALANCE", no_funds},
                                  {"PAWAPAY_WALLET_OUT_OF_FUNDS", no_funds},
+                                 {"RECIPIENT_LIMIT_REACHED", limit},
+                                 {"PAYOUTS_NOT_ALLOWED", operator_closed},
+                                 {"DEPOSITS_NOT_ALLOWED", operator_closed},
                                  {"PROVIDER_TEMPORARILY_UNAVAILABLE", operator_closed}};
   const auto code = said.at(below + "failureReason.failureCode");
   auto answer = with_decline(operator_says(code == "UNKNOWN_ERROR" ? Outcome::unknown : Outcome::rejected,
@@ -50,14 +55,21 @@ RailAnswer about_another_payment() {
 }
 
 RailAnswer read_send(const Settlement& s, const HttpResponse& response) {
-  if (is_turned_away(response)) return turned_away(response);
   const OperatorAnswer said(response.body);
-  const auto status = said.at("status"), id = said.at(words_for(s).id);
+  const auto status = said.at("status"), id = said.at(words_for(s).id),
+             code = said.at("failureReason.failureCode");
+  // Our token is good then. Only this operation is not switched on at this provider.
+  const bool is_not_allowed = response.status == 403 && code.ends_with("_NOT_ALLOWED");
+  if (is_turned_away(response) && !is_not_allowed) {
+    auto answer = turned_away(response);
+    if (!code.empty()) answer.detail += " (pawaPay says " + code + ')';
+    return answer;
+  }
   if (!id.empty() && id != id_of(s)) return about_another_payment();
   if (response.status == 200 && (status == "ACCEPTED" || status == "DUPLICATE_IGNORED"))
     return operator_says(Outcome::accepted, status, "", id_of(s));
-  if ((response.status == 200 && status == "REJECTED") ||
-      (response.status == 400 && !said.at("failureReason.failureCode").empty()))
+  if (is_not_allowed || (response.status == 200 && status == "REJECTED") ||
+      (response.status == 400 && !code.empty()))
     return failure_in(said, "");
   return not_understood(response);
 }
@@ -72,9 +84,11 @@ RailAnswer read_inquiry(const Settlement& s, const HttpResponse& response) {
       !same_money(said.at("data.amount"), said.at("data.currency"), s.order.amount))
     return about_another_payment();
   const auto state = said.at("data.status");
-  if (state != "FAILED")
-    return operator_says(state == "COMPLETED" ? Outcome::completed : Outcome::accepted, state, "", id_of(s));
-  auto answer = failure_in(said, "data.");
+  auto answer =
+      state == "FAILED"
+          ? failure_in(said, "data.")
+          : operator_says(state == "COMPLETED" ? Outcome::completed : Outcome::accepted, state, "", id_of(s));
+  answer.provider_reference = said.at("data.providerTransactionId");
   answer.needs_people = answer.outcome == Outcome::unknown;
   if (answer.needs_people) answer.detail = "it has FAILED with UNKNOWN_ERROR, so it may still be paid";
   return answer;
@@ -99,15 +113,15 @@ class PawaPay final : public Connector, public BalanceSource {
   std::string_view name() const override { return line_.name; }
   Capability capability() const override { return line_.capability; }
   BalanceSource* balances() override { return this; }
+  StatementSource* statements() override { return &statements_; }
+  std::map<std::string, Text> closed_providers() const override { return closed_->in_words(line_.name); }
   std::optional<std::string> provider_of(PhoneNumber phone) const override {
-    return pawapay_provider_of(phone, settings_.providers);
+    return pawapay_provider_of({.phone = phone}, settings_.providers);
   }
 
   void send(const SettlementPtr& s, int attempt, std::int64_t not_after, Done done) override {
-    const auto provider = pawapay_provider_of(wallet_of(s->order), settings_.providers);
-    // Their payers must open a link, or give us a one-time code.
-    const bool needs_a_checkout =
-        collects(s->order) && (provider.starts_with("WAVE_") || provider == "ORANGE_BFA");
+    const auto provider = pawapay_provider_of(outer_party(s->order), settings_.providers);
+    const bool needs_a_checkout = collects(s->order) && needs_checkout(provider);
     if (provider.empty() || needs_a_checkout)
       return done(answer_for(CodeMeaning::elsewhere, "no_provider",
                              needs_a_checkout ? "we cannot collect from " + provider
@@ -125,25 +139,23 @@ class PawaPay final : public Connector, public BalanceSource {
                             .done();
     body.raw(words.party, JsonObject{}.text("type", "MMO").raw("accountDetails", wallet).done());
     send_to_operator(line_, client_, s, attempt, not_after,
-                     {.url = settings_.base_url + words.path, .body = body.done()}, std::move(done),
-                     std::bind_front(read_send, s));
+                     {.url = settings_.base_url + words.path, .body = body.done()},
+                     noting_provider(s, std::move(done)), std::bind_front(read_send, s));
   }
 
   void inquire(const SettlementPtr& s, Done done) override {
     ask_operator(line_, client_, s, {.url = settings_.base_url + words_for(s).path + '/' + id_of(s)},
-                 std::move(done), std::bind_front(read_inquiry, s));
+                 noting_provider(s, std::move(done)), std::bind_front(read_inquiry, s));
   }
 
   Result<OperatorBalance> balance(const std::string& operator_code, Currency currency) override {
-    const auto response =
-        client_.await({.url = settings_.base_url + "/v2/wallet-balances", .total_max = line_.inquiry_max});
-    const auto wallets = OperatorAnswer(response.body).list("balances");
-    if (response.status != 200 || !wallets) return no_balance(name(), currency, response);
+    const auto [response, wallets] = statements_.wallets_of(operator_code, currency);
     std::optional<std::int64_t> total;
-    for (const OperatorAnswer& one : *wallets) {
-      if (one.at("country") != pawapay_country_of(operator_code) || one.at("currency") != currency.code())
-        continue;
-      const auto minor = minor_units_of(one.at("balance"), currency);
+    for (const OperatorAnswer& one : wallets) {
+      // Fees may leave a fraction of a franc, which the statement's reader leaves out too.
+      const auto exact = BankAmount::from(one.at("balance"));
+      const auto minor = minor_units_of(
+          exact ? exact->rounded_down(currency.exponent()).text() : one.at("balance"), currency);
       const auto sum = minor ? checked_add(total.value_or(0), *minor) : minor;
       if (!sum) return no_balance(name(), currency, response);
       total = *sum;
@@ -153,10 +165,23 @@ class PawaPay final : public Connector, public BalanceSource {
   }
 
  private:
+  /// pawaPay accepts a payout for a provider that is down, so only a paid one shows that it is back.
+  Done noting_provider(const SettlementPtr& s, Done done) const {
+    return [closed = closed_, provider = pawapay_provider_of(outer_party(s->order), settings_.providers),
+            is_collection = collects(s->order), is_open = !final_status(s->status),
+            done = std::move(done)](RailAnswer answer) {
+      if (is_open && (answer.decline == Decline::operator_closed || answer.outcome == Outcome::completed))
+        closed->note(provider, is_collection, answer.outcome == Outcome::completed ? "" : answer.code);
+      done(std::move(answer));
+    };
+  }
+
   const PawaPaySettings settings_;
   const OperatorLine line_;
   const std::shared_ptr<HttpClient> http_;
   const TokenClient client_;
+  const std::shared_ptr<ClosedProviders> closed_ = std::make_shared<ClosedProviders>();
+  PawaPayStatements statements_{settings_, line_, *http_, client_};
 };
 
 std::vector<std::string> problems(const PawaPaySettings& settings, const std::string& who,
@@ -173,10 +198,13 @@ std::vector<std::string> problems(const PawaPaySettings& settings, const std::st
 
 ConnectorType pawapay_type() {
   using S = PawaPaySettings;
-  const std::vector settings{operator_url<S>(&S::base_url),
-                             setting::secret<S>("token", &S::token).needed().means("our API token"),
-                             setting::list<S>("providers", &S::providers, "[\"22170=ORANGE_SEN\", …]")
-                                 .means("the provider of numbers that begin so, before our own table")};
+  const std::vector settings{
+      operator_url<S>(&S::base_url), setting::secret<S>("token", &S::token).needed().means("our API token"),
+      setting::list<S>("providers", &S::providers, "[\"22170=ORANGE_SEN\", …]")
+          .means("the provider of numbers that begin so, unless an order names one"),
+      setting::text<S>("statement_callback_url", &S::statement_callback_url, "https://…")
+          .means("where pawaPay announces a statement. Nothing needs to answer there, unless pawaPay checks "
+                 "it")};
   auto schema = connector_schema<S>("pawapay", settings, problems);
   schema.banks = {"PAWA-BF", "PAWA-BJ", "PAWA-CI", "PAWA-GH", "PAWA-SN"};
   schema.not_found_final_after = std::chrono::minutes(15);

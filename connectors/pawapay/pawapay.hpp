@@ -10,6 +10,8 @@ struct PawaPaySettings {
   std::string base_url;
   Secret token;
   std::vector<std::string> providers;
+  /// pawaPay demands one for each statement, although we ask for the result ourselves.
+  std::string statement_callback_url = "https://callback.invalid/";
 };
 
 /// For connectors/registry.cpp.

@@ -1,13 +1,12 @@
 // What comes to our alias, what comes back, and recalls.
 #include "connectors/pi_spi/participant.hpp"
 #include "domain/written/written_phone.hpp"
+#include "telemetry/failpoint.hpp"
 #include "text/catalogue/house/incoming.hpp"
 #include "text/encoding/hex.hpp"
-#include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 #include "text/words.hpp"
 
-#include <charconv>
 #include <set>
 
 namespace settled::pi_spi {
@@ -33,47 +32,55 @@ class Feed final : public RailFeed {
   std::string account() const override { return "pi_spi " + alias(); }
   Micros read_every() const override { return micros(at_->settings.read_every); }
 
-  std::vector<Received> received_since(Micros since, const IsNews& is_news) override {
-    std::vector<Received> all;
-    each_of("payeAlias=" + percent_encoded(alias()) + "&statut=IRREVOCABLE", since,
-            [&](const OperatorAnswer& one) {
-              // A participant may ignore a filter.
-              if (one.at("payeAlias") != alias() || one.at("statut") != "IRREVOCABLE" ||
-                  time_from(one.at("dateIrrevocabilite")).value_or(since) < since)
-                return;
-              if (is_news(one.at("end2endId"))) all.push_back(received(one));
-            });
-    return all;
+  Reading received_since(Micros since, const IsNews& is_news) override {
+    Reading reading;
+    const auto take = [&](const OperatorAnswer& one) {
+      // A participant may ignore a filter.
+      if (one.at("statut") != "IRREVOCABLE" ||
+          time_from(one.at("dateIrrevocabilite")).value_or(since) < since)
+        return;
+      if (is_to_us(one)) {
+        if (is_news(one.at("end2endId"))) reading.payments.push_back(received(one));
+      } else if (one.at("payeAlias").empty()) {
+        reading.gap = one.at("end2endId") + " names no alias, and its account " + one.at("payeCompte") +
+                      " is not that of the setting account";
+      }
+    };
+    try {
+      for (Pages pages(received_list, "payeAlias=" + percent_encoded(alias()) + from(since), "end2endId");
+           !pages.has_ended();) {
+        std::ranges::for_each(pages.take(call("GET", pages.path())), take);
+        failpoint("between_feed_pages");
+      }
+    } catch (const std::runtime_error& failure) {
+      reading.gap = failure.what();
+    }
+    // The pages run from the newest. Of two payments for one request, the older one is its answer.
+    std::ranges::reverse(reading.payments);
+    return reading;
   }
 
   std::vector<Returned> returned() override {
     std::vector<Returned> all;
-    each_of("payeurAlias=" + percent_encoded(alias()) + "&retourStatut=IRREVOCABLE",
-            wall_time() - returns_within, [&](const OperatorAnswer& one) {
-              if (one.at("payeurAlias") == alias() && one.at("retourStatut") == "IRREVOCABLE" &&
-                  is_like_our_reference(one.at("txId")))
-                all.push_back({one.at("txId"), one.at("end2endId"),
-                               SettlementId::from(one.at("refDocNumero")).value_or(SettlementId{})});
-            });
+    for (const OperatorAnswer& one : with_returns(sent_))
+      if (const auto payer = one.at("payeurAlias");
+          (payer.empty() || payer == alias()) && is_like_our_reference(one.at("txId")))
+        all.push_back({one.at("txId"), one.at("end2endId"),
+                       SettlementId::from(one.at("refDocNumero")).value_or(SettlementId{})});
     return all;
   }
 
   std::vector<std::string> given_back() override {
     std::vector<std::string> all;
-    each_of("payeAlias=" + percent_encoded(alias()) + "&retourStatut=IRREVOCABLE",
-            wall_time() - returns_within, [&](const OperatorAnswer& one) {
-              if (one.at("payeAlias") == alias() && one.at("retourStatut") == "IRREVOCABLE")
-                all.push_back(one.at("end2endId"));
-            });
+    for (const OperatorAnswer& one : with_returns(received_))
+      if (is_to_us(one)) all.push_back(one.at("end2endId"));
     return all;
   }
 
   RecallState recall_of(const Settlement& payment) override {
     if (payment.bank_reference.empty()) return {};
-    const auto answer = answer_in(call("GET", "/paiements?txId=" + payment.reference));
-    for (const OperatorAnswer& one : answer.list("data").value_or(std::vector<OperatorAnswer>()))
-      if (one.at("end2endId") == payment.bank_reference) return recall_in(one);
-    return {};
+    const auto response = call("GET", "/paiements/" + percent_encoded(payment.bank_reference));
+    return response.status == 404 ? RecallState{} : recall_in(answer_in(response));
   }
 
   RecallState recall(const Settlement& payment, const std::string& code) override {
@@ -83,52 +90,72 @@ class Feed final : public RailFeed {
     const auto response =
         call("POST", "/paiements/" + percent_encoded(payment.bank_reference) + "/annulations",
              JsonObject{}.text("raison", reason).done());
-    if (response.status == 403 || response.status == 404)
+    if (is_forbidden(response) || response.status == 404)
       return {true, true, "HTTP " + std::to_string(response.status)};
     return recall_in(answer_in(response));
   }
 
  private:
+  static constexpr const char* received_list = "/paiements-recus";
+
+  /// A list in which we look for returns. Nobody has confirmed that participants take a filter for them.
+  struct ListOfReturns {
+    const char* path;
+    bool takes_filter = true;
+    Micros next_reading = 0;
+  };
+
   const std::string& alias() const { return at_->settings.alias; }
 
+  /// Some participants show only the account that was paid.
+  bool is_to_us(const OperatorAnswer& payment) const {
+    const auto paid_alias = payment.at("payeAlias"), account = payment.at("payeCompte");
+    return paid_alias.empty() ? account.empty() || account == at_->settings.account : paid_alias == alias();
+  }
+
+  static std::string from(Micros since) {
+    return "&dateIrrevocabilite%5Bgte%5D=" + percent_encoded(rfc3339(since).substr(0, 19) + 'Z');
+  }
+
   HttpResponse call(const char* method, const std::string& path, std::string body = {}) const {
-    auto request = at_->json_request(method, path, std::move(body));
-    request.answer_bytes_max = 1U << 20U;
-    return at_->client.await(std::move(request));
+    return at_->client.await(at_->json_request(method, path, std::move(body)));
   }
 
   static OperatorAnswer answer_in(const HttpResponse& response) {
-    OperatorAnswer said(with_plain_texts(response.body));
+    OperatorAnswer said = said_in(response);
     if (response.status != 200 || !said) throw std::runtime_error(failure_in_words(response));
     return said;
   }
 
+  /// The payee's ACCEPTE is only a promise, so we go on asking until the money is back.
   static RecallState recall_in(const OperatorAnswer& payment) {
     const auto state = payment.at("annulationStatut");
+    if (payment.at("retourStatut") == "IRREVOCABLE") return {true, true, "", true};
     if (state == "REJETE") return {true, true, "REJETE " + payment.at("annulationStatutRaison")};
-    return {!state.empty(), state == "IRREVOCABLE" || payment.at("retourStatut") == "IRREVOCABLE"};
+    return {!state.empty()};
   }
 
-  /// The document has two forms of `meta`, so it reads on until a page brings nothing new.
-  void each_of(const std::string& filter, Micros since,
-               const std::function<void(const OperatorAnswer&)>& take) const {
-    const auto path = "/paiements?" + filter +
-                      "&dateIrrevocabilite%5Bgte%5D=" + percent_encoded(rfc3339(since).substr(0, 19) + 'Z') +
-                      "&sort=dateIrrevocabilite&size=100";
-    std::set<std::string> seen;
-    for (std::string page;;) {
-      const auto answer =
-          answer_in(call("GET", page.empty() ? path : path + "&page=" + percent_encoded(page)));
-      const auto items = answer.list("data");
-      if (!items) throw std::runtime_error("the list of payments has no data");
-      const auto before = seen.size();
-      for (const OperatorAnswer& one : *items)
-        if (seen.insert(one.at("end2endId") + one.at("statut")).second) take(one);
-      page = answer.at("meta.next");
-      if (const auto number = answer.at("meta.page"); page.empty() && all_digits(number))
-        page = std::to_string(std::stoll(number) + 1);
-      if (seen.size() == before || page.empty()) return;
+  /// If the participant refuses or ignores the filter, this reads only the newest payments, and seldom.
+  std::vector<OperatorAnswer> with_returns(ListOfReturns& list) const {
+    constexpr Micros pause_without_filter = 600 * one_second;
+    constexpr int others_max = 5'000;
+    std::vector<OperatorAnswer> all;
+    if (wall_time() < list.next_reading) return all;
+    int others = 0;
+    Pages pages(list.path,
+                list.takes_filter ? "retourStatut=IRREVOCABLE" + from(wall_time() - returns_within) : "",
+                "end2endId");
+    while (!pages.has_ended() && others < others_max) {
+      const auto response = call("GET", pages.path());
+      if (response.status == 400 && std::exchange(list.takes_filter, false)) return all;
+      for (OperatorAnswer& one : pages.take(response))
+        if (one.at("retourStatut") == "IRREVOCABLE")
+          all.push_back(std::move(one));
+        else
+          ++others;
     }
+    if (others > 0) list.next_reading = wall_time() + pause_without_filter;
+    return all;
   }
 
   Received received(const OperatorAnswer& payment) {
@@ -164,28 +191,9 @@ class Feed final : public RailFeed {
 
   static constexpr Micros returns_within = 100 * one_day;
   const ParticipantPtr at_;
+  ListOfReturns sent_{"/paiements-envoyes"}, received_{received_list};
 };
 }  // namespace
-
-std::string with_plain_texts(std::string_view json) {
-  std::string plain;
-  while (!json.empty()) {
-    auto size = utf8_length(json);
-    bool is_plain = size > 0 && !has_control(json.substr(0, 1));
-    if (json.starts_with("\\u") && json.size() >= 6) {
-      size = 6;
-      unsigned unit = 0;
-      std::from_chars(json.data() + 2, json.data() + size, unit, 16);
-      is_plain = unit >= ' ' && unit != 0x7F && (unit < 0xD800 || unit > 0xDFFF);
-    } else if (json.starts_with('\\') && json.size() >= 2) {
-      size = 2;
-      is_plain = json[1] == '"' || json[1] == '\\' || json[1] == '/';
-    }
-    plain += is_plain ? json.substr(0, size) : " ";
-    json.remove_prefix(std::max<std::size_t>(size, 1));
-  }
-  return plain;
-}
 
 std::unique_ptr<RailFeed> feed_of(ParticipantPtr participant) {
   return std::make_unique<Feed>(std::move(participant));

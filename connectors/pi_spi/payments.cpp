@@ -14,15 +14,21 @@ namespace {
 using Done = Connector::Done;
 // Codes of `not_found`: the participant has it, and waits for our decision.
 constexpr const char *undecided = "INITIE", *of_other_holder = "OTHER_NAME";
-constexpr const char* duplicate = "DU03";
+constexpr const char *duplicate = "DU03", *of_another = "wrong_reference", *unknown_there = "http_404";
 
 std::string resource_of(const Settlement& s) {
-  return collects(s.order) ? "/demandes-paiements" : "/paiements";
+  return collects(s.order) ? "/demandes-paiements" : "/paiements-envoyes";
 }
 std::string decisions_of(const Settlement& s) {
   return resource_of(s) + '/' + s.reference + "/confirmations";
 }
 bool is_alias(const Party& party) { return party.id && party.id.type == IdType::ALIAS; }
+bool is_iban(const Party& party) { return party.id && party.id.type == IdType::IBAN; }
+
+/// The member that names the other party.
+const char* party_member_of(const Settlement& s) {
+  return collects(s.order) ? "payeurAlias" : is_iban(s.order.payee) ? "payeIban" : "payeAlias";
+}
 
 /// The path of the payment that this refund returns. Empty: it is a payment of its own.
 std::string returned_by(const Settlement& s) {
@@ -30,29 +36,38 @@ std::string returned_by(const Settlement& s) {
   return id.empty() ? id : "/paiements/" + percent_encoded(id);
 }
 
-std::string order_for(const Settings& settings, const Settlement& s) {
-  constexpr std::size_t motif_max = 140;
+/// `participant` is that of an IBAN.
+std::string order_for(const Settings& settings, const Settlement& s, const std::string& participant = {}) {
+  constexpr std::size_t motif_min = 2, motif_max = 140;
   const bool asks = collects(s.order);
   std::string motif;
-  for (const char32_t c : decode_utf8(s.order.purpose).value_or(U"").substr(0, motif_max))
-    append_utf8(motif, c);
+  if (const auto purpose = decode_utf8(s.order.purpose).value_or(U""); purpose.size() >= motif_min)
+    for (const char32_t c : purpose.substr(0, motif_max)) append_utf8(motif, c);
   JsonObject json;
   json.text("txId", s.reference)
       .text(asks ? "payeAlias" : "payeurAlias", settings.alias)
-      .text(asks ? "payeurAlias" : "payeAlias", outer_party(s.order).id.id)
+      .text(party_member_of(s), outer_party(s.order).id.id)
+      .text_if_given("payeParticipant", participant)
       .number("montant", s.order.amount.minor)
       .flag("confirmation", true)
       .text_if_given("motif", motif)
       .text("refDocNumero", asks || !s.id ? s.reference : s.id.text());  // the feed finds it by this
+  if (!asks) return json.done();
+  using enum RequestForm;
+  const RequestForm form = settings.request_form;
+  json.text("categorie", form == on_site ? "500" : form == invoice ? "401" : "521");
   // An online request must be due within three minutes.
-  if (asks) json.text("categorie", "521").time("dateLimitePaiement", wall_time() + 170 * one_second);
+  if (form == invoice || form == online_with_date)
+    json.time("dateLimitePaiement", wall_time() + 170 * one_second);
   return json.done();
 }
 
 RailAnswer refused_with(std::string code) {
   using enum Decline;
   static const Declines declines{{"BE23", no_wallet},
+                                 {"AC01", no_wallet},
                                  {"AC03", no_wallet},
+                                 {"AG07", no_funds},
                                  {"AC07", no_wallet},
                                  {"AM02", limit},
                                  {"AM21", limit},
@@ -69,129 +84,151 @@ RailAnswer cancelled() {
                        "our confirmation did not arrive, so we have cancelled it");
 }
 
-/// Gets the name of the alias's holder, which must not go into an answer. May be null.
-using NameSeen = std::shared_ptr<std::string>;
-
-RailAnswer state_in(const OperatorAnswer& said, const Settlement& s, const NameSeen& unscreened) {
+RailAnswer state_in(const OperatorAnswer& said, const Settlement& s) {
   const auto state = said.at("statut"), id = said.at("end2endId"), amount = said.at("montant");
   const auto differs = [](const std::string& theirs, const std::string& ours) {
     return !theirs.empty() && !ours.empty() && theirs != ours;
   };
   if (said.at("statutRaison") == duplicate)
     return operator_says(Outcome::unknown, duplicate, "the participant has had this txId before");
-  if (said.at("txId") != s.reference || differs(id, s.bank_reference) ||
-      differs(said.at(collects(s.order) ? "payeurAlias" : "payeAlias"), outer_party(s.order).id.id) ||
+  const bool names_it = said.at("txId") == s.reference || (!id.empty() && id == s.bank_reference);
+  if (!names_it || differs(said.at("txId"), s.reference) || differs(id, s.bank_reference) ||
+      differs(said.at(party_member_of(s)), outer_party(s.order).id.id) ||
       (!amount.empty() && !same_money(amount, "XOF", s.order.amount)))
-    return operator_says(Outcome::unknown, "wrong_reference",
+    return operator_says(Outcome::unknown, of_another,
                          "the participant answered about another payment or amount");
+  if (state.empty()) return operator_says(Outcome::unknown, "no_state", "the participant gives no state");
   if (state == "REJETE") return refused_with(said.at("statutRaison"));
   if (state == "ANNULE") return cancelled();
-  if (state == "IRREVOCABLE" || state == "ENVOYE")
-    return operator_says(state == "ENVOYE" ? Outcome::accepted : Outcome::completed, "", "", id);
   if (state != undecided)
-    return operator_says(Outcome::unknown, state, "the participant gives no state that we know");
-  const auto named = in_metadata(s.order, "recipient_name"),
-             holder = said.at(collects(s.order) ? "payeurNom" : "payeNom");
+    return operator_says(state == "IRREVOCABLE" ? Outcome::completed : Outcome::accepted, "", "", id);
+  auto named = in_metadata(s.order, "recipient_name");
+  if (named.empty()) named = s.order.payee.name;
+  const auto holder = said.at(collects(s.order) ? "payeurNom" : "payeNom");
   const bool is_other = s.order.flow == Flow::disbursement && !named.empty() && !holder.empty() &&
                         !is_its_holder(named, holder);
-  // The order's own texts have been screened.
-  if (unscreened && holder != named) *unscreened = holder;
-  return operator_says(Outcome::not_found, is_other ? of_other_holder : undecided, "we have not confirmed it",
-                       id);
+  auto answer = operator_says(Outcome::not_found, is_other ? of_other_holder : undecided,
+                              "we have not confirmed it", id);
+  answer.holder = holder;
+  return answer;
 }
 
 bool waits_for_us(const RailAnswer& answer) {
   return answer.code == undecided || answer.code == of_other_holder;
 }
 
-/// A 403 without the participant's words is that of its gateway, about our access.
-bool is_forbidden(const HttpResponse& response) {
-  return response.status == 403 && !OperatorAnswer(response.body).at("detail").empty();
-}
-
-RailAnswer read_state(const Settlement& s, const HttpResponse& response, const NameSeen& holder = {}) {
+RailAnswer read_state(const Settlement& s, const HttpResponse& response) {
   if (is_turned_away(response) && response.status != 403) return turned_away(response);
-  return response.status == 200 ? state_in(OperatorAnswer(with_plain_texts(response.body)), s, holder)
-                                : not_understood(response);
+  return response.status == 200 ? state_in(said_in(response), s) : not_understood(response);
 }
 
-/// A refused copy may stand in front of the payment. The list has both.
-void look_up(const ParticipantPtr& at, const SettlementPtr& s, const NameSeen& holder, const Done& done) {
-  const auto read_one = [s, holder](const HttpResponse& response) {
-    if (response.status == 404)
-      return operator_says(Outcome::not_found, "http_404", "the participant does not know it");
-    return is_about_us(response) ? turned_away(response) : read_state(s, response, holder);
+RailAnswer read_one(const Settlement& s, const HttpResponse& response) {
+  if (response.status == 404)
+    return operator_says(Outcome::not_found, unknown_there, "the participant does not know it");
+  return is_about_us(response) ? turned_away(response) : read_state(s, response);
+}
+
+/// Of all payments with our txId, returns the one that says most. `first` is what was shown for the txId.
+RailAnswer read_copies(const Settlement& s, RailAnswer first, const HttpResponse& response) {
+  const auto all = said_in(response).list("data");
+  if (response.status != 200 || !all) return not_understood(response);
+  for (const OperatorAnswer& one : *all)
+    if (auto answer = state_in(one, s);
+        answer.outcome != Outcome::unknown &&
+        (first.outcome == Outcome::unknown || first.outcome == Outcome::rejected ||
+         answer.outcome == Outcome::completed))
+      first = std::move(answer);
+  return first;
+}
+
+/// Under its txId, a refused copy may stand in front of the payment, and an executed payment may be
+/// forgotten. So this goes on with the list of copies, and then with the end2endId.
+void look_up(const ParticipantPtr& at, const SettlementPtr& s, const Done& done) {
+  const auto ask = [at, s](const std::string& path, const Done& then, const ReadOperator& read) {
+    ask_operator(at->line, at->client, s, at->request("GET", path), then, read);
   };
-  ask_operator(
-      at->line, at->client, s, at->request("GET", resource_of(s) + '/' + s->reference),
-      [=](const RailAnswer& first) {
-        const bool may_be_a_copy = first.code == duplicate || first.code == "wrong_reference" ||
-                                   (first.outcome == Outcome::rejected && s->bank_reference.empty());
-        if (!may_be_a_copy || collects(s->order)) return done(first);
-        ask_operator(at->line, at->client, s, at->request("GET", "/paiements?txId=" + s->reference), done,
-                     [s, first, holder](const HttpResponse& response) {
-                       const auto all = OperatorAnswer(with_plain_texts(response.body)).list("data");
-                       if (response.status != 200 || !all) return not_understood(response);
-                       RailAnswer best = first;
-                       for (const OperatorAnswer& one : *all)
-                         if (auto answer = state_in(one, s, holder);
-                             answer.outcome != Outcome::unknown &&
-                             (best.outcome == Outcome::unknown || best.outcome == Outcome::rejected))
-                           best = std::move(answer);
-                       return best;
-                     });
-      },
-      read_one);
+  const Done by_its_own_id = [=](const RailAnswer& found) {
+    const bool says_nothing =
+        found.code == unknown_there || found.code == duplicate || found.code == of_another;
+    if (!says_nothing || s->bank_reference.empty()) return done(found);
+    ask(
+        "/paiements/" + percent_encoded(s->bank_reference),
+        [=](const RailAnswer& last) { done(last.code == unknown_there ? found : last); },
+        std::bind_front(read_one, s));
+  };
+  const Done among_copies = [=](const RailAnswer& first) {
+    if (collects(s->order)) return done(first);
+    const bool may_be_a_copy = first.code == duplicate || first.code == of_another ||
+                               (first.outcome == Outcome::rejected && s->bank_reference.empty());
+    if (!may_be_a_copy) return by_its_own_id(first);
+    ask("/paiements-envoyes?txId=" + s->reference, by_its_own_id, std::bind_front(read_copies, s, first));
+  };
+  ask(resource_of(s) + '/' + s->reference, among_copies, std::bind_front(read_one, s));
 }
 
 /// The first step moves no money, so it leaves no doubt.
 RailAnswer after_first_step(RailAnswer answer) {
   if (answer.code == of_other_holder)
     return operator_says(Outcome::rejected, answer.code,
-                         "the alias belongs to another person than recipient_name");
+                         "the account belongs to another person than the order names");
   if (answer.code == undecided && !answer.bank_reference.empty()) answer.reached = Reached::held_back;
   if (answer.outcome == Outcome::unknown || answer.outcome == Outcome::not_found)
     answer.outcome = Outcome::not_sent;
   return answer;
 }
 
-/// Without its id, the first step is never confirmed.
-Done unless_listed(const ParticipantPtr& at, const NameSeen& holder, const Done& done) {
-  return [=](const RailAnswer& answer) {
-    if (answer.code != undecided || holder->empty() || !at->screen) return done(answer);
-    at->screen(*holder, [=](std::optional<bool> is_listed) {
-      if (!is_listed) return done(operator_says(Outcome::not_sent, "not_screened", "the ledger is busy"));
-      done(*is_listed ? refused_with("RR04") : answer);
-    });
-  };
+/// "the amount is too high; montant: at most 10000000"
+std::string problem_in(const HttpResponse& response) {
+  const OperatorAnswer said = said_in(response);
+  auto words = said.at("detail");
+  for (const OperatorAnswer& one : said.list("invalid-params").value_or(std::vector<OperatorAnswer>()))
+    words += "; " + one.at("name") + ": " + one.at("reason");
+  return words;
 }
 
-void initiate(const ParticipantPtr& to, const SettlementPtr& s, std::int64_t not_after, const Done& end) {
-  const auto holder = std::make_shared<std::string>();
-  const Done done = unless_listed(to, holder, end);
-  const auto read = [s, holder](const HttpResponse& response) {
+void initiate(const ParticipantPtr& to, const SettlementPtr& s, const std::string& participant,
+              std::int64_t not_after, const Done& done) {
+  const auto read = [s](const HttpResponse& response) {
     if (is_turned_away(response) && !is_forbidden(response)) return turned_away(response);
-    if (response.status != 400 && response.status != 403) return read_state(s, response, holder);
-    return operator_says(Outcome::rejected, "http_" + std::to_string(response.status),
-                         OperatorAnswer(response.body).at("detail"));
+    if (response.status != 400 && response.status != 403) return read_state(s, response);
+    return operator_says(Outcome::rejected, "http_" + std::to_string(response.status), problem_in(response));
   };
   const auto go_on = [=](RailAnswer said) {
     if (said.outcome != Outcome::rejected && said.code != duplicate)
       return done(after_first_step(std::move(said)));
     // The refusal may be about this copy alone: a restored backup does not know of an earlier one.
     if (said.code == duplicate) said.outcome = Outcome::accepted;
-    look_up(to, s, holder, [=](RailAnswer found) {
-      const bool says_no_more = found.code == "http_404" || found.code == duplicate;
+    look_up(to, s, [=](RailAnswer found) {
+      const bool says_no_more = found.code == unknown_there || found.code == duplicate;
       done(says_no_more ? said : after_first_step(std::move(found)));
     });
   };
   send_to_operator(to->line, to->client, s, 1, not_after,
-                   to->request("POST", resource_of(s), order_for(to->settings, s)), go_on, read);
+                   to->request("POST", resource_of(s), order_for(to->settings, s, participant)), go_on, read);
+}
+
+void initiate_to_iban(const ParticipantPtr& to, const SettlementPtr& s, std::int64_t not_after,
+                      const Done& done) {
+  find_participant(to, s->order.payee.id.id,
+                   [=](const std::optional<std::string>& code, const RailAnswer& failure) {
+                     if (!code) return done(failure);
+                     if (!code->empty()) return initiate(to, s, *code, not_after, done);
+                     done(answer_for(CodeMeaning::elsewhere, "no_participant",
+                                     "the bank of this IBAN is not in PI-SPI's list of participants"));
+                   });
+}
+
+RailAnswer read_confirmation(const Settings& settings, const Settlement& s, const HttpResponse& response) {
+  if (response.status == 404 && settings.keeps_payments)
+    return operator_says(Outcome::rejected, unknown_there,
+                         "the participant does not know it, and has promised to keep what it pays");
+  auto answer = read_state(s, response);
+  return waits_for_us(answer) ? not_understood(response) : answer;
 }
 
 /// A refusal that an inquiry shows may be that of an earlier try, unless this one is known to have arrived.
 RailAnswer read_return(const Settlement& s, bool has_arrived, const HttpResponse& response) {
-  const OperatorAnswer said(with_plain_texts(response.body));
+  const OperatorAnswer said = said_in(response);
   if (response.status != 200 || said.at("end2endId") != in_metadata(s.order, returns_member))
     return not_understood(response);
   const auto state = said.at("retourStatut");
@@ -203,8 +240,7 @@ RailAnswer read_return(const Settlement& s, bool has_arrived, const HttpResponse
 }
 
 RailAnswer read_sent_return(const Settlement& s, const HttpResponse& response) {
-  if (response.status == 403)
-    return operator_says(Outcome::rejected, "http_403", OperatorAnswer(response.body).at("detail"));
+  if (is_forbidden(response)) return operator_says(Outcome::rejected, "http_403", problem_in(response));
   if (is_turned_away(response)) return turned_away(response);
   auto answer = read_return(s, true, response);
   return answer.outcome == Outcome::not_found ? not_understood(response) : answer;
@@ -224,16 +260,15 @@ void send(const ParticipantPtr& to, const SettlementPtr& s, int attempt, std::in
     return send_to_operator(to->line, to->client, s, attempt, not_after,
                             to->request("PUT", path + "/retours"), done,
                             std::bind_front(read_sent_return, s));
-  if (!is_alias(outer_party(s->order)) || s->order.amount.currency.code() != "XOF")
-    return done(
-        answer_for(CodeMeaning::elsewhere, "no_alias", "PI-SPI pays only francs, and only to an alias"));
-  if (s->bank_reference.empty()) return initiate(to, s, not_after, done);
-  send_to_operator(to->line, to->client, s, 1, not_after,
-                   to->request("PUT", decisions_of(s), R"({"decision":true})"), done,
-                   [s](const HttpResponse& response) {
-                     auto answer = read_state(s, response);
-                     return waits_for_us(answer) ? not_understood(response) : answer;
-                   });
+  const bool to_iban = !collects(s->order) && is_iban(s->order.payee);
+  if ((!to_iban && !is_alias(outer_party(s->order))) || s->order.amount.currency.code() != "XOF")
+    return done(answer_for(CodeMeaning::elsewhere, "no_alias",
+                           "PI-SPI pays only francs, and only to an alias or an IBAN"));
+  if (s->bank_reference.empty())
+    return to_iban ? initiate_to_iban(to, s, not_after, done) : initiate(to, s, "", not_after, done);
+  send_to_operator(
+      to->line, to->client, s, 1, not_after, to->request("PUT", decisions_of(s), R"({"decision":true})"),
+      done, [to, s](const HttpResponse& response) { return read_confirmation(to->settings, s, response); });
 }
 
 void inquire(const ParticipantPtr& at, const SettlementPtr& s, const Done& done) {
@@ -241,9 +276,9 @@ void inquire(const ParticipantPtr& at, const SettlementPtr& s, const Done& done)
   if (comes_unasked(s->order))
     return done({.outcome = Outcome::completed, .reached = Reached::bank, .remembered = true});
   if (const auto path = returned_by(s); !path.empty())
-    return ask_operator(at->line, at->client, s, at->request("GET", path + "/statuts"), done,
+    return ask_operator(at->line, at->client, s, at->request("GET", path), done,
                         std::bind_front(read_return, s, s->accepted_at != 0));
-  look_up(at, s, {}, [=](RailAnswer found) {
+  look_up(at, s, [=](RailAnswer found) {
     if (found.outcome != Outcome::not_found) return done(std::move(found));
     const bool may_be_confirmed =
         s->status != Status::FUNDS_LOCKED && (!s->bank_reference.empty() || s->accepted_at != 0);
@@ -252,26 +287,35 @@ void inquire(const ParticipantPtr& at, const SettlementPtr& s, const Done& done)
                           at->request("PUT", decisions_of(s), R"({"decision":false})"), done,
                           read_cancellation);
     // After `accepted` the settlement calls people by itself.
-    if (may_be_confirmed && s->accepted_at == 0) found.outcome = Outcome::unknown;
-    found.bank_reference.clear();  // only a send that has checked the name records it
+    if (may_be_confirmed && s->accepted_at == 0 && !at->settings.keeps_payments)
+      found.outcome = Outcome::unknown;
+    found.bank_reference.clear();  // Only a send records it, so that the holder's name is screened.
+    found.holder.clear();
     done(std::move(found));
   });
 }
 
-// There is no look-up. So this begins a payment of one franc, and cancels it.
 void ask_holder(const ParticipantPtr& at, const Party& payee, const HolderSource::Told& told) {
   if (!is_alias(payee)) return told("");
-  const SettlementPtr probe(Settlement{.order = {.payee = payee, .amount = {1, *currency_from("XOF")}},
-                                       .reference = "NC" + random_hex(13)});
-  at->client.perform(at->json_request("POST", "/paiements", order_for(at->settings, probe)),
-                     [=](const HttpResponse& response) {
-                       const OperatorAnswer said(response.body);
-                       if (said.at("statut") == undecided)
-                         at->client.perform(
-                             at->json_request("PUT", decisions_of(probe), R"({"decision":false})"),
-                             [](const HttpResponse&) {});
-                       told(response.status == 200 ? std::optional(said.at("payeNom")) : std::nullopt);
+  at->client.perform(at->json_request("GET", "/alias/" + percent_encoded(payee.id.id)),
+                     [told](const HttpResponse& response) {
+                       if (response.status != 200 && response.status != 404) return told(std::nullopt);
+                       told(said_in(response).at("client.nom"));
                      });
+}
+
+bool takes_request(const Participant& at, RequestForm form, SettlementOrder order) {
+  order.flow = Flow::collection;
+  std::swap(order.payer, order.payee);
+  const Settlement trial{.order = std::move(order),
+                         .reference = std::string(certification_prefix) + random_hex(13)};
+  Settings settings = at.settings;
+  settings.request_form = form;
+  const auto response =
+      at.client.await(at.json_request("POST", resource_of(trial), order_for(settings, trial)));
+  if (response.status != 200 || said_in(response).at("statut") != undecided) return false;
+  at.client.await(at.json_request("PUT", decisions_of(trial), R"({"decision":false})"));
+  return true;
 }
 
 }  // namespace settled::pi_spi

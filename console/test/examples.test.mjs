@@ -14,7 +14,9 @@ const source = process.env.SETTLED_SOURCE;
 const door = new Door(await freePort());
 const nats = new Nats(await freePort());
 // They need an identity provider and a browser: browsers.test.mjs has both.
-const testedElsewhere = ["POST /api/v1/session/provider", "POST /api/v1/session/code"];
+const testedElsewhere = [
+  "DELETE /api/v1/screening-hits/$HIT", // It needs a rail that offers payments: tests/install/rails.
+"POST /api/v1/session/provider", "POST /api/v1/session/code"];
 // It needs a cluster: tests/install/deployment/cluster_test.sh has one.
 testedElsewhere.push("POST /api/v1/cluster/handover");
 

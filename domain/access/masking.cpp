@@ -34,7 +34,7 @@ std::string masked_name(std::string_view name) {
 std::string masked_value(std::string_view kind, const std::string& value) {
   auto tree = json_value_from(value).value_or(JsonValue{});
   // These name people.
-  if (kind == namesake_type.name || kind == screening_list_type.name)
+  if (kind == namesake_type.name || kind == refused_party_type.name || kind == screening_list_type.name)
     std::erase_if(tree.below, [](const JsonValue& part) {
       return part.kind == JsonKind::array || part.name.ends_with("name") || part.name == "party" ||
              part.name == "reference";

@@ -2,6 +2,7 @@
 
 #include "domain/account.hpp"
 #include "domain/payouts/beneficiary.hpp"
+#include "domain/wallets/providers.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/json/json_text.hpp"
 #include "text/words.hpp"
@@ -150,6 +151,7 @@ SettlementOrder order_of(const BulkJob& job, const BulkRow& row) {
     order.payee.id = row.party;
     // In another scheme, the id may be another person. At another operator, the number is another wallet.
     if (row.party || !row.provider.empty()) order.payee.bank = row.operator_code;
+    if (const WalletProvider* provider = provider_in(row.provider)) order.payee.provider = provider->code;
     if (row.party.type == IdType::IBAN) order.payee.name = row.name;
     order.obligation_id = row.reference;
   }

@@ -47,17 +47,11 @@ std::string checked_text(std::string_view column, std::string text, std::size_t 
   return text;
 }
 
-/// The provider at which this operator would pay the number. Empty: it cannot be told. Nothing: the operator
-/// does not reach the number.
-std::optional<std::string_view> provider_paid(const ReachedOperator& reached, PhoneNumber phone,
-                                              bool is_wanted) {
-  const auto of_aggregator = reached.provider_of ? reached.provider_of(phone) : std::nullopt;
-  if (of_aggregator && of_aggregator->empty()) return std::nullopt;
-  if (!is_wanted) return "";
-  if (of_aggregator) return provider_named(*of_aggregator);
-  if (const auto own = provider_named(reached.one.code + ' ' + reached.one.title); !own.empty()) return own;
-  const NumberRange* range = range_of(phone);
-  return range ? provider_named(range->provider) : "";
+/// True if the operator pays the row's number at the provider that the row names, or at any if it names none.
+bool pays_row(const ReachedOperator& reached, const BulkRow& row) {
+  if (const WalletProvider* named = provider_in(row.provider))
+    return reaches(reached.one, row.payee, named->code);
+  return !reached.provider_of || reached.provider_of(row.payee) != "";
 }
 
 /// The reviewer of a sanctions match reads it, so a date that is unclear stays as it is written.
@@ -218,32 +212,22 @@ const Operator* BulkCheck::operator_of_number(BulkRow& row) const {
     refuse(row, "msisdn", row.payee.text(), *why);
     return nullptr;
   }
-  int best = -1, best_of_others = -1;
-  std::string_view other_provider;
+  int best = -1;
   const Operator* chosen = nullptr;
   std::string names;
   for (const ReachedOperator& reached : facts_.operators) {
     const Operator& one = reached.one;
     if (one.currency != facts_.currency) continue;
     names += (names.empty() ? "" : ", ") + one.code;
-    const int how = fit(one, row.payee).value_or(-1);
-    const auto provider =
-        how <= best ? std::nullopt : provider_paid(reached, row.payee, !row.provider.empty());
-    if (provider == row.provider) {
+    if (const int how = fit(one, row.payee).value_or(-1); how > best && pays_row(reached, row)) {
       best = how;
       chosen = &one;
-    } else if (provider && how > best_of_others) {
-      best_of_others = how;
-      other_provider = *provider;
     }
   }
   if (!chosen && !row.provider.empty())
-    refuse(
-        row, "provider", row.provider,
-        {Errc::no_operator, "",
-         other_provider.empty() ? say_file("provider_not_reached", row.provider, row.payee.text())
-                                : say_file("other_provider", row.provider, row.payee.text(), other_provider),
-         say_file("number_of_provider", row.provider)});
+    refuse(row, "provider", row.provider,
+           {Errc::no_operator, "", say_file("provider_not_reached", row.provider, row.payee.text()),
+            say_file("number_of_provider", row.provider)});
   else if (!chosen)
     refuse(row, "msisdn", row.payee.text(),
            {Errc::no_operator, "", say_bulk("bulk_not_reached", row.payee.text(), facts_.currency.code()),

@@ -21,6 +21,8 @@ std::vector<std::string> items_in(const JsonValue& value, std::string_view name)
   return all;
 }
 
+/// In the order of TextKind.
+constexpr std::array<std::string_view, 3> text_kinds{"name", "code", "free_text"};
 constexpr std::array version_parts{std::pair("added", &ListVersion::added),
                                    std::pair("changed", &ListVersion::changed),
                                    std::pair("removed", &ListVersion::removed)};
@@ -74,6 +76,11 @@ const RecordType namesake_type{
     .widens = [](const Record& change, const Records&) { return !change.removed(); },
     .is_a_limit = true,
     .changed_at = "/api/v1/namesakes"};
+const RecordType refused_party_type{.name = "refused_party",
+                                    .purpose = "a party whose payment was refused for a sanctions match",
+                                    .check = made_by_its_route,
+                                    .changed_with = Scope::compliance_write,
+                                    .changed_at = "/api/v1/screening-hits/{id}"};
 const RecordType freeze_type{.name = "freeze",
                              .purpose = "money that must stay where it is",
                              .check = made_by_its_route,
@@ -89,7 +96,32 @@ const RecordType customer_terms_type{.name = "customer_terms",
 
 bool is_of_compliance(std::string_view kind) {
   return kind == screening_list_type.name || kind == namesake_type.name || kind == freeze_type.name ||
-         kind == customer_terms_type.name;
+         kind == customer_terms_type.name || kind == refused_party_type.name;
+}
+
+std::string value_of(const ScreenedName& refused) {
+  return JsonObject{}
+      .text("name", refused.text)
+      .text("party", refused.party)
+      .text("compared_as", text_kinds.at(static_cast<std::size_t>(refused.kind)))
+      .done();
+}
+
+ScreenedName refused_name_from(const Record& record) {
+  const auto value = value_of_record(record);
+  const auto* kind = std::ranges::find(text_kinds, text_of(value, "compared_as"));
+  return {
+      .text = text_of(value, "name"),
+      .party = text_of(value, "party"),
+      .kind = kind == text_kinds.end() ? TextKind::name : static_cast<TextKind>(kind - text_kinds.begin())};
+}
+
+std::vector<const Record*> refused_parties(const Records& records) {
+  auto all = records.in_force(refused_party_type.name, at_any_time);
+  std::erase_if(all, [&](const Record* one) {
+    return records.in_force(namesake_type.name, one->name, at_any_time) != nullptr;
+  });
+  return all;
 }
 
 std::string value_of(const ListVersion& version) {

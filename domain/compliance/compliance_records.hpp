@@ -4,12 +4,14 @@
 
 #include "domain/compliance/customer.hpp"
 #include "domain/compliance/list_entry.hpp"
+#include "domain/compliance/screening_lists.hpp"
 #include "domain/records/record.hpp"
 #include "domain/records/words.hpp"
 
 namespace settled {
 
-extern const RecordType screening_list_type, namesake_type, freeze_type, customer_terms_type;
+extern const RecordType screening_list_type, namesake_type, freeze_type, customer_terms_type,
+    refused_party_type;
 bool is_of_compliance(std::string_view kind);
 /// For Records::in_force. These records hold at once, also on a node whose clock is behind.
 inline constexpr Micros at_any_time = std::numeric_limits<Micros>::max();
@@ -31,6 +33,12 @@ struct ListVersion {
 };
 std::string value_of(const ListVersion& version);
 ListVersion list_version_from(const Record& record);
+
+/// The value of a record refused_party, which is named after the match that has refused a payment.
+std::string value_of(const ScreenedName& refused);
+ScreenedName refused_name_from(const Record& record);
+/// Returns those that are neither dismissed nor cleared as false positives.
+std::vector<const Record*> refused_parties(const Records& records);
 
 struct Freeze {
   AccountId account;

@@ -69,7 +69,11 @@ struct RailAnswer {
   bool busy() const { return pause_s > 0 || code == "http_429"; }
   /// The bank, or a gateway before it, says that the service is down.
   bool unavailable() const { return code == "http_502" || code == "http_503" || code == "http_504"; }
-  Text said = {};  // `detail` in each language, if the words are ours
+  Text said = {};                       // `detail` in each language, if the words are ours
+  std::string provider_reference = {};  // as in Settlement
+  /// With `not_sent`: the rail has found the other party under this name, and waits for our confirmation. The
+  /// ledger screens the name. It goes into no log and no event.
+  std::string holder = {};
 };
 /// An answer of our own, in place of the connector's.
 RailAnswer own_answer(Outcome outcome, std::string code, Text why);

@@ -1,10 +1,17 @@
 #include "domain/rails/suspects.hpp"
 
 #include "domain/settlements/kinds.hpp"
+#include "domain/wallets/operators.hpp"
+#include "domain/wallets/providers.hpp"
 
 namespace settled {
 
-const std::string& far_bank(const SettlementOrder& order) { return outer_party(order).bank; }
+std::string far_bank(const SettlementOrder& order) {
+  const Party& party = outer_party(order);
+  const WalletNetwork* network =
+      is_aggregator(party.bank) ? network_of(party.phone, party.provider) : nullptr;
+  return network && !network->at_pawapay.empty() ? std::string(network->at_pawapay) : party.bank;
+}
 
 bool Suspects::count(std::unordered_map<SettlementId, Failures>& failures, const Settlement& payment,
                      Time now) {

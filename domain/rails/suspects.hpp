@@ -86,7 +86,8 @@ class Suspects {
   std::array<std::uint64_t, directions> answered_{};                          // payments, by direction
 };
 
-/// The bank or operator that the connector must reach for this order.
-const std::string& far_bank(const SettlementOrder& order);
+/// The bank or operator that the connector must reach for this order. Behind an aggregator, it is the
+/// provider.
+std::string far_bank(const SettlementOrder& order);
 
 }  // namespace settled

@@ -72,6 +72,7 @@ std::span<const RecordType> record_types() {
                               chart_type,
                               screening_list_type,
                               namesake_type,
+                              refused_party_type,
                               freeze_type,
                               lost_request_type,
                               customer_terms_type,

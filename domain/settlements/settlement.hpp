@@ -268,6 +268,8 @@ struct Settlement {
   /// Of a sale, that is what its operator has reversed.
   std::int64_t returned = 0;
   std::string return_reason = {};
+  /// Behind an aggregator, the provider's own id of the payment. The customer's SMS shows it.
+  std::string provider_reference = {};
   /// Then it has only its id, and what it was looked up by.
   bool archived = false;
 };

@@ -39,10 +39,13 @@ std::string BankAmount::text(int decimals_min) const {
   return {reversed.rbegin(), reversed.rend()};
 }
 
-bool BankAmount::fits(int decimals) const {
+bool BankAmount::fits(int decimals) const { return rounded_down(decimals) == *this; }
+
+BankAmount BankAmount::rounded_down(int decimals) const {
   int step = 1;
   for (int place = decimals; place < kept_decimals; ++place) step *= 10;
-  return units_ % step == 0;
+  const Units rest = units_ % step;
+  return BankAmount(units_ - (rest < 0 ? rest + step : rest));
 }
 
 }  // namespace settled

@@ -19,6 +19,8 @@ class BankAmount {
   std::string text(int decimals_min = 0) const;
   /// True if so many decimals are enough.
   bool fits(int decimals) const;
+  /// The nearest amount with so many decimals that is not above this one.
+  BankAmount rounded_down(int decimals) const;
   bool is_negative() const { return units_ < 0; }
   BankAmount magnitude() const { return is_negative() ? -*this : *this; }
 

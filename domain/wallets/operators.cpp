@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/wallets/fees.hpp"
+#include "domain/wallets/providers.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
@@ -14,23 +15,34 @@ namespace settled {
 namespace {
 constexpr std::size_t prefixes_max = 100;
 
+/// An operator that pays the wallets of one provider.
+Operator direct_operator(std::string code, std::string title, Currency currency, std::string_view country) {
+  Operator one{std::move(code), std::move(title), currency, std::string(country), {}};
+  constexpr std::size_t prefix_size = 2;
+  for (const WalletNetwork& network : wallet_networks())
+    if (network.country == country && network.provider == provider_in(one.title)->code)
+      for (std::size_t at = 0; at < network.prefixes.size(); at += prefix_size + 1)
+        one.prefixes.emplace_back(network.prefixes.substr(at, prefix_size));
+  return one;
+}
+
 /// The number plans of 2026. National prefixes change, so they can be changed by a record. MOJA are schemes
 /// of Mojaloop: they reach the wallets of all houses of their country.
 std::vector<Operator> known_operators() {
   const Currency ghs = *currency_from("GHS"), xof = *currency_from("XOF");
   return {
-      {"AT-GH", "AT Money (Ghana)", ghs, "233", {"26", "27", "56", "57"}},
+      direct_operator("AT-GH", "AT Money (Ghana)", ghs, "233"),
       {"MOJA-CI", "Mojaloop (Côte d'Ivoire)", xof, "225", {}},
       {"MOJA-GH", "Mojaloop (Ghana)", ghs, "233", {}},
-      {"MTN-CI", "MTN MoMo (Côte d'Ivoire)", xof, "225", {"05"}},
-      {"MTN-GH", "MTN MoMo (Ghana)", ghs, "233", {"24", "25", "53", "54", "55", "59"}},
+      direct_operator("MTN-CI", "MTN MoMo (Côte d'Ivoire)", xof, "225"),
+      direct_operator("MTN-GH", "MTN MoMo (Ghana)", ghs, "233"),
       {"PAWA-BF", "pawaPay (Burkina Faso)", xof, "226", {"0", "4", "5", "6", "7"}},
       {"PAWA-BJ", "pawaPay (Bénin)", xof, "229", {"01"}},
       {"PAWA-CI", "pawaPay (Côte d'Ivoire)", xof, "225", {"05", "07"}},
       {"PAWA-GH", "pawaPay (Ghana)", ghs, "233", {"2", "5"}},
       {"PAWA-SN", "pawaPay (Sénégal)", xof, "221", {"7"}},
       {pi_spi_code, "PI-SPI (UEMOA)", xof, "0", {}, 1, 100'000'000},  // no number begins with 0
-      {"TELECEL-GH", "Telecel Cash (Ghana)", ghs, "233", {"20", "50"}},
+      direct_operator("TELECEL-GH", "Telecel Cash (Ghana)", ghs, "233"),
   };
 }
 
@@ -145,5 +157,17 @@ std::optional<int> fit(const Operator& one, PhoneNumber phone) {
   const bool begins = std::any_of(one.prefixes.begin(), one.prefixes.end(),
                                   [&](const auto& prefix) { return national.starts_with(prefix); });
   return begins ? 1000 : 0;
+}
+
+bool is_aggregator(std::string_view operator_code) { return operator_code.starts_with("PAWA-"); }
+
+bool reaches(const Operator& one, PhoneNumber phone, std::string_view provider) {
+  if (is_aggregator(one.code)) {
+    const WalletNetwork* network = network_of(phone, provider);
+    return network && !network->at_pawapay.empty();
+  }
+  if (const WalletProvider* own = provider_in(one.code + ' ' + one.title)) return own->code == provider;
+  const WalletNetwork* issuer = network_of(phone);
+  return issuer && issuer->provider == provider;
 }
 }  // namespace settled

@@ -40,4 +40,10 @@ std::vector<Operator> operators(const Records& records, Micros now);
 /// reaches the numbers of others, too, 0 the number was another operator's first. Nothing: another country.
 std::optional<int> fit(const Operator& one, PhoneNumber phone);
 
+/// True for our accounts at pawaPay, which is told the provider with each payment.
+bool is_aggregator(std::string_view operator_code);
+/// True if this operator pays the number's wallet at this provider, and not at another one. A scheme finds
+/// the wallet by itself, and is taken to find that of the network which has issued the number.
+bool reaches(const Operator& one, PhoneNumber phone, std::string_view provider);
+
 }  // namespace settled

@@ -30,8 +30,9 @@ struct WalletRail {
 /// A candidate. The facts come first, then what follows from them.
 struct PaymentRoute {
   std::string connector, operator_code;
-  /// Why it cannot take the payment: "currency", "country", "amount", "cannot_collect", "cannot_pay",
-  /// "id_type", "no_account", "suspended", "refused_before", "standby". Empty: it can.
+  /// Why it cannot take the payment: "currency", "country", "provider", "checkout", "amount",
+  /// "cannot_collect", "cannot_pay", "id_type", "no_account", "suspended", "refused_before", "standby".
+  /// Empty: it can.
   std::string excluded;
   bool working = true;
   bool after_cut_off = false;  // its daily pause is a reason why it is not working

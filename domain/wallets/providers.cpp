@@ -9,69 +9,82 @@
 
 namespace settled {
 namespace {
-struct Provider {
-  std::string_view name;
-  std::array<std::string_view, 6> words;  // also those of its former names
-};
-constexpr auto providers = std::to_array<Provider>({
-    {"Wave", {"wave"}},
-    {"Orange Money", {"orange", "orangemoney", "om"}},
-    {"MTN MoMo", {"mtn", "mtnmomo"}},
-    {"Moov Money", {"moov", "moovmoney", "flooz"}},
-    {"Mixx by Yas", {"mixx", "yas", "free", "freemoney", "tmoney", "togocom"}},
-    {"Telecel Cash", {"telecel", "vodafone", "vodacash"}},
-    {"AT Money", {"airteltigo", "airtel", "tigo"}},
-    {"Expresso E-Money", {"expresso"}},
-    {"Celtiis Cash", {"celtiis"}},
-    {"Wizall", {"wizall"}},
-    {"Djamo", {"djamo"}},
-    {"Sama Money", {"sama", "samamoney"}},
-    {"Zeepay", {"zeepay"}},
-    {"OPay", {"opay"}},
-    {"PalmPay", {"palmpay"}},
-    {"M-Pesa", {"mpesa", "pesa"}},
-    {"Afrimoney", {"afrimoney"}},
+constexpr auto providers = std::to_array<WalletProvider>({
+    {"wave", "Wave", "wave"},
+    {"orange", "Orange Money", "orange orangemoney om"},
+    {"mtn", "MTN MoMo", "mtn mtnmomo"},
+    {"moov", "Moov Money", "moov moovmoney flooz"},
+    {"mixx", "Mixx by Yas", "mixx yas free freemoney tmoney togocom"},
+    {"telecel", "Telecel Cash", "telecel vodafone vodacash"},
+    {"at", "AT Money", "airteltigo airtel tigo"},
+    {"expresso", "Expresso E-Money", "expresso"},
+    {"celtiis", "Celtiis Cash", "celtiis"},
+    {"wizall", "Wizall", "wizall"},
+    {"djamo", "Djamo", "djamo"},
+    {"sama", "Sama Money", "sama samamoney"},
+    {"zeepay", "Zeepay", "zeepay"},
+    {"opay", "OPay", "opay"},
+    {"palmpay", "PalmPay", "palmpay"},
+    {"mpesa", "M-Pesa", "mpesa pesa"},
+    {"afrimoney", "Afrimoney", "afrimoney"},
 });
 
-constexpr auto ranges = std::to_array<NumberRange>({
-    {"ORANGE_SEN", "221", "71 77 78"},
-    {"FREE_SEN", "221", "76"},
-    {"MTN_MOMO_CIV", "225", "05"},
-    {"ORANGE_CIV", "225", "07"},
-    {"MOOV_BFA", "226", "01 02 03 50 51 52 53 60 61 62 63 70 71 72 73"},
-    {"ORANGE_BFA", "226", "04 05 06 07 44 54 55 56 57 64 65 66 67 74 75 76 77"},
-    {"MTN_MOMO_BEN", "22901", "42 46 50 51 52 53 54 56 57 59 61 62 66 67 69 90 91 96 97"},
-    {"MOOV_BEN", "22901", "45 55 58 60 63 64 65 68 94 95 98 99"},
-    {"MTN_MOMO_GHA", "233", "24 25 53 54 55 59"},
-    {"AIRTELTIGO_GHA", "233", "26 27 56 57"},
-    {"VODAFONE_GHA", "233", "20 50"},
-    {"EXPRESSO_SEN", "221", "70", false},
-    {"MOOV_CIV", "225", "01", false},
+constexpr auto networks = std::to_array<WalletNetwork>({
+    {"orange", "221", "71 77 78", "ORANGE_SEN"},
+    {"mixx", "221", "76", "FREE_SEN"},
+    {"expresso", "221", "70", ""},
+    {"wave", "221", "", "WAVE_SEN", true},
+    {"mtn", "225", "05", "MTN_MOMO_CIV"},
+    {"orange", "225", "07", "ORANGE_CIV"},
+    {"moov", "225", "01", ""},
+    {"wave", "225", "", "WAVE_CIV", true},
+    {"moov", "226", "01 02 03 50 51 52 53 60 61 62 63 70 71 72 73", "MOOV_BFA"},
+    {"orange", "226", "04 05 06 07 44 54 55 56 57 64 65 66 67 74 75 76 77", "ORANGE_BFA", true},
+    {"mtn", "22901", "42 46 50 51 52 53 54 56 57 59 61 62 66 67 69 90 91 96 97", "MTN_MOMO_BEN"},
+    {"moov", "22901", "45 55 58 60 63 64 65 68 94 95 98 99", "MOOV_BEN"},
+    {"mtn", "233", "24 25 53 54 55 59", "MTN_MOMO_GHA"},
+    {"at", "233", "26 27 56 57", "AIRTELTIGO_GHA"},
+    {"telecel", "233", "20 50", "VODAFONE_GHA"},
 });
 
 constexpr std::size_t text_bytes_max = 100;
 
+bool has_word(std::string_view words, std::string_view word) {
+  for (auto at = words.find(word); !word.empty() && at != words.npos; at = words.find(word, at + 1))
+    if (const auto end = at + word.size();
+        (at == 0 || words[at - 1] == ' ') && (end == words.size() || words[end] == ' '))
+      return true;
+  return false;
+}
+
 /// "AT" is a provider only as the first word.
-std::string_view provider_of_word(const std::string& word, bool is_first) {
-  if (is_first && word == "at") return "AT Money";
-  for (const Provider& one : providers)
-    if (std::ranges::count(one.words, word) > 0) return one.name;
-  return {};
+const WalletProvider* provider_of_word(std::string_view word, bool is_first) {
+  const auto* found = std::ranges::find_if(providers, [&](const WalletProvider& one) {
+    return (is_first && one.code == word) || has_word(one.words, word);
+  });
+  return found == providers.end() ? nullptr : found;
 }
 }  // namespace
 
-std::string_view provider_named(std::string_view text) {
-  if (text.empty() || text.size() > text_bytes_max) return {};
+std::span<const WalletProvider> wallet_providers() { return providers; }
+std::span<const WalletNetwork> wallet_networks() { return networks; }
+
+const WalletProvider* provider_in(std::string_view text) {
+  if (text.empty() || text.size() > text_bytes_max) return nullptr;
   const auto words = folded_words(text);
-  std::string_view found;
+  const WalletProvider* found = nullptr;
   for (const std::string& word : words) {
-    const auto provider = provider_of_word(word, &word == words.data());
-    if (provider.empty()) continue;
-    if (!found.empty() && provider == "Wave") continue;
-    if (!found.empty() && found != "Wave" && found != provider) return {};
+    const WalletProvider* provider = provider_of_word(word, &word == words.data());
+    if (!provider || (found && provider->code == "wave")) continue;
+    if (found && found->code != "wave" && found != provider) return nullptr;
     found = provider;
   }
   return found;
+}
+
+std::string_view provider_named(std::string_view text) {
+  const WalletProvider* found = provider_in(text);
+  return found ? found->name : "";
 }
 
 bool is_provider_name(std::string_view text) {
@@ -80,18 +93,20 @@ bool is_provider_name(std::string_view text) {
        "par", "payment", "payments", "salaires", "salaries", "via"});
   return !provider_named(text).empty() &&
          std::ranges::all_of(folded_words(text), [&](const std::string& word) {
-           return !provider_of_word(word, true).empty() || std::ranges::count(fillers, word) > 0 ||
+           return provider_of_word(word, true) != nullptr || std::ranges::count(fillers, word) > 0 ||
                   month_named(word) || all_digits(word);
          });
 }
 
-const NumberRange* range_of(PhoneNumber phone) {
+const WalletNetwork* network_of(PhoneNumber phone, std::string_view provider) {
   constexpr std::size_t prefix_size = 2;
-  const auto number = std::to_string(phone.digits());
-  for (const NumberRange& range : ranges)
-    if (number.starts_with(range.country) && number.size() > range.country.size() + prefix_size &&
-        range.prefixes.find(number.substr(range.country.size(), prefix_size)) != range.prefixes.npos)
-      return &range;
+  const auto digits = std::to_string(phone.digits());
+  const std::string_view number = digits;
+  for (const WalletNetwork& one : networks)
+    if (number.starts_with(one.country) &&
+        (provider.empty() ? has_word(one.prefixes, number.substr(one.country.size(), prefix_size))
+                          : one.provider == provider))
+      return &one;
   return nullptr;
 }
 

@@ -5,6 +5,7 @@
 #include "formats/statements/json_reader.hpp"
 #include "formats/statements/mt_fields.hpp"
 #include "formats/statements/mt_reader.hpp"
+#include "formats/statements/pawapay_reader.hpp"
 #include "formats/statements/sheets/sheet_reader.hpp"
 #include "formats/zip_file.hpp"
 #include "text/catalogue/banks/statements.hpp"
@@ -32,6 +33,8 @@ SheetReading read_one_file(const FileBytes& content, const StatementChoices& cho
     read_json_statement(content, builder);
   else if (*kind == FileKind::text && has_mt_fields(text_pieces(content)()))
     read_mt(content, builder);
+  else if (*kind == FileKind::text && begins_as_pawapay(text_pieces(content)()))
+    read_pawapay(content, choices, builder);
   else if (content.size() > 0)
     reading = read_statement_sheet(content, choices, builder);
   builder.end();

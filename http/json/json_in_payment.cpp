@@ -4,6 +4,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "domain/wallets/operators.hpp"
+#include "domain/wallets/providers.hpp"
 #include "domain/written/written_phone.hpp"
 #include "http/json/body.hpp"
 #include "text/card_numbers.hpp"
@@ -60,16 +61,38 @@ std::string read_operator(Body& in, std::string_view name) {
   return {};
 }
 
-/// In place of the number that `number` names.
-PartyId read_alias(Body& in, std::string_view name, std::string_view number) {
-  const auto text =
-      in.line(name, false, 1, 128, {"An alias of PI-SPI, in place of the number. Not in a transfer."});
+/// Returns the provider's code. People's words for it count too, such as "Orange Money".
+std::string read_provider(Body& in, std::string_view name, const Party& party) {
+  static const std::string codes = [] {
+    std::string all;
+    for (const WalletProvider& one : wallet_providers()) all.append(all.empty() ? "" : ", ").append(one.code);
+    return all;
+  }();
+  static const std::string meaning =
+      "The provider of that wallet: " + codes + ". Left out: the network that has issued the number.";
+  const auto text = in.text(name, false, {.says = meaning.c_str(), .like = "wave"});
   if (!text) return {};
-  auto alias = party_id_from(IdType::ALIAS, *text);
-  if (!alias) in.refuse(name, alias.refusal());
-  if (in.given(number))
-    in.refuse(number, Errc::invalid_value, say_incoming("alias_or_number"), say_decision("leave_it_out"));
-  return alias ? *alias : PartyId{};
+  const WalletProvider* provider = is_provider_name(*text) ? provider_in(*text) : nullptr;
+  if (!provider)
+    in.refuse(name, Errc::invalid_value, say_payment("unknown_provider", excerpt(*text)), verbatim(codes));
+  else if (party.id)
+    in.refuse(name, Errc::invalid_value, say_payment("provider_needs_number"), say_decision("leave_it_out"));
+  return provider ? std::string(provider->code) : "";
+}
+
+/// Reads an alias or an IBAN, which stands in place of the number that `number` names.
+void read_id_at_pi_spi(Body& in, std::string_view name, IdType type, std::string_view number, Party& party) {
+  const auto text = in.line(
+      name, false, 1, 128,
+      {type == IdType::ALIAS ? "An alias of PI-SPI, in place of the number. Not in a transfer."
+                             : "An IBAN that PI-SPI pays, in place of the number. Only in a disbursement."});
+  if (!text) return;
+  auto id = party_id_from(type, *text);
+  if (!id) return in.refuse(name, id.refusal());
+  if (in.given(number) || party.id)
+    in.refuse(party.id ? name : number, Errc::invalid_value, say_incoming("alias_or_number"),
+              say_decision("leave_it_out"));
+  party.id = std::move(*id);
 }
 
 /// The name of the field that has the payee's number.
@@ -168,19 +191,23 @@ SettlementOrder payment_body(Body& in, const NumberPlans& plans) {
   order.amount = in.money();
   if (takes_part(in, "payer_alias", type, &Type::account) &&
       takes_part(in, "payer_alias", type, &Type::payer))
-    order.payer.id = read_alias(in, "payer_alias", "payer_msisdn");
+    read_id_at_pi_spi(in, "payer_alias", IdType::ALIAS, "payer_msisdn", order.payer);
   if (takes_part(in, "payer_msisdn", type, &Type::payer))
     order.payer.phone = in.phone("payer_msisdn", type && !order.payer.id, plans);
   const auto payee = payee_field(in);
-  if (takes_part(in, "payee_alias", type, &Type::account) &&
-      takes_part(in, "payee_alias", type, &Type::payee))
-    order.payee.id = read_alias(in, "payee_alias", payee);
+  for (const auto& [name, id_type] : {std::pair("payee_alias", IdType::ALIAS), {"payee_iban", IdType::IBAN}})
+    if (takes_part(in, name, type, &Type::account) && takes_part(in, name, type, &Type::payee))
+      read_id_at_pi_spi(in, name, id_type, payee, order.payee);
   if (takes_part(in, payee, type, &Type::payee))
     order.payee.phone = in.phone(payee, type && !order.payee.id, plans);
   if (takes_part(in, "payer_operator", type, &Type::payer))
     order.payer.bank = read_operator(in, "payer_operator");
   if (takes_part(in, "payee_operator", type, &Type::payee))
     order.payee.bank = read_operator(in, "payee_operator");
+  if (takes_part(in, "payer_provider", type, &Type::payer))
+    order.payer.provider = read_provider(in, "payer_provider", order.payer);
+  if (takes_part(in, "payee_provider", type, &Type::payee))
+    order.payee.provider = read_provider(in, "payee_provider", order.payee);
   // At another scheme the same alias may be another person.
   if (Party& outer = outer_party(order); outer.id && outer.bank.empty()) outer.bank = pi_spi_code;
   if (takes_part(in, "account", type, &Type::account))
@@ -233,6 +260,7 @@ SettlementOrder checkout_body(Body& in, const SettlementOrder& terms, const Numb
         in.checked("payer_msisdn", phone_from(*written, plans, {.currency = terms.amount.currency.code()}))
             .value_or(PhoneNumber{});
   order.payer.bank = read_operator(in, "payer_operator");
+  order.payer.provider = read_provider(in, "payer_provider", order.payer);
   keep_metadata(in, order, read_device(in));
   return order;
 }

@@ -2,6 +2,7 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "domain/wallets/fees.hpp"
+#include "domain/wallets/providers.hpp"
 #include "text/catalogue/payments.hpp"
 
 #include <algorithm>
@@ -45,6 +46,30 @@ std::string reasons_of(const RouteChoice& choice) {
     out += (out.empty() ? "" : ", ") + way.operator_code + ": " + way.excluded;
   return out;
 }
+
+bool needs_checkout(const Party& payer) {
+  const WalletNetwork* network = network_of(payer.phone, payer.provider);
+  return network && network->needs_checkout;
+}
+
+/// Names the provider if that is why no way is left.
+Refusal no_way(const RouteChoice& choice, const Party& party, const std::string& field) {
+  const auto has = [&](auto is_wanted) {
+    return std::ranges::any_of(choice.ways, is_wanted, &PaymentRoute::excluded);
+  };
+  if (has([](const std::string& why) { return why == "checkout"; }))
+    return {Errc::no_operator, field,
+            say_payment("provider_needs_checkout",
+                        provider_named(network_of(party.phone, party.provider)->provider)),
+            say_payment("wallet_at_other_provider")};
+  if (!party.provider.empty() &&
+      !has([](const std::string& why) { return why != "provider" && why != "country" && why != "currency"; }))
+    return {Errc::no_operator, field,
+            say_payment("provider_not_connected", provider_named(party.provider), party.phone.text()),
+            say_payment("wallet_at_other_provider")};
+  return {Errc::no_operator, field, say_payment("no_way", reasons_of(choice)),
+          say_payment("another_number_or_operator")};
+}
 }  // namespace
 
 const std::vector<Operator>& RouteChooser::operators_now() const {
@@ -68,8 +93,11 @@ PaymentRoute RouteChooser::route_over(const WalletRail& rail, const Operator& on
                    .after_cut_off = pauses,
                    .success = rail.success,
                    .answer_ms = rail.answer_ms};
-  const auto number = outer_party(order).id ? std::optional(0) : fit(one, outer_party(order).phone);
-  way.number = number.value_or(0);
+  const Party& party = outer_party(order);
+  const auto number = party.id ? std::optional(0) : fit(one, party.phone);
+  const bool is_other_provider = !party.provider.empty() && !reaches(one, party.phone, party.provider);
+  constexpr int best_fit = 1000;
+  way.number = number && !party.provider.empty() && !is_other_provider ? best_fit : number.value_or(0);
   way.cost = cost_of(one, std::min(amount.minor, largest_balance));
   for (const AccountId id : core_.nostros(one.code, amount.currency))
     if (const auto& a = core_.accounts().at(id); a.status == AccountStatus::open)
@@ -83,13 +111,17 @@ PaymentRoute RouteChooser::route_over(const WalletRail& rail, const Operator& on
     way.excluded = "currency";
   else if (!number)
     way.excluded = "country";
+  else if (is_other_provider)
+    way.excluded = "provider";
+  else if (collects(order) && is_aggregator(one.code) && needs_checkout(party))
+    way.excluded = "checkout";
   else if (amount.minor < one.min || amount.minor > one.max)
     way.excluded = "amount";
   else if (collects(order) && !rail.collects)
     way.excluded = "cannot_collect";
   else if (!collects(order) && !rail.pays)
     way.excluded = "cannot_pay";
-  else if (outer_party(order).id && !rail.any_party)
+  else if (party.id && !rail.any_party)
     way.excluded = "id_type";
   else if (suspended(rules_, one.code))
     way.excluded = "suspended";
@@ -129,9 +161,7 @@ Result<std::string> RouteChooser::choose_route(Settlement& s, std::span<const st
                    say_payment("a_wallet_connector")};
   exclude_standbys(choice.ways, rails);
   choice.choose();
-  if (!choice.chosen)
-    return Refusal{Errc::no_operator, field, say_payment("no_way", reasons_of(choice)),
-                   say_payment("another_number_or_operator")};
+  if (!choice.chosen) return no_way(choice, outer_party(s.order), field);
   const PaymentRoute& way = choice.ways[*choice.chosen];
   if (full(way.connector)) return Refusal{Errc::overloaded, "", say_payment("operator_full", way.connector)};
   s.connector = way.connector;

@@ -37,10 +37,14 @@ std::vector<std::string> free_texts_of(const SettlementOrder& order) {
   return all;
 }
 
-Digest digest_of_party(const ScreenedName& name) {
-  auto words = words_of_name(name.text);
+auto sorted_words_of(const std::string& name) {
+  auto words = words_of_name(name);
   std::ranges::sort(words);
-  return sha256(json_string(name.party) + json_strings(words));
+  return words;
+}
+
+Digest digest_of_party(const ScreenedName& name) {
+  return sha256(json_string(name.party) + json_strings(sorted_words_of(name.text)));
 }
 }  // namespace
 
@@ -181,6 +185,18 @@ FoundReasons Screener::matches(const Settlement& s, std::span<const Reason> cove
         std::ranges::count(all, reason, &FoundReason::reason) == 0)
       all.push_back({std::move(reason), {Errc::blocked_party, "", std::move(one.hit.sentence)}});
   return all;
+}
+
+bool Screener::lists_holder(const Settlement& s, const std::string& holder) const {
+  if (!has_lists()) return false;
+  const Party& outer = outer_party(s.order);
+  const ScreenedName told{
+      holder, PaymentSide{.phone = outer.phone, .number = outer.id.id, .bank = outer.bank}.party()};
+  const auto was_screened = [words = sorted_words_of(holder)](const ScreenedName& one) {
+    return one.kind == TextKind::name && sorted_words_of(one.text) == words;
+  };
+  return std::ranges::any_of(hits_of(std::vector{told}), &PartyHit::holds) &&
+         std::ranges::none_of(names_of(s), was_screened);
 }
 
 std::optional<Refusal> Screener::before_the_lost_nettings() const { return netting_hold(records_); }

@@ -33,6 +33,9 @@ class Screener {
   /// Returns a reason for each match of the order's parties and texts that is not `covered`, but at most
   /// eight. Any further ones put it in review again after its approval.
   FoundReasons matches(const Settlement& s, std::span<const Reason> covered = {}) const;
+  /// True if a list has the name under which a rail has found the order's outer party. A name that the order
+  /// has had already, in any order of its words, was screened with the order.
+  bool lists_holder(const Settlement& s, const std::string& holder) const;
   /// Returns the reason if one of its accounts is frozen, or the bank of a party is suspended.
   std::optional<FoundReason> frozen_or_suspended(const Settlement& s) const;
   /// Returns a refusal if either of these two finds a reason. It is for bookings that cannot wait.

@@ -410,6 +410,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &LedgerBook::compliance, &ComplianceOperations::screen_again),
       operation(self, &LedgerBook::compliance, &ComplianceOperations::change_list),
       operation(self, &LedgerBook::compliance, &ComplianceOperations::clear_namesake),
+      operation(self, &LedgerBook::compliance, &ComplianceOperations::note_refused),
       operation(self, &LedgerBook::compliance, &ComplianceOperations::change_customer),
       operation(self, &Decider::decide_record),
       operation(self, &Decider::decide_recovery),

@@ -167,6 +167,10 @@ RecordsFound ComplianceOperations::clear_namesake(const ClearNamesake& request, 
                          settings_.clock(), core_, batch);
 }
 
+Count ComplianceOperations::note_refused(const NoteRefusedParty& request, LedgerBatch& batch) {
+  return {steps_.note_refused_parties({.order = request.order}, batch)};
+}
+
 CustomersFound ComplianceOperations::change_customer(const ChangeCustomer& request, LedgerBatch& batch) {
   // Customers come by the thousand, so the open payments are screened only if one may be theirs.
   auto wallets = request.terms.add_wallets;
@@ -227,6 +231,10 @@ HitsFound ComplianceOperations::hits(const ReadHits& question) const {
     return {.refusal = {Errc::not_found, "", say_compliance("no_open_payment", question.payment.text()),
                         verbatim("GET /api/v1/held")}};
   HitsFound found{screener_.hits_of(std::vector{question.name})};
+  if (question.of_refused)
+    for (const Record* refused : refused_parties(records_.records()))
+      std::ranges::move(screener_.hits_of(std::vector{refused_name_from(*refused)}),
+                        std::back_inserter(found.hits));
   for (const AccountId id : question.wallets) {
     const AccountRow* wallet = core_.accounts().find(id);
     if (!wallet || !of_a_customer(wallet->kind))
@@ -245,6 +253,8 @@ WalletNames ComplianceOperations::wallet_names(ReadWalletNames question) const {
   const auto& renamed = customers_.renamed();
   if (question.epoch != epoch_) question = {epoch_, 0, renamed.size(), question.most};
   WalletNames found{.lists = lists_, .revision = revision_};
+  for (const auto name : records_.records().names(refused_party_type.name))
+    found.revision += std::ssize(records_.records().history(refused_party_type.name, name));
   const auto has_more = [&] { return question.account < rows.size() || question.renamed < renamed.size(); };
   while (has_more() && found.wallets.size() < question.most) {
     const AccountRow& row = question.account < rows.size() ? rows[question.account++]

@@ -29,8 +29,9 @@ class ComplianceOperations {
 
   RecordsFound change_list(const ChangeList& request, LedgerBatch& batch);
   RecordsFound clear_namesake(const ClearNamesake& request, LedgerBatch& batch);
+  Count note_refused(const NoteRefusedParty& request, LedgerBatch& batch);
   CustomersFound change_customer(const ChangeCustomer& request, LedgerBatch& batch);
-  /// A freeze, or the end of a freeze, a list or a namesake.
+  /// A freeze, or the end of a freeze, a list, a namesake or a refused party.
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
   RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch);
   Count screen_again(const ScreenAgain&, LedgerBatch& batch);

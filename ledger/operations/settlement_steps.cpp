@@ -45,6 +45,7 @@ void take_answer(Settlement& s, const Attempt& attempt) {
     s.last_outcome = to_string(attempt.answer.outcome);
   if (attempt.answer.outcome == Outcome::accepted && s.accepted_at == 0) s.accepted_at = attempt.ended_at;
   if (!attempt.answer.bank_reference.empty()) s.bank_reference = attempt.answer.bank_reference;
+  if (!attempt.answer.provider_reference.empty()) s.provider_reference = attempt.answer.provider_reference;
 }
 
 /// Before each send, the money is held and nothing is on its way. So it can be cancelled there.
@@ -104,10 +105,14 @@ std::optional<SettlementFound> SettlementSteps::advance(const AdvanceSettlement&
   if (!possible(s.status, step.path)) return SettlementFound{true, *found, false};
   if (s.stopped != Stop::no && step.path.back() == Event::send)
     return take_steps(in_place_of_send(step, s), batch);
+  if (const std::string& holder = step.attempt.answer.holder;
+      !holder.empty() && step.path.back() == Event::not_sent && !reverses(s.order) &&
+      checks_.screener.lists_holder(s, holder))
+    return keep_for_review(step, batch);
   return take_steps(step, batch);
 }
 
-SettlementFound SettlementSteps::take_steps(const AdvanceSettlement& step, LedgerBatch& batch) {
+SettlementPtr SettlementSteps::record_steps(const AdvanceSettlement& step, LedgerBatch& batch) {
   SettlementPtr* const found = open_.find(step.id);
   const Status from = (*found)->status;
   ensure((*found)->accepted_at == 0 || step.proof.empty(), "what a rail has accepted is never proved absent");
@@ -136,7 +141,7 @@ SettlementFound SettlementSteps::take_steps(const AdvanceSettlement& step, Ledge
     core_.event(batch, now, "settlement.inquired", s.id.uuid, advanced_payload(s, step, steps));
   else
     core_.event(batch, now, event_kind(s.status), s.id.uuid, advanced_payload(s, step, steps));
-  const SettlementPtr row(std::move(s));
+  SettlementPtr row(std::move(s));
   batch.changed.push_back({row, from});
   incidents_.count_step(*found, row, batch);
   if (final_status(row->status))
@@ -145,8 +150,13 @@ SettlementFound SettlementSteps::take_steps(const AdvanceSettlement& step, Ledge
     *found = row;
   if (from == Status::CONFIRMING && row->status != from) end_lists_without_doubt(batch);
   if (step.contradicts) open_contradiction(row, step.attempt.answer, batch);
+  if (final_status(row->status)) end_doubt(row, batch);
+  return row;
+}
+
+SettlementFound SettlementSteps::take_steps(const AdvanceSettlement& step, LedgerBatch& batch) {
+  const SettlementPtr row = record_steps(step, batch);
   if (!final_status(row->status)) return SettlementFound{true, row, true};
-  end_doubt(row, batch);
   if (pays_beneficiary(row->order) && row->decline == Decline::compliance)
     return SettlementFound{true, hold_beneficiary(row, batch), true};
   if (row->status == Status::ROLLED_BACK && row->stopped != Stop::no)

@@ -90,6 +90,12 @@ class SettlementSteps {
   /// Counts a payment that is made for the ceilings of its wallets.
   void count_turnover(const Settlement& s, Micros at, LedgerBatch& batch);
 
+  // Names that a rail tells us (told_names.cpp).
+
+  /// Keeps the matches of a payment that is refused without a review, for the compliance officer. Returns
+  /// how many are new.
+  std::int64_t note_refused_parties(const Settlement& refused, LedgerBatch& batch);
+
   // Money that comes unasked (incoming_payments.cpp).
 
   /// Why its wallet may not have it now.
@@ -106,7 +112,11 @@ class SettlementSteps {
   void finish(Settlement& s, const AdvanceSettlement& step, Micros at, LedgerBatch& batch);
   /// The money is here. Whatever has changed since our yes decides who gets it.
   void place_arrival(Settlement& s, LedgerBatch& batch);
+  /// Takes the steps, and opens what follows if the settlement has ended.
   SettlementFound take_steps(const AdvanceSettlement& step, LedgerBatch& batch);
+  SettlementPtr record_steps(const AdvanceSettlement& step, LedgerBatch& batch);
+  /// The step brings a listed name, and the rail waits for our confirmation. This attempt ends without it.
+  SettlementFound keep_for_review(AdvanceSettlement step, LedgerBatch& batch);
   void open_contradiction(const Settlement& s, const RailAnswer& answer, LedgerBatch& batch);
   /// Ends each request about a list that has nothing left to decide.
   void end_lists_without_doubt(LedgerBatch& batch);
@@ -116,8 +126,10 @@ class SettlementSteps {
   SettlementPtr take_next_bank(const SettlementPtr& ended, LedgerBatch& batch);
   /// PENDING, and not planned yet.
   Settlement follower_of(const Settlement& ended, SettlementOrder order) const;
-  /// Opens this order as the settlement that follows `ended`.
-  SettlementPtr open_after(const SettlementPtr& ended, SettlementOrder order, LedgerBatch& batch);
+  /// Opens this order as the settlement that follows `ended`. With `has_new_name`, its matches put it in
+  /// review.
+  SettlementPtr open_after(const SettlementPtr& ended, SettlementOrder order, LedgerBatch& batch,
+                           bool has_new_name = false);
 
   const LedgerBookSettings& settings_;
   LedgerCore& core_;

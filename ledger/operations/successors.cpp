@@ -68,7 +68,7 @@ SettlementPtr SettlementSteps::try_elsewhere(const SettlementPtr& ended, LedgerB
 // It cannot fail: the money is in the transit account, and each franc there has one settlement that takes it
 // out.
 SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, SettlementOrder order,
-                                          LedgerBatch& batch) {
+                                          LedgerBatch& batch, bool has_new_name) {
   const std::string key = successor_key(ended);
   Settlement s = follower_of(ended, std::move(order));
   const Micros now = s.created_at;
@@ -98,7 +98,13 @@ SettlementPtr SettlementSteps::open_after(const SettlementPtr& ended, Settlement
   }
   auto checked = apply_checks(checks_, {CheckMoment::next_leg, s, std::move(known)});
   FoundReasons& found = checked.found;
-  if (found.empty() && !reverses(ended->order)) {
+  if (found.empty() && has_new_name) {
+    checked.effect = CheckEffect::review;
+    found = checks_.screener.matches(s);
+  }
+  if (checked.effect == CheckEffect::review && !found.empty()) {
+    keep_back(s, checked);
+  } else if (found.empty() && !reverses(ended->order)) {
     lock_and_send(s, now, batch);
   } else if (s.queue_if_short || settings_.recovering()) {  // its bank may have it already
     found.insert(
@@ -136,6 +142,7 @@ SettlementPtr SettlementSteps::send_back_late_money(const SettlementPtr& ended, 
   paid.confirmed_at = paid.finalized_at = now;
   paid.last_outcome = to_string(Outcome::completed);
   if (!attempt.answer.bank_reference.empty()) paid.bank_reference = attempt.answer.bank_reference;
+  paid.provider_reference = attempt.answer.provider_reference;
   open_house_accounts(paid, batch);
   core_.post(postings(paid), paid.id.uuid, now, batch);
   core_.event(batch, now, event_kind(paid.status), paid.id.uuid,

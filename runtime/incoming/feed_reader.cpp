@@ -48,8 +48,10 @@ class FeedReader {
     const Micros since = std::max(cursor.begins_at, std::min(cursor.read_until, read_at_) -
                                                         (goes_far_back ? long_overlap : feed_overlap));
     std::vector<NewSettlement> orders;
-    for (RailFeed::Received& one :
-         feed.received_since(since, [this](const std::string& id) { return !booked_.contains(id); })) {
+    auto reading =
+        feed.received_since(since, [this](const std::string& id) { return !booked_.contains(id); });
+    trouble_ = reading.gap;
+    for (RailFeed::Received& one : reading.payments) {
       one.order.payer.bank = rail.rule.banks.at(0);
       if (const auto& id = one.order.obligation_id;
           one.order.amount.minor <= 0 || id.empty() || id.size() > 64)
@@ -76,6 +78,9 @@ class FeedReader {
     const bool was_asked = known->id && !comes_unasked(known->order);
     if (by_hand == PgFeedStore::ByHand::whole ||
         (was_asked && store_.take_as_answer(known->bank_reference, id))) {
+      // A request cannot be withdrawn, so its payer may have paid after we gave it up.
+      if (was_asked && known->status == Status::ROLLED_BACK)
+        caf::anon_send(settings_.intake, WatchEnded{{known}});
       booked_.emplace(id, read_at_);
       return false;
     }
@@ -115,12 +120,15 @@ class FeedReader {
       if (booked_.contains(reference) || unknown_returns_.contains(reference)) continue;
       const auto s = store_.payment_with(reference, likely);
       if (!s->id) unknown_returns_.insert(reference);
-      if (!s->id || !final_status(s->status)) continue;
-      if (const auto refusal = tell({s->id, {{.amount = s->order.amount.minor, .bank_id = id_at_rail}}});
-          refusal.code != Errc::ok)
-        tell({s->id, {}, say_incoming("return_not_booked", reference, refusal.detail)});
-      booked_.emplace(reference, read_at_);
+      if (s->id && final_status(s->status)) book_return(s, id_at_rail);
     }
+  }
+
+  void book_return(const Settlement& s, const std::string& id_at_rail) {
+    if (const auto refusal = tell({s.id, {{.amount = s.order.amount.minor, .bank_id = id_at_rail}}});
+        refusal.code != Errc::ok)
+      tell({s.id, {}, say_incoming("return_not_booked", s.reference, refusal.detail)});
+    booked_.emplace(s.reference, read_at_);
   }
 
   /// At the participant's portal, or before a restore. A return may be repeated, so its refund pays nothing
@@ -158,6 +166,8 @@ class FeedReader {
       if (!is_sent && (!state.is_asked || !state.refusal.empty())) state = feed.recall(payment, code);
       if (!state.refusal.empty())
         tell({payment->id, {}, say_incoming("recall_is_refused", payment->reference, state.refusal)});
+      // The list of returns may no longer have the payment.
+      if (state.has_come_back) book_return(payment, payment->bank_reference);
       if (!is_sent || state.is_answered) store_.note_recall(action, state.is_answered);
     }
   }
@@ -178,9 +188,10 @@ caf::behavior feed_reader(caf::event_based_actor* self, const IncomingSettings& 
         std::vector<Concern> concerns;
         for (const RailPtr& rail : settings.rails->running()) {
           // A test system has no money of ours.
-          if (!rail->connector || !rail->connector->feed() || rail->removed ||
-              rail->config.status == ConnectorStatus::testing)
-            continue;
+          if (!rail->connector || rail->removed || rail->config.status == ConnectorStatus::testing) continue;
+          for (auto& [provider, why] : rail->connector->closed_providers())
+            concerns.push_back({ConcernKind::connector, rail->name() + ' ' + provider, std::move(why)});
+          if (!rail->connector->feed()) continue;
           FeedReader& reader = readers->try_emplace(rail->name(), self->system(), settings).first->second;
           if (const auto why = reader.read_if_due(*rail, *rail->connector->feed()); !why.empty())
             concerns.push_back({ConcernKind::connector, rail->name() + " feed",

@@ -95,6 +95,7 @@ class SdkBackend {
                                                                 .text("wallet", order.payee.phone.masked())
                                                                 .text("code", to_string(refusal.code))
                                                                 .done()});
+    if (refusal.code == Errc::blocked_party) caf::anon_send(settings_.ledger, NoteRefusedParty{order});
     decline(responder, refusal.code);
   }
 

@@ -104,15 +104,6 @@ void let_in_flight_end(PartContext& context) {
     if (left > 0) std::this_thread::sleep_for(20ms);
   }
 }
-
-void screen_name(PartContext& context, const std::string& name,
-                 const std::function<void(std::optional<bool>)>& tell) {
-  context.supervision.system().spawn([=, ledger = context.actors.ledger](caf::event_based_actor* self) {
-    self->request(ledger, std::chrono::seconds(2), ReadHits{.name = {name}})
-        .then([=](const HitsFound& found) { tell(std::ranges::any_of(found.hits, &PartyHit::holds)); },
-              [=](const caf::error&) { tell(std::nullopt); });
-  });
-}
 }  // namespace
 
 void start_rails(PartContext& context) {
@@ -135,8 +126,7 @@ void start_rails(PartContext& context) {
       ConnectorManagerSettings{
           .factory = {context.config, context.process.signers, context.connectors.http_client, on_call,
                       own_callback_url(context), std::bind_front(queue_of, std::ref(context)),
-                      [&context] { return context.records.get(); },
-                      std::bind_front(screen_name, std::ref(context))},
+                      [&context] { return context.records.get(); }},
           .registry = context.connectors.registry,
           .health = context.connectors.health,
           .database = context.database_url,

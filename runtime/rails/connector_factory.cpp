@@ -190,7 +190,7 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
            .signers = &factory.signers,
            .queue = type.capability.takes_files ? factory.queue_of(c.name) : nullptr,
            .records = factory.records,
-           .screen = factory.screen,
+           .has_dual_approval = rail.setup.source == ConnectorSource::record,
            .controls_by_effect = is_strict(factory.config, "sdk")});
   } catch (const WrongSetting& wrong) {
     made.problems.push_back({Errc::invalid_value, "/settings/" + wrong.setting, wrong.text});

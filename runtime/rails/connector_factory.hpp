@@ -26,7 +26,6 @@ struct ConnectorFactory {
   std::function<std::string()> sandbox_callback_url;
   std::function<std::shared_ptr<FileQueue>(const std::string& connector)> queue_of;
   std::function<std::shared_ptr<const Records>()> records;
-  ScreenName screen = {};
 
   MadeRail of_file(const ConnectorConfig& c) const;
   /// With an unknown type, only the problems are set.

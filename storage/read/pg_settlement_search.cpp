@@ -123,7 +123,9 @@ Conditions::Conditions(const ListSettlements& q, std::vector<std::string> wallet
   equal("caller", Searched::caller, q.caller);
   equal("connector", Searched::connector, q.connector);
   equal("reference", Searched::reference, q.reference);
-  equal("bank_reference", Searched::bank_reference, q.bank_reference);
+  if (!q.bank_reference.empty())
+    add(parameter(q.bank_reference) + " in (bank_reference, provider_reference)");
+  terms_.add(Searched::bank_reference, q.bank_reference);
   equal("trace_id", Searched::trace_id, q.trace_id);
   // Open and unpaid orders have small indexes of their own.
   if (q.in_doubt || !q.failure_code.empty() || q.outcome == PaymentOutcome::pending ||

@@ -11,6 +11,7 @@ constexpr std::pair<Searched, const char*> searched_values[] = {
     {Searched::amount, "amount"},
     {Searched::reference, "left(reference, 16)"},  // MT940 has no more of it
     {Searched::bank_reference, "nullif(bank_reference, '')"},
+    {Searched::bank_reference, "nullif(provider_reference, '')"},
     {Searched::trace_id, "trace_id"},
     {Searched::payer, "from_bank"},
     {Searched::payer, "'+' || payer_msisdn"},

@@ -191,6 +191,9 @@ const std::array settlements{
     column::of<S, &S::tax>("tax"),
     column::optional_id<S, &S::tax_account>("tax_account"),
     reasons_column,
+    column::of<S, &S::order, &O::payer, &Party::provider>("payer_provider"),
+    column::of<S, &S::order, &O::payee, &Party::provider>("payee_provider"),
+    column::of<S, &S::provider_reference>("provider_reference", always),
 };
 
 using A = Account;

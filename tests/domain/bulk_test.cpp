@@ -81,10 +81,15 @@ BOOST_AUTO_TEST_CASE(a_row_is_paid_at_the_provider_that_it_names_or_is_wrong) {
     row.method = method;
     return checked.add(std::move(row), wallet);
   };
-  BOOST_TEST(with("+221770000001", "Wave").errors.at(0).reason.in(Lang::en) ==
-             "The row names Wave, but +221770000001 would be paid at Orange Money.");
-  BOOST_TEST(problems_of(with("+221760000001", "Orange Money")) == "provider no_operator");
-  BOOST_TEST(problems_of(with("+221770000001", "Wave", PayeeWallet::here)) == "provider no_operator");
+  const auto provider_paid = [&](auto&&... cells) {
+    return order_of({.currency = xof}, with(cells...)).payee.provider;
+  };
+  BOOST_TEST(provider_paid("+221770000001", "Wave") == "wave");
+  BOOST_TEST(provider_paid("+221760000001", "Orange Money") == "orange");
+  BOOST_TEST(provider_paid("+221770000001", "Wave", PayeeWallet::here) == "wave");
+  BOOST_TEST(with("+2250500000001", "Wave").errors.at(0).reason.in(Lang::en) ==
+             "The row names Wave, and no connector can pay +2250500000001 there.");
+  BOOST_TEST(problems_of(with("+221770000001", "Wizall")) == "provider no_operator");
   BOOST_TEST(with("+221770000001", "OM").operator_code == "PAWA-SN");
   BOOST_TEST(with("+221770000001", "Mobile money", PayeeWallet::here).operator_code == in_house);
   BOOST_TEST(order_of({.currency = xof}, with("+2250500000001", "Orange Money")).payee.bank == "ORANGE-CI");

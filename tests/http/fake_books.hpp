@@ -437,6 +437,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [](const ReadWalletNames&) { return WalletNames{}; },
       [](const ReadHits&) { return HitsFound{}; },
       [](const ClearNamesake&) { return RecordsFound{}; },
+      [](const NoteRefusedParty&) { return Count{}; },
       [](const ChangeCustomer&) { return CustomersFound{}; },
       [](const ReadCustomers&) { return CustomersFound{}; },
       [](const DescribeForCompliance&) { return InWords{}; },

@@ -51,7 +51,8 @@ const std::vector<Change> changes{
         *side = {.bank = stays_inside(s.order) ? "" : d.text(),
                  .phone = d.phone(),
                  .id = {IdType::IBAN, d.no() ? "" : "SN08SN0100152000048500003035"},
-                 .name = d.text()};
+                 .name = d.text(),
+                 .provider = d.text()};
       (collects(s.order) ? s.order.payee : s.order.payer).account = {d.id()};
     },
     [](Settlement& s, Draw& d) { s.order.amount.currency = *currency_from(d.no() ? "XOF" : "GHS"); },
@@ -65,6 +66,7 @@ const std::vector<Change> changes{
     [](Settlement& s, Draw& d) { s.order.parent = {d.id()}; },
     [](Settlement& s, Draw& d) { s.order.named_operator = d.no(); },
     [](Settlement& s, Draw& d) { s.order.tried = d.text(); },
+    [](Settlement& s, Draw& d) { s.provider_reference = d.text(); },
     [](Settlement& s, Draw& d) { s.order.job = {d.id()}; },
     [](Settlement& s, Draw& d) { s.fee = d.number(); },
     [](Settlement& s, Draw& d) { s.payee_pays_fee = d.no(); },

@@ -220,8 +220,6 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "about the payee, {field}=none",
      "cette colonne dans le paramètre {field}_column (settlectl : --column {field}={letter}). Si elle ne dit "
      "rien du bénéficiaire, {field}=none"},
-    {"other_provider", "The row names {named}, but {phone} would be paid at {provider}.",
-     "La ligne indique {named}, mais {phone} serait payé chez {provider}."},
     {"provider_not_reached", "The row names {named}, and no connector can pay {phone} there.",
      "La ligne indique {named}, et aucun connecteur ne peut y payer {phone}."},
     {"number_of_provider",

@@ -56,8 +56,8 @@ std::optional<Order> wallet_order(std::string_view brand, std::string reference,
 }
 
 std::string money_at(const Bank& bank, const std::string& operator_code, Currency currency) {
-  constexpr std::int64_t at_first = 1'000'000'000;
-  return format_amount(std::max<std::int64_t>(0, at_first - bank.given_to(operator_code, currency)),
-                       currency);
+  return format_amount(
+      std::max<std::int64_t>(0, operator_balance_at_first - bank.given_to(operator_code, currency)),
+      currency);
 }
 }  // namespace settled::sandbox

@@ -19,6 +19,7 @@ struct OperatorAccess {
   std::string user, key;  // of every operator and product
   std::chrono::milliseconds answer_delay{0};
   std::chrono::seconds token_lasts{3'600};
+  bool is_tls = false;
 };
 
 // REQUIRES, for each: `server`, `bank` and `faults` live as long as the server runs.
@@ -50,7 +51,8 @@ std::string text_at(const JsonValue& object, std::string_view path);
 /// An order from or to a wallet at this operator. Nothing: the amount or the currency is wrong.
 std::optional<Order> wallet_order(std::string_view brand, std::string reference, std::string phone,
                                   bool collects, const std::string& amount, const std::string& currency);
-/// What our account at the operator has, as decimal text. It began with ten million.
+inline constexpr std::int64_t operator_balance_at_first = 1'000'000'000;  // in minor units
+/// What our account at the operator has, as decimal text.
 std::string money_at(const Bank& bank, const std::string& operator_code, Currency currency);
 
 }  // namespace settled::sandbox

@@ -70,7 +70,7 @@ Server::Server(Settings settings)
   add_statement_routes(http_, bank_, statements_, of_bank);
   files_.add_routes(http_);
   const OperatorAccess access{settings_.key_id, settings_.key, settings_.response_delay,
-                              settings_.token_lasts};
+                              settings_.token_lasts, settings_.tls};
   add_mtn_routes(http_, bank_, faults_, access);
   add_at_routes(http_, bank_, faults_, access);
   add_telecel_routes(http_, bank_, faults_, access);

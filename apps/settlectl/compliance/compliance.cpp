@@ -200,16 +200,21 @@ void add_compliance(CLI::App& app, Line& line) {
 
   verb("hits", "Show the sanctions matches, with each party beside its entry of the list", " set_01j9…",
        show_hits)
-      ->add_option("OF", flags->subject, "An open payment, an account or a name (default: all wallets)");
+      ->add_option("OF", flags->subject,
+                   "An open payment, an account or a name (default: all wallets and refused parties)");
   auto* clear = verb("clear", "Mark a match as a false positive; needs dual approval",
                      " 9f2c… --of acc_01j9… --reason 'born in 1994'", [](const Context& context, Flags o) {
-                       return print_story(
-                           context, post_for_compliance(context, "namesakes",
-                                                        {{"hit", o.id},
-                                                         {field_of_subject(o.subject, "account"), o.subject},
-                                                         {"reason", o.reason}}));
+                       json body{{"hit", o.id}, {"reason", o.reason}};
+                       if (!o.subject.empty()) body[field_of_subject(o.subject, "account")] = o.subject;
+                       return print_story(context, post_for_compliance(context, "namesakes", body));
                      });
-  clear->add_option("--of", flags->subject, "The payment or the wallet that has the match")->required();
+  clear->add_option("--of", flags->subject,
+                    "The payment or the wallet that has the match; none for a refused party");
+  auto* dismiss =
+      verb("dismiss", "Take the true match of a refused party off the list; its payments stay refused",
+           " 9f2c…", [](const Context& context, Flags o) {
+             return delete_for_compliance(context, "screening-hits/" + percent_encoded(o.id));
+           });
   auto* revoke = verb("revoke", "Revoke a false positive, so that the match stops payments again", " 9f2c…",
                       [](const Context& context, Flags o) {
                         return delete_for_compliance(context, "namesakes/" + percent_encoded(o.id));
@@ -233,7 +238,7 @@ void add_compliance(CLI::App& app, Line& line) {
                           context, post_for_compliance(context, "freezes/" + percent_encoded(o.id) + "/lift",
                                                        {{"reason", o.reason}}));
                     });
-  for (auto* c : {clear, revoke, lift})
+  for (auto* c : {clear, dismiss, revoke, lift})
     c->add_option("ID", flags->id, "The id of the match, or for lift that of the freeze")->required();
   for (auto* c : {clear, freeze, lift})
     c->add_option("--reason", flags->reason, "Why, for the approver and the audit log")->required();

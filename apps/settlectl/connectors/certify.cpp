@@ -50,6 +50,16 @@ void print_certification(const json& report) {
           : holds == true ? say_connector("capability_holds", declared)
                           : say_connector("capability_fails", declared));
   }
+  for (const json& one : report.value("settings", json::array())) {
+    const auto name = text(one, "name"), in_use = one.at("in_use").dump();
+    const json& accepted = one.at("accepted");
+    if (accepted.empty())
+      print(say_connector("setting_untried", name));
+    else if (std::ranges::count(accepted, one.at("in_use")) > 0)
+      print(say_connector("setting_is_right", name, in_use));
+    else
+      print(say_connector("setting_is_wrong", name, in_use, accepted.front().dump()), Colour::red);
+  }
   if (text(report, "truth") != "sandbox") {
     print_line(say_connector("truth_of_answers"));
     for (const json& one : report.at("cases"))

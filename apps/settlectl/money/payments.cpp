@@ -21,7 +21,8 @@ namespace settled::ctl {
 namespace {
 struct PaymentFlags {
   std::string id, amount, currency, from, to, account, reference, description, key;
-  std::string payer_operator, payee_operator, reason, type, outcome, since, until;
+  std::string payer_operator, payee_operator, payer_provider, payee_provider, reason, type, outcome, since,
+      until;
   std::size_t limit = 50;
   bool wait = false;
 };
@@ -39,6 +40,10 @@ std::string party(const json& payment, const char* phone) {
       payment.contains(id))
     return text(payment, id);
   const auto number = text(payment, phone), account = text(payment, "account");
+  if (const auto provider =
+          text(payment, (std::string_view(phone).starts_with("payer") ? "payer_provider" : "payee_provider"));
+      !provider.empty())
+    return number + " (" + provider + ')';
   return !number.empty() ? number : account.empty() ? "-" : in_own(say_payment("ctl_our_account", account));
 }
 
@@ -62,7 +67,8 @@ void print_legs(const json& payment) {
        {say_payment("head_operator"), "operator"},
        {right(say_payment("head_amount")), money},
        {say_payment("head_state"), [&](const json& leg) { return shown_status(leg); }},
-       {"id", "id"}});
+       {"id", "id"},
+       {say_payment("head_provider_reference"), "provider_reference"}});
 }
 
 /// Each operator with its terms, or the reason why it cannot take the payment.
@@ -147,13 +153,15 @@ int pay(const Context& context, const PaymentFlags& o, const char* type) {
                                     {"reference", &o.reference},
                                     {"description", &o.description},
                                     {"payer_operator", &o.payer_operator},
-                                    {"payee_operator", &o.payee_operator}})
+                                    {"payee_operator", &o.payee_operator},
+                                    {"payer_provider", &o.payer_provider},
+                                    {"payee_provider", &o.payee_provider}})
     if (!value->empty()) body[name] = *value;
-  constexpr std::string_view mark = "alias:";
   for (const auto& [side, value] : {std::pair<std::string, std::string>("payer", o.from), {"payee", o.to}})
-    if (value.starts_with(mark)) {
+    if (value.starts_with("alias:") || value.starts_with("iban:")) {
+      const auto colon = value.find(':');
       body.erase(side + "_msisdn");
-      body[side + "_alias"] = value.substr(mark.size());
+      body[side + '_' + value.substr(0, colon)] = value.substr(colon + 1);
     }
   return submit_payment(context, o, "/api/v1/payments/initiate", body);
 }
@@ -240,7 +248,8 @@ void add_payments(CLI::App& app, Line& line) {
   auto* disburse = add_way_to_pay(*p, line, o, "disburse", "disburse",
                                   "Pay from an account here to a customer's mobile wallet",
                                   "  settlectl payment disburse 50 GHS +233201234567 --account acc_01j9…\n");
-  disburse->add_option("TO", o->to, "The customer's phone number with its country code, or alias:ALIAS")
+  disburse
+      ->add_option("TO", o->to, "The customer's phone number with its country code, alias:ALIAS or iban:IBAN")
       ->required();
   disburse->add_option("--account", o->account, "Your account here: a wallet or a vostro")->required();
   auto* send = add_way_to_pay(*p, line, o, "send", "transfer",
@@ -248,12 +257,18 @@ void add_payments(CLI::App& app, Line& line) {
                               "  settlectl payment send 50 GHS +233241234567 +233201234567\n");
   send->add_option("FROM", o->from, "The payer's phone number with its country code")->required();
   send->add_option("TO", o->to, "The payee's phone number with its country code")->required();
-  for (CLI::App* from : {collect, send})
+  for (CLI::App* from : {collect, send}) {
     from->add_option("--from-operator", o->payer_operator,
                      "The payer's operator, such as MTN-GH (default: the best one)");
-  for (CLI::App* to : {disburse, send})
+    from->add_option("--from-provider", o->payer_provider,
+                     "The provider of the payer's wallet, such as orange (default: by the number's prefix)");
+  }
+  for (CLI::App* to : {disburse, send}) {
     to->add_option("--to-operator", o->payee_operator,
                    "The payee's operator, such as TELECEL-GH (default: the best one)");
+    to->add_option("--to-provider", o->payee_provider,
+                   "The provider of the payee's wallet, such as wave (default: by the number's prefix)");
+  }
 
   add_refund_and_list(*p, line, o);
 

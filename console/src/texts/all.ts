@@ -885,6 +885,8 @@ export const all = {
   score: ["Score", "Note"],
   excluded_currency: ["has another currency", "a une autre devise"],
   excluded_country: ["does not serve this country", "ne sert pas ce pays"],
+  excluded_provider: ["does not reach this provider", "n'atteint pas ce fournisseur"],
+  excluded_checkout: ["cannot collect from this provider", "ne peut pas encaisser chez ce fournisseur"],
   excluded_amount: ["does not take this amount", "n'accepte pas ce montant"],
   excluded_cannot_collect: ["collects no money", "n'encaisse pas"],
   excluded_cannot_pay: ["only collects money", "ne fait qu'encaisser"],

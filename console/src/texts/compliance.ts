@@ -29,7 +29,12 @@ export const complianceTexts = {
   list_removed: ["Removed", "Retraits"],
   list_not_in_force: ["It is not in force.", "Elle n'est pas en vigueur."],
   change_waits_here: ["A change waits for approval", "Une modification attend une approbation"],
-  hits_of_wallets: ["Wallets that match a list", "Portefeuilles qui correspondent à une liste"],
+  hits_of_wallets: ["Wallets and refused parties that match a list", "Portefeuilles et parties refusées qui correspondent à une liste"],
+  hit_dismiss: ["Dismiss as a true match", "Classer comme vraie correspondance"],
+  hit_dismiss_note: [
+    "The match leaves this list, and the party's payments stay refused.",
+    "La correspondance quitte cette liste, et les paiements de cette partie restent refusés.",
+  ],
   hits_of_payment: ["Sanctions matches", "Correspondances avec les listes"],
   hits_none: ["No matches.", "Aucune correspondance."],
   hits_try: ["Try a name", "Essayer un nom"],

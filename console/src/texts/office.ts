@@ -186,6 +186,13 @@ export const officeTexts = {
   new_transfer: ["Transfer between two operators", "Transférer entre deux opérateurs"],
   new_settlement: ["Settle between banks", "Régler entre banques"],
   f_payer_msisdn: ["Payer's number", "Numéro du payeur"],
+  f_payer_provider: ["Payer's wallet provider", "Fournisseur du portefeuille du payeur"],
+  f_payee_provider: ["Payee's wallet provider", "Fournisseur du portefeuille du bénéficiaire"],
+  f_provider_hint: [
+    "Choose it for Wave, or for a number that has moved to another network. Otherwise the number's prefix decides.",
+    "Choisissez-le pour Wave, ou pour un numéro passé à un autre réseau. Sinon, le préfixe du numéro décide.",
+  ],
+  provider_reference: ["Provider's reference", "Référence du fournisseur"],
   f_payee_msisdn: ["Payee's number", "Numéro du bénéficiaire"],
   f_payee_bank: ["BIC of the bank that is paid", "BIC de la banque payée"],
   needs_wallet: ["This account belongs to a bank. Choose a wallet.", "Ce compte appartient à une banque. Choisissez un portefeuille."],

@@ -83,6 +83,11 @@ export function OneWalletPayment({ id }: { id: string }) {
               `${nameOf(leg)} ${leg.operator ?? ""}`,
               <Copied text={leg.operator_reference ?? leg.reference} />,
             ]),
+            payment.payer_provider && [t("f_payer_provider"), payment.payer_provider],
+            payment.payee_provider && [t("f_payee_provider"), payment.payee_provider],
+            ...payment.legs.flatMap(({ provider_reference: id }): [string, ComponentChildren][] =>
+              id ? [[t("provider_reference"), <Copied text={id} />]] : [],
+            ),
             [t("fee"), money(payment.fee, payment.currency)],
             !payment.refund_of && Number(payment.refunded) > 0 && [t("given_back"), money(payment.refunded, payment.currency)],
             [t("came"), at(payment.created_at, true)],

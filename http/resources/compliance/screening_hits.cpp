@@ -14,7 +14,8 @@ void hit_shape(Shape out, const PartyHit& one, Lang lang) {
   const ListEntry& entry = *one.hit.entry;
   out.named("ScreeningHit");
   out.text("id", one.id, {"The same for this party and name, until the entry changes."});
-  out.id_or_null("account", one.wallet, {"In the hits of wallets."});
+  out.id_or_null("account", one.wallet,
+                 {"In the hits of wallets. Null for a party whose payment was refused."});
   out.text("name", one.name.text, {"Our name or text."});
   out.text("party", one.name.party, {"Whose it is. A free text has its payer and its payee."});
   out.text_or_null("birth_date", one.name.born ? to_string(*one.name.born) : "");
@@ -66,11 +67,13 @@ ReadHits screening_body(Body& in) {
 }
 
 ClearNamesake namesake_body(Body& in) {
-  in.named("NewNamesake", {"With the settlement or the account that has the hit."});
+  in.named("NewNamesake",
+           {"With the settlement or the account that has the hit; with neither for a refused party."});
   ClearNamesake request{.hit = in.line("hit", true, 32, 32, {"Its id."}).value_or(""),
                         .reason = in.reason(true)};
   read_subject_of_hits(in, request.among);
-  if (in.given("settlement") == in.given("account"))
+  request.among.of_refused = !in.given("settlement") && !in.given("account");
+  if (in.given("settlement") && in.given("account"))
     in.refuse_whole({Errc::missing_field, "", say_compliance("exactly_one_of", "settlement, account")});
   return request;
 }
@@ -114,6 +117,12 @@ Task remove_namesake(Call& call) {
       {.caller = call.acting(), .kind = std::string(namesake_type.name), .name = name_in_path(call)},
       call.now);
 }
+
+Task dismiss_refused_party(Call& call) {
+  return change_record(
+      {.caller = call.acting(), .kind = std::string(refused_party_type.name), .name = name_in_path(call)},
+      call.now);
+}
 }  // namespace
 
 Resource screening_hit_resource() {
@@ -131,10 +140,18 @@ Resource screening_hit_resource() {
                .read = screen_now},
               {.method = "GET",
                .pattern = "/api/v1/screening-hits",
-               .summary = "The hits of all open wallets that are not cleared",
+               .summary = "The hits of open wallets and of refused parties that are not cleared",
                .needs = Scope::operations_read,
                .answer = "[ScreeningHit]",
                .read = list_wallet_hits},
+              {.method = "DELETE",
+               .pattern = "/api/v1/screening-hits/{id}",
+               .summary = "Take the true match of a refused party off the list; its payments stay refused",
+               .needs = Scope::compliance_write,
+               .control = Control::free,
+               .answer = "RecordStory",
+               .refusals = {Errc::not_found},
+               .read = dismiss_refused_party},
               {.method = "POST",
                .pattern = "/api/v1/namesakes",
                .summary = "Propose that a sanctions match is a false positive",

@@ -91,6 +91,8 @@ Resource exchange_resource() {
     "reference": {"type": "string"}, "believed": {"enum": ["paid", "not_paid", "in_doubt"]},
     "executions": {"type": "integer", "description": "What is true: how often it was paid. Left out: not known."},
     "finding": {"enum": ["paid_twice", "not_found_too_early", "no_not_found", "wrong_belief", "no_verdict", "not_paid"]}}}},
+  "settings": {"type": "array", "description": "Those on which the rail's documents disagree.", "items": {"type": "object", "required": ["name", "in_use", "accepted"], "properties": {
+    "name": {"type": "string"}, "in_use": {"type": "string"}, "accepted": {"type": "array", "items": {"type": "string"}, "description": "The values that the rail has taken."}}}},
   "capabilities": {"type": "array", "items": {"type": "object", "required": ["name", "declared", "holds"], "properties": {
     "name": {"type": "string"}, "declared": {"type": "string"}, "holds": {"type": ["boolean", "null"], "description": "Null: no case has tried it."}}}},
   "connector": {"type": "string"}, "type": {"type": "string"}, "version": {"type": "integer"}, "address": {"type": "string"},

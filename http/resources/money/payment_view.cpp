@@ -18,6 +18,10 @@ void payment_terms_rows(Shape out, const Settlement& first) {
   out.money(order.amount);
   out.id_or_null("payer_msisdn", order.payer.phone);
   out.id_or_null("payee_msisdn", order.payee.phone);
+  out.only_if(!order.payer.provider.empty())
+      .text("payer_provider", order.payer.provider, {"Only if the order names the provider of that wallet."});
+  out.only_if(!order.payee.provider.empty())
+      .text("payee_provider", order.payee.provider, {"Only if the order names the provider of that wallet."});
   if (const Shape part = out.only_if(static_cast<bool>(order.payee.id))) {
     part.text("payee_id_type", to_string(order.payee.id.type),
               {"Only if the payee has another id than a number."});
@@ -238,6 +242,8 @@ void leg_shape(Shape out, const Settlement& leg, Lang lang) {
   out.money(order.amount);
   out.text("reference", leg.reference, {"Ours at the operator."});
   out.text_or_null("operator_reference", leg.bank_reference);
+  out.text_or_null("provider_reference", leg.provider_reference,
+                   {"Behind an aggregator, the provider's own id. The customer's SMS shows it."});
   out.number("attempts", leg.attempts);
   out.time("created_at", leg.created_at);
   out.time("ended_at", leg.finalized_at);

@@ -62,6 +62,43 @@ with zipfile.ZipFile(sys.stdout.buffer, "w") as z: [z.writestr("report.xml", tex
   eventually payer_has 999750
 }
 
+test_a_file_counts_if_all_its_layers_together_keep_the_banks_promise() {
+  pgp_keys house never
+  pgp_keys bank never
+  begin_payouts
+  open_treasury FILASNDA
+  sftp_bank "${with_pgp[@]}"
+  payout 250 >said
+  eventually slices_are sent
+  accepted() { report "$(our_message)" 250 ACTC && echo "<!-- $1 -->"; }
+  is_read() { arrives "$1" && eventually compgen -G "FILASNDA/files/archive/*$1*"; }
+  ahead() { g --faked-system-time "$(($(date +%s) + $1))" "${@:2}"; }
+
+  accepted 1 | g -u =bank -s | g -r =house -e | is_read two_passes
+  accepted 2 | g -u =bank -z 0 -s | in_zip report.xml.gpg | g -a -r =house -e | is_read zip_between
+  accepted 3 | g -u =bank --clearsign | g -r =house -e | is_read clear
+  accepted 4 | ahead 300 -u =bank -r =house -se | is_read early
+  accepted 5 | ahead 3600 -u =bank -r =house -se | is_quarantined future 'ten minutes ahead'
+  for n in 6 7; do accepted $n | g -u =bank -z 0 -s; done | g -r =house -e | is_quarantined two 'one message in each file'
+  accepted 8 | g -u =bank --clearsign | sed s/ACTC/RJCT/ | g -r =house -e | is_quarantined changed 'changed after signing'
+
+  g --cert-digest-algo SHA1 --quick-gen-key weak rsa2048 sign,encr never
+  g -a --export =weak >weak.pub
+  ends_with 65 settlectl connector set FILASNDA pgp_bank_key=file:weak.pub
+  said 'certifies itself with SHA-1'
+  g --quick-gen-key rsa rsa2048 sign,encr never
+  g -a --export =bank =rsa >both.pub
+  agreed set FILASNDA pgp_bank_key=file:both.pub pgp_bank_files=signed
+  accepted 9 | g -u =rsa --digest-algo SHA1 -s | is_quarantined weak 'signed with SHA1'
+  accepted 10 | g -r =house -e | is_quarantined unsigned 'no OpenPGP signature'
+  accepted 11 | g -u =bank -s | is_read signed_only
+
+  agreed set FILASNDA pgp_bank_files=encrypted
+  accepted 12 | is_quarantined plain 'not encrypted'
+  report "$(our_message)" 250 | g -r =house -e | is_read encrypted_only
+  eventually payer_has 999750
+}
+
 test_an_unsigned_answer_does_not_count_through_another_connector_of_its_bank() {
   pgp_keys house never
   pgp_keys bank never

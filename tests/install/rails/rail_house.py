@@ -48,7 +48,7 @@ class RailCase(Case):
     @classmethod
     def connect_pi_spi(cls, url, name="pi_spi", **more):
         cls.connect(name, "pi_spi", url=url, token_url=cls.sandbox + "/pi-spi/token", client_id="sandbox", client_secret="env:CONNECTOR_KEY",
-                    alias="house", account="1", read_every_s=1, **more)
+                    **{"api_key": "env:CONNECTOR_KEY", "scope_prefix": "piz/", "alias": "house", "account": "1", "read_every_s": 1} | more)
 
     def fault(self, kind, **more):
         self.assertEqual(call("POST", self.sandbox + "/sandbox/faults", {"kind": kind, "count": 1, **more})[0], 201)

@@ -1,11 +1,11 @@
 """pawaPay, PI-SPI and the calls of a Mojaloop SDK, at the sandbox."""
-import base64
 import datetime
 import json
 import unittest
+import urllib.request
 import uuid
 
-from house import eventually
+from house import PROGRAM, eventually
 from rail_house import RailCase, call
 
 COMMITTED, ABORTED, UNKNOWN_TO_HUB = "cccccccc", "aaaaaaaa", "00000000"
@@ -124,8 +124,9 @@ class Rails(RailCase):
     def test_a_return_at_the_portal_leaves_the_wallet_once(self):
         received = self.comes_in(70, self.wallet["id"])
         self.assertIn("70", self.awa.ctl("payment", "show", received["id"]))
-        token = call("POST", self.sandbox + "/pi-spi/token", None, {"Authorization": "Basic " + base64.b64encode(b"sandbox:key-of-the-bank").decode()})[1]
-        call("PUT", f"{self.sandbox}/pi-spi/paiements/{received['reference']}/retours", None, {"Authorization": "Bearer " + token["access_token"]})
+        login = b"grant_type=client_credentials&client_id=sandbox&client_secret=key-of-the-bank"
+        token = json.load(urllib.request.build_opener(urllib.request.ProxyHandler({})).open(self.sandbox + "/pi-spi/token", login))["access_token"]
+        call("PUT", f"{self.sandbox}/pi-spi/paiements/{received['reference']}/retours", None, {"Authorization": "Bearer " + token, "X-API-Key": "key-of-the-bank"})
         self.break_of(received["id"], "bank_notice")
         eventually(lambda: self.house.balance(self.wallet) == 1000)
 
@@ -144,10 +145,103 @@ class Rails(RailCase):
     def test_a_control_character_neither_stops_the_feed_nor_hides_a_name(self):
         self.assertIn("Zorbatov", str(self.comes_in(1, self.wallet["id"] + "\0", payeurNom="Igor\tZorbatov")["metadata"]))
 
-    def test_the_holder_of_an_alias_is_screened(self):
+    def in_review(self, payment):
+        return eventually(lambda: [leg["id"] for leg in self.kofi.get("payments/" + payment)["legs"] if leg["status"] == "VALIDATING"])[0]
+
+    def clear(self, hit, **among):
+        self.awa.post("namesakes", hit=hit["id"], reason="born in another year", **among).ok()
+        self.kofi.approve("namesake/" + hit["id"]).ok()
+
+    def test_the_listed_holder_of_an_alias_goes_to_review_and_is_paid_when_cleared(self):
         self.awa.call("POST", "screening-lists/holders", "name,reason\nAli Kone,listed\n").ok(200)
-        self.assertEqual(self.pay("disburse", self.wallet, 100, payee_alias="a-777")["status"], "FAILED")
-        self.assertEqual(self.pay("collect", self.wallet, 100, payer_alias="a-777")["status"], "FAILED")
+        payment = self.begin("disburse", self.wallet, 100, payee_alias="listed-777").ok()["id"]
+        held = self.in_review(payment)
+        self.assertEqual([self.kofi.get("accounts/" + self.wallet["id"])[name] for name in ("balance", "held")], ["1000", "0"])
+        self.restart()
+        (hit,) = self.awa.post("screenings", settlement=held).ok()["hits"]
+        self.assertEqual(hit["name"], "Ali Kone")
+        self.clear(hit, settlement=held)
+        self.house.release(held)
+        self.assertEqual(self.ended(payment)["status"], "CONFIRMED")
+        self.assertEqual(len(self.pay("disburse", self.wallet, 200, payee_alias="listed-777")["legs"]), 1)
+
+        named = self.begin("disburse", self.wallet, 300, payee_alias="other-777", recipient_name="KONE Ali").ok()["id"]
+        self.house.release(self.in_review(named))
+        self.assertEqual([leg["status"] for leg in self.ended(named)["legs"]], ["CONFIRMED"])
+        asked = self.begin("collect", self.wallet, 50, payer_alias="payer-777").ok()["id"]
+        self.house.release(self.in_review(asked))
+        self.assertEqual(self.ended(asked)["status"], "CONFIRMED")
+        self.has(450)
+
+    def test_the_payer_of_a_refused_transfer_can_be_seen_dismissed_and_cleared(self):
+        def matches():
+            return [one for one in self.awa.get("screening-hits")["data"] if one["name"] == "Zorbatov Igor"]
+        payer = {"from": {"idType": "MSISDN", "idValue": "2250512340000", "displayName": "Zorbatov Igor"}}
+        self.assertEqual(self.offered(self.transfer(**payer)), "5100")
+        (hit,) = eventually(matches)
+        self.awa.ctl("compliance", "dismiss", hit["id"])
+        self.assertEqual(matches(), [])
+        self.assertEqual(self.offered(self.transfer(**payer)), "5100")
+        self.clear(eventually(matches)[0])
+        self.assertEqual(matches(), [])
+        self.ended(self.offered(self.transfer(**payer)))
+        self.has(1300)
+
+    def test_pi_spi_pays_an_iban_whose_bank_takes_part(self):
+        self.assertEqual(self.pay("disburse", self.wallet, 100, payee_iban="SN08 SN01 0015 2000 0485 0000 3035", description="x")["status"], "CONFIRMED")
+        self.assertIn("list of participants", self.pay("disburse", self.wallet, 100, payee_iban="DE89370400440532013000")["failure"]["detail"])
+        self.has(900)
+
+    def test_many_pages_of_incoming_payments_are_credited_once_across_a_crash(self):
+        self.house.stop()
+        for _ in range(150):
+            call("POST", self.sandbox + "/pi-spi/sandbox/receive", {"payeAlias": "house", "montant": 2, "motif": self.wallet["id"]})
+        crashing = self.house.run([PROGRAM, *self.house.flags], GRPC_PORT="0", CONNECTOR_KEY="key-of-the-bank", SETTLED_ENVIRONMENT="development",
+                                           SETTLED_SANDBOX_ENABLED="false", FAILPOINT="between_feed_pages:kill@3")
+        self.assertEqual(crashing.wait(60), -9)
+        self.restart()
+        self.comes_in(5, self.wallet["id"])
+        eventually(lambda: self.house.balance(self.wallet) == 1305)
+        self.restart()
+        self.comes_in(1, self.wallet["id"])
+        self.has(1306)
+
+    def test_a_certification_names_the_settings_that_the_participant_takes(self):
+        self.connect_pi_spi(self.sandbox + "/pi-spi", "pi_guess", status="testing", scope_prefix="", request_form="online_with_date")
+        said = self.awa.ctl("connector", "certify", "pi_guess", code=1)
+        for words in ('token_login = "body" is right', 'Set it to "piz/"', '"online_with_date" is refused. Set it to "on_site"'):
+            self.assertIn(words, said)
+
+    def told_provider(self, payment):
+        leg = payment["legs"][-1]
+        data = call("GET", f"{self.sandbox}/pawapay/v2/payouts/{leg['operator_reference']}", None, {"Authorization": "Bearer key-of-the-bank"})[1]["data"]
+        self.assertEqual(leg["provider_reference"], data["providerTransactionId"])
+        return data["recipient"]["accountDetails"]["provider"]
+
+    def test_an_order_is_paid_at_the_provider_that_it_names_and_found_by_that_providers_id(self):
+        payment = self.pay("disburse", self.wallet, 100, payee_msisdn="+221773456789", payee_provider="wave")
+        self.assertEqual(self.told_provider(payment), "WAVE_SEN")
+        self.assertIn(payment["id"], self.awa.ctl("find", payment["legs"][0]["provider_reference"]))
+        self.refused(self.begin("collect", self.wallet, 100, payer_msisdn="+221773456789", payer_provider="wave"), 422, "this Wave wallet")
+        self.refused(self.begin("disburse", self.wallet, 100, payee_msisdn="+221773456789", payee_provider="wizall"), 422, "the Wizall wallet")
+        self.refused(self.begin("disburse", self.wallet, 100, payee_msisdn="+221773456789", payee_provider="wafe"), 422, "wave, orange")
+
+    def test_a_payroll_pays_each_row_at_its_provider(self):
+        rows = {"+221771230001": ("Wave", "WAVE_SEN"), "+221701230002": ("Wave", "WAVE_SEN"), "+221771230003": ("Orange Money", "ORANGE_SEN"),
+                "+221761230004": ("Orange Money", "ORANGE_SEN"), "+221761230005": ("", "FREE_SEN")}
+        file = "Telephone,Montant,Mode de paiement\n" + "".join(f"{phone},100,{named}\n" for phone, (named, _) in rows.items())
+        job = self.awa.call("POST", "bulk?account=" + self.wallet["id"], file, Content_Type="text/csv").ok()
+        self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]).ok()
+        eventually(lambda: self.house.balance(self.wallet) == 500)
+        paid = [self.kofi.get("payments/" + one["id"]) for one in self.kofi.get("payments?account=" + self.wallet["id"])["data"]]
+        self.assertEqual({one["payee_msisdn"]: self.told_provider(one) for one in paid}, {phone: told for phone, (_, told) in rows.items()})
+
+    def test_a_closed_provider_stops_only_its_own_payments_and_is_named(self):
+        self.house.account(10**6, kind="nostro", bank="PAWA-BJ")
+        for n in range(12):
+            self.assertIn("PAYOUTS_NOT_ALLOWED", self.pay("disburse", self.wallet, 10 + n, payee_msisdn="+2290195345678")["failure"]["detail"])
+        self.assertEqual(self.pay("disburse", self.wallet, 100, payee_msisdn="+2290151345678")["status"], "CONFIRMED")
+        eventually(lambda: "payouts at MOOV_BEN" in json.dumps(self.kofi.get("concerns")))
 
     def test_the_sdk_finds_a_wallet_only_with_its_token(self):
         path = "/parties/MSISDN/" + self.wallet["msisdn"][1:]

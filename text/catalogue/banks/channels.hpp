@@ -27,12 +27,14 @@ inline constexpr auto channel_catalogue = std::to_array<Phrase>({
     {"pgp_none_valid", "Each key in {setting} has expired. Add its successor.",
      "Chaque clé de {setting} a expiré. Ajoutez la suivante."},
     {"pgp_not_encrypted",
-     "It is not encrypted with OpenPGP, or has no check of its integrity. Ask the bank to sign and encrypt "
-     "it.",
-     "Il n'est pas chiffré par OpenPGP, ou n'a pas de contrôle d'intégrité. Demandez à la banque de le "
-     "signer et de le chiffrer."},
-    {"pgp_unsigned", "It has no OpenPGP signature. Ask the bank to sign and encrypt it.",
-     "Il n'a pas de signature OpenPGP. Demandez à la banque de le signer et de le chiffrer."},
+     "It is not encrypted with OpenPGP. Ask the bank to encrypt it, or say in pgp_bank_files what the bank "
+     "promises.",
+     "Il n'est pas chiffré par OpenPGP. Demandez à la banque de le chiffrer, ou indiquez dans pgp_bank_files "
+     "ce qu'elle promet."},
+    {"pgp_unsigned",
+     "It has no OpenPGP signature. Ask the bank to sign it, or say in pgp_bank_files what the bank promises.",
+     "Il n'a pas de signature OpenPGP. Demandez à la banque de le signer, ou indiquez dans pgp_bank_files ce "
+     "qu'elle promet."},
     {"pgp_signed_by_us", "It is signed by our own key, and not by the bank's.",
      "Il est signé par notre propre clé, et non par celle de la banque."},
     {"pgp_unknown_signer", "Its signer is not in pgp_bank_key. If the bank confirms a new key, add it.",
@@ -40,8 +42,29 @@ inline constexpr auto channel_catalogue = std::to_array<Phrase>({
     {"pgp_signer_has_ended",
      "The bank's key that has signed it has expired or is revoked. Ask the bank for its new key.",
      "La clé de la banque qui l'a signé a expiré ou est révoquée. Demandez-lui sa nouvelle clé."},
-    {"pgp_bad_signature", "Its signature is wrong, or made with SHA-1. Ask the bank to sign with SHA-256.",
-     "Sa signature est fausse, ou faite avec SHA-1. Demandez à la banque de signer avec SHA-256."},
+    {"pgp_bad_signature",
+     "Its signature does not fit its content, so it was changed after signing. Ask the bank to send it "
+     "again.",
+     "Sa signature ne correspond pas à son contenu : il a été modifié après la signature. Demandez à la "
+     "banque de le renvoyer."},
+    {"pgp_weak_signature",
+     "It is signed with {hash}, which can be forged. Ask the bank to sign with SHA-256.",
+     "Il est signé avec {hash}, qui peut être falsifié. Demandez à la banque de signer avec SHA-256."},
+    {"pgp_signed_in_future",
+     "Its signature is dated {time}, more than ten minutes ahead. Check our clock and the bank's, and move "
+     "the file back to the inbox after that time.",
+     "Sa signature est datée du {time}, avec plus de dix minutes d'avance. Vérifiez notre horloge et celle "
+     "de la banque, puis remettez le fichier dans inbox après cette heure."},
+    {"pgp_signature_has_ended", "Its signature has expired. Ask the bank to sign it again.",
+     "Sa signature a expiré. Demandez à la banque de le signer à nouveau."},
+    {"pgp_no_integrity",
+     "It is encrypted without a check of its integrity (MDC). Ask the bank to switch that check on.",
+     "Il est chiffré sans contrôle d'intégrité (MDC). Demandez à la banque d'activer ce contrôle."},
+    {"pgp_key_with_sha1",
+     "The key certifies itself with SHA-1, which can be forged. Ask its owner to certify it with SHA-256, or "
+     "for a new key.",
+     "La clé se certifie avec SHA-1, qui peut être falsifié. Demandez à son titulaire de la certifier avec "
+     "SHA-256, ou une nouvelle clé."},
     {"pgp_unreadable", "It is damaged, or encrypted for a key that is not in pgp_key ({why}).",
      "Il est abîmé, ou chiffré pour une clé absente de pgp_key ({why})."},
     {"pgp_not_set_up",

@@ -103,6 +103,16 @@ inline constexpr auto statement_catalogue = std::to_array<Phrase>({
      "1500.00, and CRDT or DBIT.",
      "Le montant « {amount} » de sens « {direction} » est ignoré. Attendu : un montant tel que 1500.00, et "
      "CRDT ou DBIT."},
+    {"journal_line_unread",
+     "The date \"{date}\", the amount \"{amount}\" or the balance \"{balance}\" cannot be read. Import the "
+     "file as it was downloaded.",
+     "La date « {date} », le montant « {amount} » ou le solde « {balance} » est illisible. Importez le "
+     "fichier tel qu'il a été téléchargé."},
+    {"journal_line_missing",
+     "This line leads to the balance {reached}, but states {stated}. A line before it is missing or out of "
+     "order.",
+     "Cette ligne mène au solde {reached}, mais indique {stated}. Une ligne précédente manque ou n'est pas à "
+     "sa place."},
     {"json_without_amount", "An amount such as \"1250.50\" is needed, and debit_credit is D, C, RD or RC.",
      "Il faut un montant tel que « 1250.50 », et debit_credit vaut D, C, RD ou RC."},
     {"json_status", "The status \"{status}\" is not booked, pending or information.",

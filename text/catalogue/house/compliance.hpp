@@ -163,8 +163,11 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
      "Cette modification ferait disparaître une correspondance avec une liste. {hit}"},
     {"list_changed_meanwhile", "The list has changed while this file was read. Load it again.",
      "La liste a changé pendant la lecture de ce fichier. Chargez-le de nouveau."},
-    {"no_such_hit", "This payment or wallet has no such sanctions match. The list may have changed.",
-     "Ce paiement ou ce portefeuille n'a pas cette correspondance. La liste a peut-être changé."},
+    {"no_such_hit",
+     "There is no such sanctions match here. Name the payment or the wallet that has it. The list may also "
+     "have changed.",
+     "Cette correspondance n'existe pas ici. Indiquez le paiement ou le portefeuille concerné. La liste a "
+     "peut-être aussi changé."},
     {"a_hit_now", "an id that settlectl compliance hits shows",
      "un identifiant que montre settlectl compliance hits"},
     {"not_freezable", "{id} is no wallet or vostro of this ledger.",
@@ -191,14 +194,18 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
      "des minuscules, des chiffres, - et _, mais pas blocked_list"},
     {"wallets_are_listed", "Wallets match a sanctions list, and their payments go into review.",
      "Des portefeuilles correspondent à une liste de sanctions, et leurs paiements vont en examen."},
+    {"parties_were_refused",
+     "Payments were refused because a party outside matches a sanctions list. Clear each match as a false "
+     "positive, or dismiss it when you have reported it.",
+     "Des paiements ont été refusés parce qu'une partie extérieure correspond à une liste de sanctions. "
+     "Écartez chaque correspondance comme faux positif, ou classez-la après l'avoir déclarée."},
     {"wallets_not_screened", "The wallets could not be screened: {why}",
      "Les portefeuilles n'ont pas pu être filtrés : {why}"},
     {"concern_screening", "Sanctions matches need a decision",
      "Des correspondances avec les listes attendent une décision"},
     {"remedy_screening",
-     "Run settlectl compliance hits, and freeze or clear each wallet. Correct a file that cannot be read.",
-     "Lancez settlectl compliance hits, puis gelez ou écartez chaque portefeuille. Corrigez un fichier "
-     "illisible."},
+     "Run settlectl compliance hits, and decide each match. Correct a file that cannot be read.",
+     "Lancez settlectl compliance hits, puis traitez chaque correspondance. Corrigez un fichier illisible."},
     {"concern_no_list", "A sanctions list is missing or old",
      "Une liste de sanctions manque ou est ancienne"},
     {"remedy_no_list", "Load the current one: settlectl compliance load NAME FILE.",

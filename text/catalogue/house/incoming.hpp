@@ -38,8 +38,8 @@ inline constexpr auto incoming_catalogue = std::to_array<Phrase>({
      "{reference} est revenu, sans être comptabilisé : {why}"},
     {"feed_fails", "What has come in over {connector} is not all booked: {why}",
      "Ce qui est entré par {connector} n'est pas entièrement comptabilisé : {why}"},
-    {"alias_or_number", "A party has an alias or a number, not both.",
-     "Une partie a un alias ou un numéro, pas les deux."},
+    {"alias_or_number", "A party has only one of these: a number, an alias or an IBAN.",
+     "Une partie n'a qu'un seul de ces identifiants : un numéro, un alias ou un IBAN."},
     {"wallet_or_position",
      "a wallet or vostro in {currency}; or its nostro, if the money is not there. To return it, refund the "
      "payment. To keep it in suspense, leave the break open",

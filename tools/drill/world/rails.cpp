@@ -37,6 +37,8 @@ url = "{0}/pi-spi"
 token_url = "{0}/pi-spi/token"
 client_id = "sandbox"
 client_secret = "env:RAIL_KEY"
+api_key = "env:RAIL_KEY"
+scope_prefix = "piz/"
 alias = "house"
 account = "1"
 read_every_s = 1
@@ -95,6 +97,27 @@ class RailPlay {
     rails_.faults().clear();
   }
 
+  /// PI-SPI executes a payment, loses its answer, and then no longer knows it. Empty if it stays in doubt
+  /// until people resolve it. `difference` would show a second execution.
+  std::string play_forgotten_payment() {
+    const auto id = text_in(order(of_pi_spi_, false, "payee_alias", "alias-forgotten", 4'321), "id");
+    const auto state = [&] { return house_.get("/settlements/" + id); };
+    if (auto wrong = lasting_difference([&] {
+          return text_in(state(), "status") == "CONFIRMING" ? "" : "not in doubt: " + state().dump();
+        });
+        !wrong.empty())
+      return wrong;
+    site_.end(SIGKILL);
+    site_.start();
+    site_.await_ready();
+    std::this_thread::sleep_for(std::chrono::seconds(5));  // At other rails, "not found" is final after two.
+    if (text_in(state(), "status") != "CONFIRMING")
+      return "a forgotten payment has left its doubt: " + state().dump();
+    return house_.act("/settlements/" + id + "/resolve", {{"verdict", "executed"}}).done
+               ? ""
+               : "a forgotten payment cannot be resolved";
+  }
+
   /// People give what is in suspense to the wallet. Empty if all is right then.
   std::string difference() {
     for (const json& open : house_.list("/breaks?"))
@@ -116,13 +139,13 @@ class RailPlay {
   }
 
  private:
-  void order(const std::string& wallet, bool collects, const char* member, const std::string& party,
+  json order(const std::string& wallet, bool collects, const char* member, const std::string& party,
              int amount) {
-    house_.insist("/payments/initiate", {{"type", collects ? "collect" : "disburse"},
-                                         {"account", wallet},
-                                         {member, party},
-                                         {"amount", std::to_string(amount)},
-                                         {"currency", "XOF"}});
+    return house_.insist("/payments/initiate", {{"type", collects ? "collect" : "disburse"},
+                                                {"account", wallet},
+                                                {member, party},
+                                                {"amount", std::to_string(amount)},
+                                                {"currency", "XOF"}});
   }
 
   /// The ledger refuses what does not fit.
@@ -161,6 +184,7 @@ std::string play_rails(const Options& options, std::uint64_t seed) try {
   site.await_ready();
   RailPlay play(site, rails, seed);
   play.play();
+  if (auto wrong = play.play_forgotten_payment(); !wrong.empty()) return wrong;
   if (auto wrong = lasting_difference([&] { return play.difference(); }); !wrong.empty()) return wrong;
   if (auto wrong =
           play_settling(site, rails, folder / "rails", seed, std::min(options.together, options.seeds));

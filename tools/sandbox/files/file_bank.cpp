@@ -29,7 +29,11 @@ void wait_for_disk(BankLog& log) {
 /// Empty if it cannot be read.
 std::string unpacked(std::string bytes, const PgpChannel* pgp) try {
   const auto most = HttpServerSettings{}.file_max;
-  if (pgp) bytes = pgp->opened(bytes, most);
+  if (pgp) {
+    auto opened = pgp->opened(bytes, most);
+    if (!opened.was_signed || !opened.was_encrypted) return {};
+    bytes = std::move(opened.bytes);
+  }
   if (!bytes.starts_with("PK")) return bytes;
   const ZipFile zip(FileBytes(std::move(bytes)), most);
   std::ostringstream inner;

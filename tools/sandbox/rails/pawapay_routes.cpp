@@ -3,6 +3,7 @@
 #include "text/json/json_value.hpp"
 #include "tools/sandbox/customer.hpp"
 #include "tools/sandbox/operators.hpp"
+#include "tools/sandbox/rails/pawapay_wallets.hpp"
 
 #include <algorithm>
 
@@ -27,14 +28,8 @@ constexpr FailureCodes payout_codes{"",
                                     "PROVIDER_TEMPORARILY_UNAVAILABLE",
                                     ""};
 
-struct CountryWallet {
-  const char *country, *code, *currency;
-};
-constexpr auto country_wallets = std::to_array<CountryWallet>({{"BEN", "PAWA-BJ", "XOF"},
-                                                               {"BFA", "PAWA-BF", "XOF"},
-                                                               {"CIV", "PAWA-CI", "XOF"},
-                                                               {"GHA", "PAWA-GH", "GHS"},
-                                                               {"SEN", "PAWA-SN", "XOF"}});
+/// The provider that each payment has named, by its id. A restart forgets them.
+using Providers = std::map<std::string, std::string>;
 
 const char* id_member(bool collects) { return collects ? "depositId" : "payoutId"; }
 
@@ -46,16 +41,17 @@ JsonObject with_status(bool collects, const std::string& id, const char* status,
   return json;
 }
 
-Answer pawapay_takes(const Teller& teller, const Request& request, bool collects) {
+Answer pawapay_takes(const Teller& teller, Providers& providers, const Request& request, bool collects) {
   const auto body = json_value_from(request.body).value_or(JsonValue{});
   const std::string party = collects ? "payer.accountDetails." : "recipient.accountDetails.";
   const auto id = text_at(body, id_member(collects)), amount = text_at(body, "amount"),
-             phone = text_at(body, party + "phoneNumber");
+             phone = text_at(body, party + "phoneNumber"), provider = text_at(body, party + "provider");
+  if (provider == "MOOV_BEN" && !collects)
+    return {403, with_status(collects, id, "REJECTED", "PAYOUTS_NOT_ALLOWED").done()};
   auto order = wallet_order("PAWA", text_at(body, "clientReferenceId"), phone, collects, amount,
                             text_at(body, "currency"));
-  const auto* wallet = std::ranges::find_if(country_wallets, [&](const auto& one) {
-    return text_at(body, party + "provider").ends_with(one.country);
-  });
+  const auto* wallet =
+      std::ranges::find_if(country_wallets, [&](const auto& one) { return provider.ends_with(one.country); });
   if (!order || (amount.find('.') != amount.npos && amount.ends_with('0')))
     return {200, with_status(collects, id, "REJECTED", "INVALID_AMOUNT").done()};
   if (wallet == country_wallets.end())
@@ -64,6 +60,7 @@ Answer pawapay_takes(const Teller& teller, const Request& request, bool collects
       text_at(body, "customerMessage").size() > 22)
     return {400, with_status(collects, id, "REJECTED", "INVALID_PARAMETER").done()};
   order->id = id;
+  providers.try_emplace(id, provider);
   (collects ? order->debtor_bank : order->creditor_bank) = wallet->code;
   return teller.send(
       *order, treatment_of(customer_of(phone), collects ? deposit_codes : payout_codes),
@@ -76,7 +73,7 @@ Answer pawapay_takes(const Teller& teller, const Request& request, bool collects
       });
 }
 
-Answer pawapay_shows(bool collects, const std::optional<Payment>& found) {
+Answer pawapay_shows(bool collects, const std::string& provider, const std::optional<Payment>& found) {
   if (!found) return {200, R"({"status":"NOT_FOUND"})"};
   auto data = found->standing == Standing::REJECTED
                   ? with_status(collects, found->id, "FAILED", found->code)
@@ -86,12 +83,19 @@ Answer pawapay_shows(bool collects, const std::optional<Payment>& found) {
   data.text("amount",
             format_amount(std::abs(found->amount.minor), currency) + (currency.exponent() == 0 ? ".00" : ""))
       .text("currency", currency.code());
+  const auto account = JsonObject{}.text("phoneNumber", found->wallet).text("provider", provider).done();
+  data.raw(collects ? "payer" : "recipient", JsonObject{}.raw("accountDetails", account).done());
+  if (found->standing == Standing::COMPLETED)
+    data.text("providerTransactionId",
+              provider.substr(0, provider.find('_')) + '.' + found->id.substr(0, found->id.find('-')));
   return {200, JsonObject{}.text("status", "FOUND").raw("data", data.done()).done()};
 }
 }  // namespace
 
 void add_pawapay_routes(HttpServer& server, Bank& bank, FaultBook& faults, const OperatorAccess& access) {
   const auto teller = std::make_shared<Teller>(server, bank, faults, access.answer_delay);
+  const auto providers = std::make_shared<Providers>();
+  const auto wallets = std::make_shared<PawaPayWallets>(bank);
   const auto route = [&](const char* method, const std::string& path, const HttpServer::Handler& handler) {
     server.route(method, "/pawapay/v2/" + path,
                  written(bank, [handler, token = "Bearer " + access.key](const Request& r) {
@@ -101,21 +105,19 @@ void add_pawapay_routes(HttpServer& server, Bank& bank, FaultBook& faults, const
   };
   for (const bool collects : {true, false}) {
     const std::string path = collects ? "deposits" : "payouts";
-    route("POST", path, [=](const Request& r) { return pawapay_takes(*teller, r, collects); });
+    route("POST", path, [=](const Request& r) { return pawapay_takes(*teller, *providers, r, collects); });
     route("GET", path + "/{id}", [=](const Request& r) {
-      return teller->inquire(r.id, true, std::bind_front(pawapay_shows, collects));
+      const auto provider = providers->contains(r.id) ? providers->at(r.id) : "";
+      return teller->inquire(r.id, true, std::bind_front(pawapay_shows, collects, provider));
     });
   }
-  route("GET", "wallet-balances", [&bank](const Request&) {
-    const auto shown = [&](const CountryWallet& one) {
-      return JsonObject{}
-          .text("country", one.country)
-          .text("currency", one.currency)
-          .text("balance", money_at(bank, one.code, *currency_from(one.currency)))
-          .done();
-    };
-    return Answer{200, JsonObject{}.raw("balances", json_array(country_wallets, shown)).done()};
-  });
+  route("GET", "wallet-balances", [=](const Request&) { return wallets->balances(); });
+  route("POST", "statements", [=](const Request& r) { return wallets->order_statement(r); });
+  route("GET", "statements/{id}",
+        [=, scheme = std::string(access.is_tls ? "https://" : "http://")](const Request& r) {
+          return wallets->show_statement(r, scheme + std::string(r.header("host")));
+        });
+  server.route("GET", "/pawapay/downloads/{id}", [=](const Request& r) { return wallets->download(r); });
 }
 
 }  // namespace settled::sandbox

@@ -1,7 +1,8 @@
-// A participant of PI-SPI. Only confirmed payments are in the bank's log; a restart forgets its own list.
+// A participant of PI-SPI, with the habits that an integrator has measured at the BCEAO's simulator. Only
+// confirmed payments are in the bank's log; a restart forgets its own list.
 #include "domain/wallets/operators.hpp"
 #include "security/hmac.hpp"
-#include "text/encoding/base64.hpp"
+#include "text/encoding/hex.hpp"
 #include "tools/sandbox/customer.hpp"
 #include "tools/sandbox/operators.hpp"
 
@@ -20,34 +21,30 @@ class PiSpiParticipant {
       : bank_(bank),
         teller_(server, bank, faults, access.answer_delay),
         tokens_(access.token_lasts),
-        login_("Basic " + base64_text(access.user + ':' + access.key)) {}
+        access_(access) {}
 
   Answer take(const Request& request) try {
     std::array<std::string, 3> parts;
     std::istringstream path(request.id);
     for (std::string& part : parts) std::getline(path, part, '/');
     const auto& [resource, id, action] = parts;
-    if (resource == "token" && request.header("authorization") == login_)
-      return {200, Json{{"access_token", tokens_.issue()}, {"expires_in", tokens_.lasts().count()}}.dump()};
+    if (resource == "token") return issue_token(request.body);
     if (resource == "sandbox")
       return id == "receive" ? receive(Json::parse(request.body)) : Answer{200, balance().dump()};
     if (!tokens_.accepts(request)) return problem(401, "invalid_token");
+    if (request.header("x-api-key") != access_.key) return {403, R"({"message":"Forbidden"})"};
     if (resource == "comptes") return {200, balance().dump()};
+    if (resource == "participants") return {200, participants().dump()};
+    if (resource == "alias") return holder_of(id);
+    if (resource == "paiements-recus" && id.empty()) return list(request, true);
+    if (resource == "paiements" && !id.empty() && action != "statuts")
+      return by_end_to_end_id(request, id, action);
     const bool asks = resource == "demandes-paiements";
+    if (!asks && resource != "paiements-envoyes")
+      return {403, R"({"message":"Invalid key=value pair (missing equal-sign) in Authorization header"})"};
     if (id.empty())
-      return request.method == "POST" ? initiate(Json::parse(request.body), asks) : list(request);
-
-    const bool by_our_id = action.empty() || action == "confirmations";
-    Entry* entry = find(by_our_id ? "txId" : "end2endId", id);
-    if (!entry || (by_our_id && entry->is_request != asks)) return problem(404, "not_found");
-    if (action == "confirmations") return decide(*entry, Json::parse(request.body).at("decision"));
-    if (action == "annulations") return recall(*entry, Json::parse(request.body).at("raison"));
-    if (action == "retours") {
-      if (!entry->is_received) return problem(403, "not_received");
-      give_back(*entry, -1);
-    }
-    return teller_.inquire(entry->json.at("txId"), false,
-                           [this, entry](const auto&) { return shown(*entry); });
+      return request.method == "POST" ? initiate(Json::parse(request.body), asks) : list(request, false);
+    return by_tx_id(request, id, action, asks);
   } catch (const Json::exception& e) {
     return problem(400, "invalid", e.what());
   }
@@ -57,16 +54,76 @@ class PiSpiParticipant {
     Json json;
     bool is_request = false, is_received = false;
 
-    std::string other_alias() const { return json.at(is_request ? "payeurAlias" : "payeAlias"); }
+    std::string other_party() const {
+      return json.value(is_request ? "payeurAlias" : "payeAlias", json.value("payeIban", ""));
+    }
+    /// Its confirmation gets no answer, and nothing shows it once it is executed.
+    bool vanishes() const { return !is_received && other_party().ends_with("forgotten"); }
   };
   static constexpr FailureCodes codes{"", "AM04", "AB09", "AM02", "BE23", "AEXR", "ARFR", "AB08", ""};
 
   static std::string new_id() { return "ESNB001" + random_hex(14); }
 
-  Entry* find(const char* member, const std::string& id) {
-    const auto at =
-        std::ranges::find_if(entries_, [&](const Entry& one) { return one.json.at(member) == id; });
-    return at == entries_.end() ? nullptr : &*at;
+  Answer issue_token(const std::string& form) {
+    const auto login = "&client_id=" + percent_encoded(access_.user) +
+                       "&client_secret=" + percent_encoded(access_.key) + '&';
+    if ((form + '&').find(login) == std::string::npos) return {401, R"({"error":"invalid_client"})"};
+    if (form.find("&scope=") != std::string::npos && form.find("&scope=piz%2F") == std::string::npos)
+      return {400, R"({"error":"invalid_scope"})"};
+    return {200, Json{{"access_token", tokens_.issue()}, {"expires_in", tokens_.lasts().count()}}.dump()};
+  }
+
+  static Json participants() {
+    auto data = Json::array();
+    for (const std::string bank : {"SN010", "SN012", "CI008"})
+      data.push_back({{"codeMembre", bank.substr(0, 2) + 'B' + bank.substr(2)},
+                      {"codeBanque", bank},
+                      {"statut", "ENBL"}});
+    return {{"data", data}, {"meta", {{"total", data.size()}}}};
+  }
+
+  static Answer holder_of(const std::string& alias) {
+    if (customer_of(alias).does == CustomerDoes::has_no_wallet) return problem(404, "not_found");
+    return {200,
+            Json{{"client", {{"nom", name_of_holder(alias)}, {"pays", "SN"}}}, {"alias", {{"cle", alias}}}}
+                .dump()};
+  }
+
+  /// A payment that we have sent is no longer listed 27 hours after its execution.
+  bool is_forgotten(Entry& entry) {
+    bring_up_to_date(entry);
+    if (entry.is_received || entry.is_request || entry.json.at("statut") != "IRREVOCABLE") return false;
+    const auto executed = time_from(entry.json.at("dateIrrevocabilite").get<std::string>());
+    return entry.vanishes() || wall_time() - executed.value() > 27 * one_hour;
+  }
+
+  Answer inquire(Entry& entry) {
+    return teller_.inquire(entry.json.at("txId"), false,
+                           [this, &entry](const auto&) { return shown(entry); });
+  }
+
+  /// A decision is about the first copy of a txId. A question gets the last one, which is the refused one.
+  Answer by_tx_id(const Request& request, const std::string& id, const std::string& action, bool asks) {
+    const bool decides = action == "confirmations";
+    Entry* found = nullptr;
+    for (Entry& one : entries_)
+      if (!one.is_received && one.is_request == asks && one.json.at("txId") == id && !is_forgotten(one) &&
+          !(found && (decides || asks)))
+        found = &one;
+    if (!found) return problem(404, "not_found");
+    return decides ? decide(*found, Json::parse(request.body).at("decision")) : inquire(*found);
+  }
+
+  Answer by_end_to_end_id(const Request& request, const std::string& id, const std::string& action) {
+    const auto entry =
+        std::ranges::find_if(entries_, [&](const Entry& one) { return one.json.at("end2endId") == id; });
+    if (entry == entries_.end() || entry->vanishes()) return problem(404, "not_found");
+    if (action == "annulations") return recall(*entry, Json::parse(request.body).at("raison"));
+    if (action == "retours") {
+      if (!entry->is_received) return problem(403, "not_received", "only a received payment can be returned");
+      give_back(*entry, -1);
+    }
+    return inquire(*entry);
   }
 
   Json balance() const {
@@ -98,15 +155,23 @@ class PiSpiParticipant {
     const std::string reference = order.at("txId");
     if (reference.size() > 35 || !order.at("montant").is_number_unsigned() ||
         order.at("confirmation") != true)
-      return problem(400, "invalid");
+      return problem(400, "invalid", "txId, montant or confirmation is wrong");
+    if (order.value("motif", "none").size() < 2)
+      return problem(400, "invalid", "motif needs 2 to 140 characters");
+    if (asks && order.contains("dateLimitePaiement") != (order.at("categorie") == "401"))
+      return problem(400, "invalid", "only the category 401 has a dateLimitePaiement");
+    if (order.contains("payeIban") != order.contains("payeParticipant"))
+      return problem(400, "invalid", "payeIban and payeParticipant go together");
     order.update({{"end2endId", new_id()},
                   {"statut", "INITIE"},
                   {"payePays", "SN"},
                   {"dateDemande", rfc3339(wall_time())}});
     Entry entry{std::move(order), asks};
-    entry.json[asks ? "payeurNom" : "payeNom"] = name_of_holder(entry.other_alias());
+    entry.json[asks ? "payeurNom" : "payeNom"] = name_of_holder(entry.other_party());
     const char* refusal = entry.json.at("montant") > 10'000'000 ? "AM02" : nullptr;
-    if (find("txId", reference)) refusal = "DU03";
+    if (std::ranges::any_of(
+            entries_, [&](const Entry& one) { return !one.is_received && one.json.at("txId") == reference; }))
+      refusal = "DU03";
     if (refusal) entry.json.update({{"statut", "REJETE"}, {"statutRaison", refusal}});
     return {200, entries_.emplace_back(std::move(entry)).json.dump()};
   }
@@ -120,11 +185,12 @@ class PiSpiParticipant {
     Order order{.reference = entry.json.at("txId"),
                 .amount = {entry.json.at("montant"), *currency_from("XOF")},
                 .collects = entry.is_request,
-                .wallet = entry.other_alias()};
+                .wallet = entry.other_party()};
     (entry.is_request ? order.debtor_bank : order.creditor_bank) = pi_spi_code;
     // At once, so that no cancellation comes between the decision and its effect.
-    return teller_.send_now(order, treatment_of(customer_of(order.wallet), codes),
-                            [this, &entry](const Verdict&) { return shown(entry); });
+    return teller_.send_now(
+        order, treatment_of(customer_of(order.wallet), codes),
+        [this, &entry](const Verdict&) { return entry.vanishes() ? Answer{.drop = true} : shown(entry); });
   }
 
   void give_back(Entry& entry, int sign) {
@@ -136,8 +202,8 @@ class PiSpiParticipant {
   /// The payee agrees, unless we say that a service was not rendered.
   Answer recall(Entry& entry, const std::string& reason) {
     if (entry.is_received || entry.is_request || entry.json.at("statut") != "IRREVOCABLE")
-      return problem(403, "not_paid");
-    entry.json["annulationStatut"] = reason == "SVNR" ? "REJETE" : "IRREVOCABLE";
+      return problem(403, "not_paid", "only a payment that we have made can be recalled");
+    entry.json["annulationStatut"] = reason == "SVNR" ? "REJETE" : "ACCEPTE";
     if (reason == "SVNR")
       entry.json["annulationStatutRaison"] = "CUST";
     else
@@ -154,30 +220,41 @@ class PiSpiParticipant {
     return shown(entries_.emplace_back(Entry{std::move(json), false, true}));
   }
 
-  Answer list(const Request& request) {
+  /// The payment that answers a request of ours is among the received ones.
+  static bool is_listed(const Entry& entry, bool of_received) {
+    if (entry.is_request) return of_received && entry.json.at("statut") == "IRREVOCABLE";
+    return entry.is_received == of_received;
+  }
+
+  /// The newest comes first. `meta.page` is a cursor, which only the empty page after the last one lacks.
+  Answer list(const Request& request, bool of_received) {
     constexpr std::size_t page_size = 20;
-    const std::size_t page =
-        request.query.contains("page") ? Json::parse(request.query.at("page")).get<std::size_t>() : 1;
+    if (request.query.contains("statut")) return problem(400, "invalid", "statut is not allowed");
+    constexpr std::string_view cursor_mark = "before+/";
+    auto next = entries_.size();
+    if (const auto page = request.query.find("page"); page != request.query.end()) {
+      if (!page->second.starts_with(cursor_mark)) return problem(400, "invalid", "page is no cursor");
+      next = std::min(next, Json::parse(page->second.substr(cursor_mark.size())).get<std::size_t>());
+    }
     auto data = Json::array();
-    for (std::size_t found = 0; Entry & entry : entries_) {
-      bring_up_to_date(entry);
+    while (next > 0 && data.size() < page_size) {
+      Entry& entry = entries_[--next];
       const auto fits = [&](const char* name) {
         return !request.query.contains(name) || entry.json.value(name, "") == request.query.at(name);
       };
-      if (std::ranges::all_of(std::array{"txId", "payeAlias", "payeurAlias", "statut", "retourStatut"},
-                              fits) &&
-          found++ / page_size + 1 == page)
+      if (!is_forgotten(entry) && is_listed(entry, of_received) &&
+          std::ranges::all_of(std::array{"txId", "payeAlias", "payeurAlias", "retourStatut"}, fits))
         data.push_back(entry.json);
     }
-    return {200,
-            Json{{"data", data}, {"meta", {{"page", page}, {"limit", page_size}, {"length", data.size()}}}}
-                .dump()};
+    Json meta{{"total", data.size()}};
+    if (!data.empty()) meta["page"] = std::string(cursor_mark) + std::to_string(next);
+    return {200, Json{{"data", data}, {"meta", meta}}.dump()};
   }
 
   Bank& bank_;
   Teller teller_;
   Tokens tokens_;
-  const std::string login_;
+  const OperatorAccess access_;
   std::deque<Entry> entries_;
   std::int64_t outside_the_log_ = 0;  // received, and returned either way
 };

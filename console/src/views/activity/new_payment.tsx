@@ -16,6 +16,17 @@ export const types = ["disburse", "collect", "payout", "wallet_transfer", "trans
 type Type = (typeof types)[number];
 const only = (...some: Type[]) => ({ when: (values: Values) => some.includes(values.type as Type) });
 
+/** Those that a built-in connector reaches. */
+const providers: Spec["options"] = [
+  ["wave", "Wave"],
+  ["orange", "Orange Money"],
+  ["mtn", "MTN MoMo"],
+  ["moov", "Moov Money"],
+  ["mixx", "Mixx by Yas"],
+  ["telecel", "Telecel Cash"],
+  ["at", "AT Money"],
+];
+
 const fields: Spec[] = [
   {
     name: "account",
@@ -25,7 +36,9 @@ const fields: Spec[] = [
     ...only("disburse", "collect", "payout", "wallet_transfer", "settlement"),
   },
   { name: "payer_msisdn", label: "f_payer_msisdn", hint: "f_msisdn_hint", needed: true, ...only("collect", "transfer") },
+  { name: "payer_provider", label: "f_payer_provider", hint: "f_provider_hint", options: providers, ...only("collect", "transfer") },
   { name: "payee_msisdn", label: "f_payee_msisdn", hint: "f_msisdn_hint", needed: true, ...only("disburse", "transfer") },
+  { name: "payee_provider", label: "f_payee_provider", hint: "f_provider_hint", options: providers, ...only("disburse", "transfer") },
   { name: "receiver_msisdn", label: "f_payee_msisdn", hint: "f_msisdn_hint", needed: true, ...only("wallet_transfer") },
   { name: "known", label: "beneficiary_known", control: KnownBeneficiaries, ...only("payout") },
   ...beneficiaryFields.map((spec) => ({ ...spec, when: (values: Values) => values.type === "payout" && (spec.when?.(values) ?? true) })),

@@ -1,6 +1,6 @@
 // A hit: our party and the list's entry, side by side.
 import { useEffect, useState } from "preact/hooks";
-import { changes, post, type Refusal, type Shown, tryOut } from "../../api";
+import { call, changes, post, type Refusal, type Shown, tryOut } from "../../api";
 import { reasonField } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Card, Opens, StateLabel } from "../../kit/page";
@@ -60,6 +60,15 @@ export function HitCard({ hit, subject, payment }: { hit: Hit; subject: Subject;
             )}
           </Opens>
           {hit.account && !hit.frozen && <FreezeIt subject={{ account: hit.account }} name={hit.name} />}
+          {!hit.account && !subject.settlement && (
+            <Opens label={t("hit_dismiss")} of={hit.name}>
+              {(close) => (
+                <FormPanel title={hit.name} verb={t("hit_dismiss")} specs={[]} act={() => call("DELETE", `/api/v1/screening-hits/${hit.id}`)} close={close}>
+                  <p>{t("hit_dismiss_note")}</p>
+                </FormPanel>
+              )}
+            </Opens>
+          )}
         </div>
       )}
     </Card>

@@ -120,7 +120,7 @@ export function Screening() {
       <Section title={t("hits_of_wallets")}>
         {hits.loaded && !hits.refusal && !hits.rows.length && <Empty>{t("hits_none")}</Empty>}
         {hits.rows.map((hit) => (
-          <HitCard key={hit.id + hit.account} hit={hit} subject={{ account: hit.account }} />
+          <HitCard key={hit.id + hit.account} hit={hit} subject={hit.account ? { account: hit.account } : {}} />
         ))}
         <More of={hits} />
       </Section>
