@@ -68,6 +68,9 @@ class Narrator {
     if (name == "confirming" && text_of(whole_, "asked") == "completed") return "found_paid";
     if (name == "funds_locked" && whole_.member("asked") && text_of(whole_, "asked") != "not_found")
       return "first_unanswered";
+    if (name == "funds_locked" && text_of(whole_, "sent") == "not_sent" && whole_.member("bank_reference") &&
+        (text_of(whole_, "answer") == "INITIE" || text_of(whole_, "answer") == "payee_found"))
+      return "party_found";
     if (name == "funds_locked" && whole_.member("proof")) return "never_arrived";
     if (name == "confirming" && text_of(whole_, "sent") != "accepted" &&
         text_of(whole_, "asked") != "accepted")

@@ -54,7 +54,7 @@ std::map<std::string, Text> ClosedProviders::in_words(const std::string& connect
     const auto& [provider, collects] = which;
     if (wall_time() - refusal.second < one_day)
       all[provider + (collects ? " collections" : " payouts")] =
-          say_payment("provider_refuses", connector,
+          say_payment("provider_closed", connector,
                       collects ? say_payment("provider_collections") : say_payment("provider_payouts"),
                       provider, refusal.first);
   }

@@ -43,10 +43,11 @@ class PiSpi final : public Connector, public BalanceSource, public HolderSource 
         other.token_login = one;
         other.scope_prefix = before;
         auto tried = participant_with(other, at_->line);
-        if (read_account(tried).status != 200) continue;
+        const int status = read_account(tried).status;
+        if (status == 0 || status == 401) continue;  // There is no token, or it is refused.
         add_once(login.accepted, to_string(one));
         add_once(prefix.accepted, before);
-        working.emplace(std::move(tried));
+        if (status == 200) working.emplace(std::move(tried));
       }
     for (const pi_spi::RequestForm one : pi_spi::request_forms)
       if (working && pi_spi::takes_request(*working, one, order)) add_once(form.accepted, to_string(one));

@@ -123,6 +123,13 @@ void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
     row.payee = *phone;
     row.provider = provider_named(cells.method);
     if (row.provider.empty() && !operator_code(cells.provider)) row.provider = provider_named(cells.provider);
+    for (const std::string* text : {&cells.method, &cells.provider})
+      if (const WalletProvider* meant = row.provider.empty() && !operator_code(*text) && !provider_in(*text)
+                                            ? misspelt_provider_in(*text)
+                                            : nullptr)
+        return refuse(row, "provider", *text,
+                      {Errc::invalid_value, "", say_payment("unknown_provider", excerpt(*text)),
+                       verbatim(std::string(meant->name))});
     return;
   }
   const auto readable_in = [&](const NumberPlan& plan) {

@@ -57,6 +57,20 @@ bool has_word(std::string_view words, std::string_view word) {
   return false;
 }
 
+/// True if one letter is wrong, missing or too many, or if two have changed places.
+bool is_slip_for(std::string_view typed, std::string_view word) {
+  while (!typed.empty() && !word.empty() && typed.front() == word.front()) {
+    typed.remove_prefix(1);
+    word.remove_prefix(1);
+  }
+  while (!typed.empty() && !word.empty() && typed.back() == word.back()) {
+    typed.remove_suffix(1);
+    word.remove_suffix(1);
+  }
+  return (typed.size() <= 1 && word.size() <= 1) ||
+         (word.size() == 2 && std::ranges::is_permutation(typed, word));
+}
+
 /// "AT" is a provider only as the first word.
 const WalletProvider* provider_of_word(std::string_view word, bool is_first) {
   const auto* found = std::ranges::find_if(providers, [&](const WalletProvider& one) {
@@ -96,6 +110,16 @@ bool is_provider_name(std::string_view text) {
            return provider_of_word(word, true) != nullptr || std::ranges::count(fillers, word) > 0 ||
                   month_named(word) || all_digits(word);
          });
+}
+
+const WalletProvider* misspelt_provider_in(std::string_view text) {
+  constexpr std::size_t code_size_min = 4;  // Shorter ones are too near to other words.
+  if (text.empty() || text.size() > text_bytes_max) return nullptr;
+  const auto words = folded_words(text);
+  for (const WalletNetwork& one : networks)
+    if (!words.empty() && one.provider.size() >= code_size_min && is_slip_for(words.front(), one.provider))
+      return provider_in(one.provider);
+  return nullptr;
 }
 
 const WalletNetwork* network_of(PhoneNumber phone, std::string_view provider) {

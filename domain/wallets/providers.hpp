@@ -23,6 +23,8 @@ const WalletProvider* provider_in(std::string_view text);
 std::string_view provider_named(std::string_view text);
 /// True if the text names a provider and nothing else: "MTN MoMo", "Paiements Wave de mars".
 bool is_provider_name(std::string_view text);
+/// Returns Wave for "Wawe". Null: the text does not begin with a provider's name that has one wrong letter.
+const WalletProvider* misspelt_provider_in(std::string_view text);
 
 /// A provider in one country.
 struct WalletNetwork {

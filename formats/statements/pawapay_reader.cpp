@@ -30,6 +30,12 @@ std::string in_small_letters(std::string_view text) {
   return small;
 }
 
+/// A French spreadsheet saves the file with semicolons.
+char delimiter_of(std::string_view text) {
+  const auto first = text.find_first_of(",;");
+  return first == std::string_view::npos ? ',' : text[first];
+}
+
 /// Nothing: a column that we need is missing.
 std::optional<Places> places_in(const std::optional<CsvRow>& head) {
   if (!head) return std::nullopt;
@@ -161,12 +167,12 @@ void add_entries(const std::vector<JournalLine>& lines, StatementBuilder& builde
 bool begins_as_pawapay(std::string_view text) {
   constexpr std::size_t head_bytes_max = 1'000;
   std::istringstream head(std::string(text.substr(0, std::min(text.find('\n'), head_bytes_max))));
-  return pawapay::places_in(CsvReader(head).next()).has_value();
+  return pawapay::places_in(CsvReader(head, {}, pawapay::delimiter_of(text)).next()).has_value();
 }
 
 void read_pawapay(const FileBytes& content, const StatementChoices& choices, StatementBuilder& builder) {
   PieceStream text(text_pieces(content));
-  CsvReader csv(text);
+  CsvReader csv(text, {}, pawapay::delimiter_of(text_pieces(content)()));
   const auto places = pawapay::places_in(csv.next());
   if (!places) return;
   BankStatement& statement = builder.begin(StatementFormat::csv, 1);

@@ -193,13 +193,13 @@ SettlementOrder payment_body(Body& in, const NumberPlans& plans) {
       takes_part(in, "payer_alias", type, &Type::payer))
     read_id_at_pi_spi(in, "payer_alias", IdType::ALIAS, "payer_msisdn", order.payer);
   if (takes_part(in, "payer_msisdn", type, &Type::payer))
-    order.payer.phone = in.phone("payer_msisdn", type && !order.payer.id, plans);
+    order.payer.phone = in.phone("payer_msisdn", type && !in.given("payer_alias"), plans);
   const auto payee = payee_field(in);
   for (const auto& [name, id_type] : {std::pair("payee_alias", IdType::ALIAS), {"payee_iban", IdType::IBAN}})
     if (takes_part(in, name, type, &Type::account) && takes_part(in, name, type, &Type::payee))
       read_id_at_pi_spi(in, name, id_type, payee, order.payee);
   if (takes_part(in, payee, type, &Type::payee))
-    order.payee.phone = in.phone(payee, type && !order.payee.id, plans);
+    order.payee.phone = in.phone(payee, type && !in.given("payee_alias") && !in.given("payee_iban"), plans);
   if (takes_part(in, "payer_operator", type, &Type::payer))
     order.payer.bank = read_operator(in, "payer_operator");
   if (takes_part(in, "payee_operator", type, &Type::payee))

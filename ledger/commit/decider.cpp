@@ -134,11 +134,14 @@ std::optional<ActionAnswered> Decider::propose(const ProposeAction& request) {
                                           say_decision("no_settlement", request.settlements[i].text())}};
     return book_.people.propose_list({new_id_()}, request, *rows, batch_.rows);
   }
-  if (!may_step(request.settlement)) return std::nullopt;
-  const auto s = recorded(request.settlement);
+  const SettlementId id = request.kind == ActionKind::decide
+                              ? book_.open_orders().attempt_in_review(request.settlement)
+                              : request.settlement;
+  if (!may_step(id)) return std::nullopt;
+  const auto s = recorded(id);
   if (!s)
-    return ActionAnswered{.refusal = {Errc::not_found, input::subject,
-                                      say_decision("no_settlement", request.settlement.text())}};
+    return ActionAnswered{
+        .refusal = {Errc::not_found, input::subject, say_decision("no_settlement", id.text())}};
   return book_.people.propose({new_id_()}, request, past_for(request.kind, *s), batch_.rows);
 }
 

@@ -226,7 +226,8 @@ RecordsFound ComplianceOperations::decide_record(const DecideRecord& request, Le
 }
 
 HitsFound ComplianceOperations::hits(const ReadHits& question) const {
-  if (const SettlementPtr* s = open_.find(question.payment)) return screener_.hits_of(**s);
+  if (const SettlementPtr* s = open_.find(open_.attempt_in_review(question.payment)))
+    return screener_.hits_of(**s);
   if (question.payment)
     return {.refusal = {Errc::not_found, "", say_compliance("no_open_payment", question.payment.text()),
                         verbatim("GET /api/v1/held")}};

@@ -40,6 +40,15 @@ __extension__ __int128 OpenOrders::outgoing_from(AccountId wallet) const {
   return at == outgoing_.end() ? 0 : at->second;
 }
 
+SettlementId OpenOrders::attempt_in_review(SettlementId id) const {
+  if (!id || find(id)) return id;
+  for (const SettlementId other : waiting_.under_review())
+    if (const SettlementOrder& order = at(other)->order;
+        order.parent == id && at_operators(order) && !gives_back(order) && !reverses(order))
+      return other;
+  return id;
+}
+
 std::vector<SettlementPtr> OpenOrders::reviewed_with(const SettlementPtr& s) const {
   std::vector<SettlementPtr> all{s};
   if (!is_slice(s->order) || s->order.payout.amount == s->order.amount.minor) return all;

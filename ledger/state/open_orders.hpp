@@ -37,6 +37,9 @@ class OpenOrders {
   /// An order that waited has ended, or has left.
   void forget_waiting(const Settlement& s);
 
+  /// A payment has the id of its first attempt. If that has ended and the next one is in review, this returns
+  /// the id of that one, and otherwise `id`.
+  SettlementId attempt_in_review(SettlementId id) const;
   const SliceLoad& slices() const { return slices_; }
   /// An order under review, and the slices that were cut together with it and are under review, too. It comes
   /// first.

@@ -52,20 +52,20 @@ BOOST_FIXTURE_TEST_CASE(a_funding_a_file_and_an_action_each_wait_for_a_signature
   shows("status", 0, {"ALL IS WELL", "No signature is missing."});
 
   shows("account fund " + vostro + " 6000 XOF --reference VIR-1", 0, {});
-  shows("status", 1, {"NEEDS ATTENTION", "second person: 1", "settlectl record approve funding VIR-1"});
+  shows("status", 1, {"NEEDS ATTENTION", "wait for approval: 1", "settlectl record approve funding VIR-1"});
 
   made("/api/v1/accounts", R"({"kind":"wallet","msisdn":"+221775550101","currency":"XOF"})");
   const auto file = written("salaries.csv", "msisdn,amount\n+221775550101,100\n");
   const auto job =
       nlohmann::json::parse(run_settlectl(it, "bulk " + file + " --json --account " + vostro).out);
   shows("status", 1,
-        {"second person: 2", "salaries.csv", "settlectl bulk show " + job.at("id").get<std::string>()});
+        {"wait for approval: 2", "salaries.csv", "settlectl bulk show " + job.at("id").get<std::string>()});
 
   const auto paid =
       made("/api/v1/settlements", order_body("rent", "ABIDCIAB", "DAKRSNDA", "100", "XOF"), "rent");
   await_all_final(it);
   const auto action = made("/api/v1/settlements/" + paid + "/compensate", R"({"reason":"came back"})");
-  shows("status", 1, {"second person: 3", "compensate " + action});
+  shows("status", 1, {"wait for approval: 3", "compensate " + action});
   shows("status --json", 1, {R"("signatures_missing":3)", R"("id":"funding/VIR-1")"});
 }
 

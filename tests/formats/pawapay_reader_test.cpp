@@ -58,4 +58,13 @@ BOOST_AUTO_TEST_CASE(a_missing_or_unreadable_line_is_an_error_at_its_place) {
   BOOST_TEST(Journal(day[0] + "04/01/2027,,x,1,,Deposit,2235,,\n").statement.problems.at(0).line == 3U);
 }
 
+BOOST_AUTO_TEST_CASE(a_file_that_a_french_spreadsheet_has_saved_is_asked_for_as_it_was_downloaded) {
+  std::string said;
+  read_statements(
+      FileBytes(
+          "Creation date;Transaction ID;Amount;MNO;Type;Balance\n04/01/2027 10:00;x;-20,05;M;Payout;9\n"),
+      {}, {[](BankEntry&&) {}, [&](BankStatement&& read) { said = read.problems.at(0).text.in(Lang::en); }});
+  BOOST_TEST(said.ends_with("as it was downloaded."), said);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -22,7 +22,7 @@ test_a_payout_is_cut_by_limits_and_funds_and_is_paid_once() {
   said "$(last_slice)"
   ends_with 65 payout 1001 --key one
   ends_with 65 payout 40001
-  said '100 slices'
+  said '100 parts'
   iban=SN09SN0100152000048500003035 ends_with 65 payout 1
   said 'check digits'
   bic=ABIDCIAB ends_with 65 payout 1

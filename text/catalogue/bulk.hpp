@@ -132,6 +132,7 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
     {"bulk_column_operator_ref", "operator's reference", "référence de l'opérateur"},
     {"bulk_column_fee", "fee", "frais"},
     {"bulk_column_payee_fee", "payee's fee", "frais du bénéficiaire"},
+    {"bulk_column_method", "payment_method", "mode de paiement"},
     {"bulk_column_error", "error", "erreur"},
 
     // settlectl bulk.

@@ -66,7 +66,7 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
      "« {value} » n'est pas un fournisseur de portefeuilles."},
     {"provider_needs_number", "Only a wallet that is named by its phone number has a provider.",
      "Seul un portefeuille désigné par son numéro de téléphone a un fournisseur."},
-    {"provider_refuses",
+    {"provider_closed",
      "{connector} makes no {payments} at {provider}: it answers {code}. These payments fail, and all others "
      "go on. Ask the aggregator to open that provider.",
      "{connector} ne fait pas de {payments} chez {provider} : il répond {code}. Ces paiements échouent, et "

@@ -43,6 +43,8 @@ inline constexpr auto story_catalogue = std::to_array<Phrase>({
     {"story_failed", "Not paid. No money was reserved.", "Non payé. Aucun argent n'avait été réservé."},
     {"story_funds_locked", "The bank does not have it. It will be tried again.",
      "La banque ne l'a pas. Nouvel essai plus tard."},
+    {"story_party_found", "The scheme has found the other party, and waits for our confirmation.",
+     "Le réseau a trouvé l'autre partie, et attend notre confirmation."},
     {"story_never_arrived", "The bank has confirmed that it never got the order.",
      "La banque confirme qu'elle n'a jamais reçu l'ordre."},
     {"story_first_unanswered", "Not sent. After a restore we ask the bank first, and it has not answered.",

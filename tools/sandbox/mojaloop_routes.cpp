@@ -81,6 +81,7 @@ ordered_json shown(const Transfer& t) {
   switch (t.at) {
     case Transfer::At::found:
       json["currentState"] = "WAITING_FOR_PARTY_ACCEPTANCE";
+      if (const auto name = name_of_holder(t.to); !name.empty()) json["to"] = {{"displayName", name}};
       break;
     case Transfer::At::quoted:
       json["currentState"] = "WAITING_FOR_QUOTE_ACCEPTANCE";

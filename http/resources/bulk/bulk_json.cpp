@@ -171,6 +171,8 @@ void bulk_item_shape(Shape out, const BulkItem& item, const BulkJob& job, Lang l
   out.text_or_null("purpose", row.purpose);
   out.text_or_null("name", row.name);
   out.text_or_null("operator", operator_of(item));
+  out.text_or_null("provider", row.provider,
+                   {.says = "Of the wallet, if the file names it.", .like = "Wave"});
   out.text_or_null("transfer_id", payment ? payment->id.text() : "");
   out.text_or_null("operator_reference", payment ? payment->bank_reference : "");
   out.text_or_null("fee", payment && item.status() != BulkItemStatus::FAILED

@@ -22,7 +22,8 @@ struct CsvFile {
   explicit CsvFile(Lang lang) : csv(text, lang) { text << byte_order_mark; }
   std::ostringstream text;
   CsvWriter csv;
-  bool with_banks = false;  // a result has two more columns
+  bool with_banks = false;      // a result has two more columns
+  bool with_providers = false;  // and one more
 };
 
 Response download(const std::string& name, std::string body) {
@@ -56,7 +57,8 @@ bool pays_banks(const BulkJob& job, const std::vector<BulkItem>& first_items) {
                              [](const BulkItem& item) { return item.row.operator_code == at_a_bank; });
 }
 
-void write_result_titles(CsvWriter& csv, bool with_banks, Lang lang) {
+void write_result_titles(CsvFile& result, Lang lang) {
+  CsvWriter& csv = result.csv;
   for (const Text& title :
        {say_bulk("bulk_column_row"), say_bulk("bulk_column_phone"), say_bulk("bulk_column_amount"),
         say_bulk("bulk_column_currency"), say_bulk("bulk_column_ref"), say_bulk("bulk_column_name"),
@@ -64,22 +66,25 @@ void write_result_titles(CsvWriter& csv, bool with_banks, Lang lang) {
         say_bulk("bulk_column_operator_ref"), say_bulk("bulk_column_fee"), say_bulk("bulk_column_payee_fee"),
         say_bulk("bulk_column_error")})
     csv.text(title.in(lang));
-  if (with_banks) csv.text("IBAN / RIB").text("BIC");
+  if (result.with_banks) csv.text("IBAN / RIB").text("BIC");
+  if (result.with_providers) csv.text(say_bulk("bulk_column_method").in(lang));
   csv.end_row();
 }
 
-/// The result has the job's currency, one type of payee, no provider and no hidden row, so it would hide
-/// these errors.
+/// The result has the job's currency, one type of payee, only known providers and no hidden row, so it would
+/// hide these errors.
 bool would_pass_again(const BulkRow& row) {
   return std::ranges::any_of(row.errors, [&row](const BulkError& error) {
-    return error.column == "currency" || error.column == "id_type" || error.column == "provider" ||
-           error.code == Errc::currency_mismatch || (error.column.empty() && row.amount == 0);
+    return error.column == "currency" || error.column == "id_type" ||
+           (error.column == "provider" && row.provider.empty()) || error.code == Errc::currency_mismatch ||
+           (error.column.empty() && row.amount == 0);
   });
 }
 
-void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const BulkItem& item, Lang lang) {
+void write_result_row(CsvFile& result, const BulkJob& job, const BulkItem& item, Lang lang) {
+  CsvWriter& csv = result.csv;
   const BulkRow& row = item.row;
-  const bool to_bank = with_banks && row.operator_code == at_a_bank;
+  const bool to_bank = result.with_banks && row.operator_code == at_a_bank;
   const Settlement* payment = item.payment ? &**item.payment : nullptr;
   csv.number(std::to_string(row.number));
   // With a blank, so that a spreadsheet does not shorten it to 2.2E+11.
@@ -112,8 +117,9 @@ void write_result_row(CsvWriter& csv, bool with_banks, const BulkJob& job, const
   csv.text(why);
   if (to_bank)
     csv.text(row.party ? row.party.id : row.given_payee).text(row.bank);
-  else if (with_banks)
+  else if (result.with_banks)
     csv.text("").text("");
+  if (result.with_providers) csv.text(row.provider);
   csv.end_row();
 }
 
@@ -123,12 +129,20 @@ void write_result(FrontContext context, const PendingPtr& asker, const std::shar
   context.ask<BulkItemPage>(&FrontActors::bulk, page, asker, [=](PendingRequest& t, BulkItemPage& found) {
     keep_only_own(t.viewer, found);
     if (!found.job) return t.refuse(nothing_here(say_bulk("bulk_no_job", page.job.text())));
+    // People upload the unpaid rows of a result again. Without its provider, a row would pay another wallet.
+    if (!result->with_providers &&
+        std::ranges::any_of(found.items, [](const BulkItem& item) { return !item.row.provider.empty(); })) {
+      const auto wider = std::make_shared<CsvFile>(t.lang);
+      wider->with_providers = true;
+      auto first = page;
+      first.after = 0;
+      return write_result(context, asker, wider, first);
+    }
     if (page.after == 0) {
       result->with_banks = pays_banks(*found.job, found.items);
-      write_result_titles(result->csv, result->with_banks, t.lang);
+      write_result_titles(*result, t.lang);
     }
-    for (const BulkItem& item : found.items)
-      write_result_row(result->csv, result->with_banks, *found.job, item, t.lang);
+    for (const BulkItem& item : found.items) write_result_row(*result, *found.job, item, t.lang);
     if (found.next == 0)
       return t.answer(download(result_name(*found.job, t.lang), std::move(result->text).str()));
     auto next = page;

@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(a_doubt_is_ended_on_the_command_line_by_two_people) {
   const auto id = order("doubt");
   BOOST_REQUIRE(eventually([&] { return settlectl("unknowns").out.find(id) != std::string::npos; }));
   check("locks --settlement " + id, 0, "no word from");
-  check("unknowns approve " + id + " --as-approver", 65, "Nothing waits for a second person");
+  check("unknowns approve " + id + " --as-approver", 65, "Nothing waits for approval");
   check("unknowns resolve " + id + " --verdict perhaps --reason x", 65, "executed, not_executed");
   check("unknowns resolve " + id + " --verdict executed", 64, "--reason is required");
   check("unknowns resolve " + id + " --verdict executed --reason 'on the statement'", 0,
@@ -195,7 +195,7 @@ BOOST_AUTO_TEST_CASE(rules_are_changed_while_the_service_runs) {
   auto shut = json::parse(window);
   shut["sessions"][0]["closes"] = "17:00";
   check("windows set " + written("shut.json", shut.dump()), 65, "sessions/0/closes");
-  check("windows drop EVENING", 0, "gone");
+  check("windows drop EVENING", 0, "is removed");
   check("windows drop EVENING", 65, "not_found");
   check("windows next --currency XOF", 0, "Value date");
   const auto day_off =

@@ -58,7 +58,7 @@ test_wrong_settings_are_named_and_change_nothing() {
   make_certificate other
   refused 'does not fit the certificate CN=ours' set dakar client_certificate=file:ours.pem client_key=file:other.key
   openssl x509 -in ours.pem -key ours.key -days -1 -out ended.pem
-  refused 'CN=ours has ended' set dakar client_certificate=file:ended.pem client_key=file:ours.key
+  refused 'CN=ours has expired' set dakar client_certificate=file:ended.pem client_key=file:ours.key
   [[ $(api PUT connectors/dakar '{"type":"on_us","settings":{"banks":["*"]}}') == *'has the type rest_bank'* ]]
   shows proposals 'it["records"] == []'
   pay STILL

@@ -56,7 +56,7 @@ class Entries(BooksCase):
         item, wallet = self.in_suspense(5_300), self.house.wallet(5_300)
         first, second = (self.entry("suspense", wallet, 5_300, item=item).ok() for _ in range(2))
         words = " ".join(self.kofi.get("records/journal_entry/" + second["id"])["proposal"]["words"])
-        for part in ("From somebody", "was funded with 5 300", first["id"]):
+        for part in ("From somebody", "got a deposit of 5 300", first["id"]):
             self.assertIn(part, words)
 
     def test_a_credit_that_the_bank_has_reversed_goes_to_no_customer(self):

@@ -134,7 +134,7 @@ class Merchants(MerchantCase):
         self.shop.transfer(self.shop.wallet, friend.wallet, 764).ok(201)
         first = friend.transfer(friend.wallet, self.shop.wallet, 750).ok(201)
         self.shop.transfer(self.shop.wallet, friend.wallet, 750).ok(201)
-        self.refused(self.shop.post("refunds", payment=first["id"]), 422, "only the house")
+        self.refused(self.shop.post("refunds", payment=first["id"]), 422, "only the institution")
         friend.transfer(friend.wallet, self.shop.wallet, 750).ok(201)
         self.shop.post("refunds", payment=first["id"], amount="700").ok()
         self.assertEqual(self.house.balance(self.shop.wallet), 9_050)

@@ -4,6 +4,7 @@ import json
 import unittest
 import urllib.request
 import uuid
+from pathlib import Path
 
 from house import PROGRAM, eventually
 from rail_house import RailCase, call
@@ -155,13 +156,13 @@ class Rails(RailCase):
     def test_the_listed_holder_of_an_alias_goes_to_review_and_is_paid_when_cleared(self):
         self.awa.call("POST", "screening-lists/holders", "name,reason\nAli Kone,listed\n").ok(200)
         payment = self.begin("disburse", self.wallet, 100, payee_alias="listed-777").ok()["id"]
-        held = self.in_review(payment)
+        self.in_review(payment)
         self.assertEqual([self.kofi.get("accounts/" + self.wallet["id"])[name] for name in ("balance", "held")], ["1000", "0"])
         self.restart()
-        (hit,) = self.awa.post("screenings", settlement=held).ok()["hits"]
+        (hit,) = self.awa.post("screenings", settlement=payment).ok()["hits"]
         self.assertEqual(hit["name"], "Ali Kone")
-        self.clear(hit, settlement=held)
-        self.house.release(held)
+        self.clear(hit, settlement=payment)
+        self.house.release(payment)
         self.assertEqual(self.ended(payment)["status"], "CONFIRMED")
         self.assertEqual(len(self.pay("disburse", self.wallet, 200, payee_alias="listed-777")["legs"]), 1)
 
@@ -172,6 +173,11 @@ class Rails(RailCase):
         self.house.release(self.in_review(asked))
         self.assertEqual(self.ended(asked)["status"], "CONFIRMED")
         self.has(450)
+
+    def test_the_listed_payee_that_a_mojaloop_scheme_finds_goes_to_review(self):
+        self.awa.call("POST", "screening-lists/payees", "name,reason\nAli Kone,listed\n").ok(200)
+        self.in_review(self.begin("disburse", self.wallet, 100, payee_msisdn="+2250512345777", payee_operator="MOJA-CI").ok()["id"])
+        self.has(1000)
 
     def test_the_payer_of_a_refused_transfer_can_be_seen_dismissed_and_cleared(self):
         def matches():
@@ -235,6 +241,11 @@ class Rails(RailCase):
         eventually(lambda: self.house.balance(self.wallet) == 500)
         paid = [self.kofi.get("payments/" + one["id"]) for one in self.kofi.get("payments?account=" + self.wallet["id"])["data"]]
         self.assertEqual({one["payee_msisdn"]: self.told_provider(one) for one in paid}, {phone: told for phone, (_, told) in rows.items()})
+        for language in ("en", "fr"):
+            self.awa.ctl("--lang", language, "bulk", "show", job["id"], "--out", language + ".csv", code=None)
+            result = Path(language + ".csv").read_bytes()
+            again = self.awa.call("POST", "bulk?account=" + self.house.wallet(500, owner="shop")["id"], result, Content_Type="text/csv").ok()
+            self.assertEqual([row["provider"] or "" for row in self.awa.get(f"bulk/{again['id']}/items")["data"]], [named for named, _ in rows.values()])
 
     def test_a_closed_provider_stops_only_its_own_payments_and_is_named(self):
         self.house.account(10**6, kind="nostro", bank="PAWA-BJ")

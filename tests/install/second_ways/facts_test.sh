@@ -280,7 +280,7 @@ a_return_lapses_after_its_replay() {
 test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
   a_return_lapses_after_its_replay
   ends_with 65 settlectl breaks close "$(the_break not_at_bank)" --book-to "$(<payer)" --reason 'nothing has come back'
-  said 'another try'
+  said 'another attempt'
   two_people_close "$(the_break not_at_bank)"
   look_for_debts
   payer_has 999700

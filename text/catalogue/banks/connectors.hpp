@@ -66,8 +66,11 @@ inline constexpr auto connector_catalogue = std::to_array<Phrase>({
      "aucun bénéficiaire de test n'est connu pour {bank}. Nommez-en un"},
     {"never_certified", "{name} has had no certification", "{name} n'a passé aucune certification"},
     {"paid_times", "paid {count} ×", "payé {count} ×"},
-    {"setting_untried", "{name}: the rail has taken none of its values, so something else is wrong.",
-     "{name} : le réseau n'a accepté aucune de ses valeurs ; la cause est ailleurs."},
+    {"setting_untried",
+     "{name} could not be tried. Check the connector's addresses, its secrets, its API key and the test "
+     "payee.",
+     "{name} n'a pas pu être essayé. Vérifiez les adresses du connecteur, ses secrets, sa clé d'API et le "
+     "bénéficiaire d'essai."},
     {"setting_is_right", "{name} = {value} is right.", "{name} = {value} convient."},
     {"setting_is_wrong", "{name} = {value} is refused. Set it to {other}.",
      "{name} = {value} est refusé. Réglez-le sur {other}."},

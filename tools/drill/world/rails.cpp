@@ -113,7 +113,7 @@ class RailPlay {
     std::this_thread::sleep_for(std::chrono::seconds(5));  // At other rails, "not found" is final after two.
     if (text_in(state(), "status") != "CONFIRMING")
       return "a forgotten payment has left its doubt: " + state().dump();
-    return house_.act("/settlements/" + id + "/resolve", {{"verdict", "executed"}}).done
+    return house_.act("/unknowns/" + id + "/resolve", {{"verdict", "executed"}}).done
                ? ""
                : "a forgotten payment cannot be resolved";
   }
