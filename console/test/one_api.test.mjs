@@ -223,8 +223,8 @@ describe("a merchant's key", () => {
   it("is rotated by the merchant, and the old one can then change no key", async () => {
     const { body: fresh } = await rotate(shop, shop);
     await get("payments");
-    assertRefused(await rotate(shop, fresh), 403, /has been replaced/);
-    assertRefused(await door.call(shop.key, "DELETE", `keys/${fresh.id}`), 403, /has been replaced/);
+    assertRefused(await rotate(shop, fresh), 403, /was replaced/);
+    assertRefused(await door.call(shop.key, "DELETE", `keys/${fresh.id}`), 403, /was replaced/);
     assertRefused(await rotate(fresh, shop), 409, /has been replaced/);
     await door.ask(fresh.key, "DELETE", `keys/${shop.id}`);
     assertRefused(await door.call(shop.key, "GET", "payments"), 401, /revoked/);

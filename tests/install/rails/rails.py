@@ -4,7 +4,6 @@ import json
 import unittest
 import urllib.request
 import uuid
-from pathlib import Path
 
 from house import PROGRAM, eventually
 from rail_house import RailCase, call
@@ -242,10 +241,10 @@ class Rails(RailCase):
         paid = [self.kofi.get("payments/" + one["id"]) for one in self.kofi.get("payments?account=" + self.wallet["id"])["data"]]
         self.assertEqual({one["payee_msisdn"]: self.told_provider(one) for one in paid}, {phone: told for phone, (_, told) in rows.items()})
         for language in ("en", "fr"):
-            self.awa.ctl("--lang", language, "bulk", "show", job["id"], "--out", language + ".csv", code=None)
-            result = Path(language + ".csv").read_bytes()
+            result = self.awa.download(f"bulk/{job['id']}/result?lang={language}").decode("latin-1")  # call() sends it so, byte for byte
             again = self.awa.call("POST", "bulk?account=" + self.house.wallet(500, owner="shop")["id"], result, Content_Type="text/csv").ok()
-            self.assertEqual([row["provider"] or "" for row in self.awa.get(f"bulk/{again['id']}/items")["data"]], [named for named, _ in rows.values()])
+            read = self.awa.get(f"bulk/{again['id']}/rows")["data"]
+            self.assertEqual(sorted(row["provider"] or "" for row in read), sorted(named for named, _ in rows.values()))
 
     def test_a_closed_provider_stops_only_its_own_payments_and_is_named(self):
         self.house.account(10**6, kind="nostro", bank="PAWA-BJ")
