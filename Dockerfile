@@ -1,12 +1,7 @@
-# docker build --build-arg SETTLED_COMMIT=$(git rev-parse --short HEAD) -t settled .
-FROM debian:bookworm-slim AS build
-WORKDIR /src
-COPY . .
-ARG SETTLED_COMMIT=unknown
-RUN apt-get update -q && ./dev package
-
+# The image installs the Debian package, so it needs no compiler:
+#   ./dev package && docker build -t settled .
 FROM debian:bookworm-slim
-COPY --from=build /src/build/package/ /tmp/package/
+COPY build/package/ /tmp/package/
 # A fixed user id, for volumes. Debian's PostgreSQL shall make no cluster of its own.
 RUN groupadd --gid 10001 settled \
     && useradd --uid 10001 --gid 10001 --home-dir /var/lib/settled --no-create-home --shell /usr/sbin/nologin settled \

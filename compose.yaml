@@ -1,15 +1,12 @@
 # settled with its sandbox and a PostgreSQL, for a trial. All ports are open to this machine only.
-#   docker compose up --build
+#   ./dev package && docker compose up --build
 #   docker compose exec settled settlectl demo
 #   docker compose --profile monitoring up      also Prometheus and Grafana
 name: settled
 
 services:
   settled:
-    build:
-      context: .
-      args:
-        SETTLED_COMMIT: ${SETTLED_COMMIT:-unknown}
+    build: .
     image: settled
     init: true
     environment:

@@ -70,14 +70,12 @@ tidy_together() { # the unit
 }
 
 run_tidy() { # the sums of the files that a pass is remembered for, the file to read, more arguments
-  local program=(clang-tidy) memo
-  # Version 14 does not know the standard's coroutines. The solver of this check has no limit in version 16.
-  ! cut -c 67- <<<"$1" | xargs grep -qE '\bco_(await|return|yield)\b|<coroutine>' ||
-    program=(clang-tidy-16 --checks=-bugprone-unchecked-optional-access)
+  local memo
   memo=build/lint/passed/$({ sha256sum .clang-tidy && echo "$1"; } | sha256sum | cut -c -64)
   [[ ! -e $memo ]] || return 0
-  # Warnings are g++'s business, whose names for them clang does not know (-w).
-  "${program[@]}" --quiet --extra-arg=-w "${@:2}" 2>/dev/null || {
+  # Warnings are g++'s business, whose names for them clang does not know (-w). Left alone, clang would
+  # read the C++ library of Debian's GCC.
+  clang-tidy-22 --quiet --extra-arg=-w "--extra-arg=--gcc-install-dir=$(dirname "$(c++ -print-libgcc-file-name)")" "${@:2}" 2>/dev/null || {
     echo "clang-tidy has not passed $2." >&2
     return 1
   }
@@ -101,7 +99,6 @@ lint_cpp() { # how many files at most
   local units
   ((${#cpp[@]})) || return 0
   mapfile -t units < <(tidy_units)
-  install_missing "${needed_for_coroutines[@]:?}"
   # A build folder of its own, never built: here each file stands alone, which also finds a missing #include.
   cmake --preset dev -B build/lint -DCMAKE_UNITY_BUILD=OFF >/dev/null || return
   mkdir -p build/lint/passed
@@ -113,7 +110,6 @@ lint_cpp() { # how many files at most
 # Most of a file's time goes to the headers of libraries, which a unit reads once.
 lint_all_cpp() {
   local work=build/lint-units
-  install_missing "${needed_for_coroutines[@]:?}"
   cmake --preset dev -B "$work" >/dev/null || return
   mkdir -p build/lint/passed
   printf '%s\n' "${cpp[@]}" | sort | sed 's|.*|{"name":"/&"}|' | paste -sd , | sed 's/.*/[&]/' >"$work/judged"
@@ -123,7 +119,8 @@ lint_all_cpp() {
     xargs -L 1 -P "$(jobs_for_memory)" bash -c 'tidy_together "$@"' _
 }
 
-# The console's types of the API are made of the document that the server makes.
+# The console's types of the API are made of the document that the server makes. Their generator needs the
+# library of TypeScript 5, so the compiler has another name.
 check_types() {
   local work=build/console
   console_packages
@@ -131,7 +128,7 @@ check_types() {
   rm -rf "$work/src"
   cp -r console/{src,tsconfig.json} "$work"
   SETTLED_OPENAPI=$work/openapi.json build/release/bin/http_tests --run_test=openapi_test/the_document_can_be_written_to_a_file >/dev/null &&
-    (cd "$work" && node_modules/.bin/openapi-typescript openapi.json --empty-objects-unknown=true -o src/openapi.d.ts && node_modules/.bin/tsc)
+    (cd "$work" && node_modules/.bin/openapi-typescript openapi.json --empty-objects-unknown=true -o src/openapi.d.ts && node_modules/typescript-7/bin/tsc)
 }
 
 lint() { # --since COMMIT, or --all

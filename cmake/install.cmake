@@ -10,6 +10,14 @@ file(CREATE_LINK ${CMAKE_SOURCE_DIR}/deploy/settled-standby ${CMAKE_BINARY_DIR}/
 
 set(programs settled settlectl settled-sandbox)
 install(TARGETS ${programs} RUNTIME DESTINATION bin)
+# Debian 12's C++ runtime is older than the compiler, so the programs bring theirs.
+set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/settled")
+foreach(library libstdc++.so.6 libgcc_s.so.1)
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=${library} OUTPUT_VARIABLE file
+                  OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  file(REAL_PATH ${file} file)
+  install(FILES ${file} DESTINATION lib/settled RENAME ${library})
+endforeach()
 install(PROGRAMS deploy/settled-standby DESTINATION bin)
 install(DIRECTORY examples DESTINATION ${share} PATTERN demo.sh EXCLUDE)
 install(FILES deploy/settled.toml proto/settlement.proto DESTINATION ${share})

@@ -8,9 +8,11 @@ set(CMAKE_CXX_FLAGS_RELEASE "-O2 -g1 -DNDEBUG")
 add_library(settled_options INTERFACE)
 target_compile_options(settled_options INTERFACE
   -Wall -Wextra -Wno-missing-field-initializers -Wpedantic -Wshadow=local -Wconversion -Wnon-virtual-dtor -Woverloaded-virtual -Werror
-  # GCC 12's optimiser warns falsely about inlined std::string (its bugs 105329, 105651) and coroutines.
+  # The headers of Debian's libpqxx and Abseil include <ciso646>, which answers with a #warning.
+  -Wno-cpp
+  # GCC's optimiser warns falsely about inlined strings, variants and coroutines.
   -Wno-restrict -Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread -Wno-maybe-uninitialized
-  -Wno-mismatched-new-delete
+  -Wno-mismatched-new-delete -Wno-dangling-pointer
   # GCC takes the files that are compiled together for headers.
   -Wno-subobject-linkage
   # An object file does not name the folder of its clone, so ccache serves each clone of the machine.
@@ -33,6 +35,10 @@ elseif(SETTLED_SANITIZE STREQUAL "thread")
   target_compile_options(settled_options INTERFACE -O1 -fno-omit-frame-pointer -fsanitize=thread -Wno-tsan)
   target_link_options(settled_options INTERFACE -fsanitize=thread)
 elseif(SETTLED_SANITIZE STREQUAL "fuzzer")
+  # Left alone, clang would take the C++ library of Debian's GCC.
+  execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+  cmake_path(GET libgcc PARENT_PATH gcc_folder)
+  string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${gcc_folder}")
   # Warnings are the business of g++.
   target_compile_options(settled_options INTERFACE -O1 -w -fno-omit-frame-pointer
     -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=vptr -fno-sanitize-recover=undefined)
@@ -55,7 +61,8 @@ target_compile_options(settled_little_optimised INTERFACE -Og)
 # The tests themselves are not optimised and have no sanitizer, so they compile four times as fast. The code that
 # they test keeps the options of its build. Linked last, so that these options win. (TSan must see both sides of a lock.)
 add_library(settled_test_options INTERFACE)
-target_compile_options(settled_test_options INTERFACE -O0 -U_FORTIFY_SOURCE)
+# In C++23, -Wconversion objects to each BOOST_TEST that has a message.
+target_compile_options(settled_test_options INTERFACE -O0 -U_FORTIFY_SOURCE -Wno-conversion)
 if(SETTLED_SANITIZE STREQUAL "address")
   target_compile_options(settled_test_options INTERFACE -fno-sanitize=all -g0)
 elseif(CMAKE_BUILD_TYPE STREQUAL "Release")

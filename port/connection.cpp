@@ -2,9 +2,6 @@
 //
 // A connection lives on one thread. Its coroutine, its timers and the answers that are posted to it all run
 // there, so nothing in it needs a lock.
-//
-// A bug of g++ 12: it destroys a temporary in a co_await expression twice if the temporary comes from a
-// conditional expression. So every argument of a coroutine has a name here.
 #include "port/connection.hpp"
 
 #include "port/head.hpp"
@@ -22,10 +19,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-
-// With sanitizers, g++ 12 warns here without reason: it inlines only one half of the allocator of Asio's
-// coroutine frames.
-#pragma GCC diagnostic ignored "-Wmismatched-new-delete"
 
 namespace settled {
 namespace {

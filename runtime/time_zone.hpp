@@ -1,8 +1,9 @@
 // The system's time zones, read from its compiled zone files (TZif, RFC 9636). The C library's TZ is not
-// used, because it belongs to the whole process. g++ 12 has no time zones of its own. Debian's libdate-tz
-// 3.0.1 stops at the last change that a file lists. It ignores the rule in the footer, and slim zone files
-// have nothing else for New York after 2007 (its issues 563, 760, 794). Abseil 20220623 ignores the rule of a
-// file without changes, and takes a rule that has no end.
+// used, because it belongs to the whole process. The zones of <chrono> fall back to data that is as old as
+// the compiler, without saying so. Debian's libdate-tz 3.0.1 stops at the last change that a file lists. It
+// ignores the rule in the footer, and slim zone files have nothing else for New York after 2007 (its issues
+// 563, 760, 794). Abseil 20220623 ignores the rule of a file without changes, and takes a rule that has no
+// end.
 #pragma once
 #include <chrono>
 #include <cstdint>

@@ -1,2 +1,4 @@
+import { init } from "./redoc.standalone.js";
+
 document.body.style.margin = "0";
-Redoc.init("../openapi.json", {}, document.getElementById("page"));
+init(new URL("../openapi.json", location.href).href, { disableTelemetry: true, router: "hash" }, document.getElementById("page"));

@@ -17,8 +17,9 @@ maintainer="${DEBFULLNAME:-settled maintainers} <${DEBEMAIL:-settled@example.org
 DESTDIR=$root cmake --install "$build" --prefix /usr >&2
 programs=("$root"/usr/bin/{settled,settlectl,settled-sandbox})
 strip --remove-section=.comment --remove-section=.note "${programs[@]}"
-mv "$root/usr/lib" "$root/lib" # where Debian 12 has its units
-mkdir -p "$root/etc/settled" "$root/DEBIAN"
+strip --strip-unneeded "$root"/usr/lib/settled/*
+mkdir -p "$root/etc/settled" "$root/DEBIAN" "$root/lib"
+mv "$root/usr/lib/systemd" "$root/lib" # where Debian 12 has its units
 cat >"$docs/changelog" <<TEXT
 settled ($version) bookworm; urgency=medium
 

@@ -91,15 +91,15 @@ check_clone() {
   (cd "$work/desk" && env -i PATH="$work/prefix/bin:/usr/bin:/bin" bash -c "$demo")
 }
 
-# BUILDAH_OPTIONS is for a network that needs more, such as a volume with the settings of npm.
+# BUILDAH_OPTIONS is for a network that needs more, such as a volume with the settings of apt.
 check_image() {
   local buildah=(buildah --root "$work/images" --runroot "$work/run" --storage-driver vfs) container options
+  ./dev package >/dev/null
   read -ra options <<<"${BUILDAH_OPTIONS:-}"
   container=$("${buildah[@]}" from scratch)
   "${buildah[@]}" add -q "$container" "$(bare_debian)" /
   "${buildah[@]}" commit -q --rm "$container" debian:bookworm-slim
-  "${buildah[@]}" bud --isolation chroot --pull-never --format docker "${options[@]}" -t settled \
-    --build-arg "SETTLED_COMMIT=$(git rev-parse --short HEAD)" . >"$cache/image.log" 2>&1 || {
+  "${buildah[@]}" bud --isolation chroot --pull-never --format docker "${options[@]}" -t settled . >"$cache/image.log" 2>&1 || {
     tail -n 30 "$cache/image.log"
     return 1
   }

@@ -375,7 +375,10 @@ BOOST_AUTO_TEST_CASE(stopping_answers_what_is_in_flight_and_closes_the_rest) {
   (void)idle.read(5s, mark);
   streaming.send("GET /stream HTTP/1.1\r\nHost: a\r\n\r\n");
   BOOST_TEST(streaming.read(5s, "hello").find("hello") != std::string::npos);
-  BOOST_REQUIRE(wait_for([&] { return std::lock_guard(mutex), kept.size() == 1; }));
+  BOOST_REQUIRE(wait_for([&] {
+    const std::lock_guard lock(mutex);
+    return kept.size() == 1;
+  }));
   std::thread stopper([&] { server->stop(10s); });
   (void)idle.read(5s);
   BOOST_TEST(idle.over());
@@ -398,7 +401,10 @@ BOOST_AUTO_TEST_CASE(a_stream_flows_and_a_reader_who_does_not_read_is_cut) {
   BOOST_TEST(writers.at(0).send("data: one\n\n"));
   BOOST_TEST(reader.read(5s, "one").find("data: one") != std::string::npos);
   sleeper.send("GET /stream HTTP/1.1\r\nHost: a\r\n\r\n");
-  BOOST_REQUIRE(wait_for([&] { return std::lock_guard(mutex), writers.size() == 2; }));
+  BOOST_REQUIRE(wait_for([&] {
+    const std::lock_guard lock(mutex);
+    return writers.size() == 2;
+  }));
   const std::string text(16 * 1024, 'e');
   int sent = 0;
   while (sent < 10'000 && writers.at(1).send(text)) ++sent;
@@ -441,7 +447,10 @@ struct SmallPort {
   /// Clients whose requests are in progress. They come one by one: until its request is read, a client may
   /// have to give way to the next.
   std::vector<RawClient> busy_clients(std::size_t count) {
-    const auto arrived = [&] { return std::lock_guard(mutex), kept.size(); };
+    const auto arrived = [&] {
+      const std::lock_guard lock(mutex);
+      return kept.size();
+    };
     std::vector<RawClient> clients;
     while (clients.size() < count) {
       clients.push_back(client("GET /never HTTP/1.1\r\nHost: a\r\n\r\n"));

@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(payments_are_counted_by_state_and_agree_with_the_entries) {
   BOOST_TEST(amount(report, "DAKRSNDA", "FAILED") == "2 5000700");
   BOOST_TEST(amount(report, "DAKRSNDA", "PROCESSING") == "1 9000");
   BOOST_TEST(amount(report, "KUMAGHKU", "CONFIRMED") == "1 150.25");
-  const auto& dakar = at(report, "DAKRSNDA");
+  const auto dakar = at(report, "DAKRSNDA");
   BOOST_TEST(dakar.opening == "0");
   BOOST_TEST(dakar.went_out == "152500");
   BOOST_TEST(dakar.other == "1000000");

@@ -46,7 +46,7 @@ void close_each_break(const StatementHouse& house) {
                                        {{"digest", asked.text("digest")}}, house.second_key());
       BOOST_REQUIRE_MESSAGE(approved.status == 200, approved.body);
     } else {
-      BOOST_TEST(asked.text("history/0/value/booking") == open.at("booking"));
+      BOOST_TEST(open.at("booking") == asked.text("history/0/value/booking"));
       house.approve("break_closing/" + id);
     }
   }
