@@ -50,7 +50,7 @@ void change_webhook(const FrontContext& context, const RequesterPtr& requester, 
                              if (changed.refusal.code != Errc::ok) return asker.decline(changed.refusal);
                              // The change is durable. Its client must get the secret, whatever becomes of the
                              // note.
-                             note_webhook(context, caller, kind, changed.items.at(0));
+                             if (!changed.replayed) note_webhook(context, caller, kind, changed.items.at(0));
                              then(changed);
                            });
 }

@@ -3,6 +3,7 @@
 #include "config/load.hpp"
 #include "config/places.hpp"
 #include "connectors/registry.hpp"
+#include "http/openapi/openapi.hpp"
 #include "runtime/process/service_manager.hpp"
 #include "runtime/system.hpp"
 #include "storage/migrations.hpp"
@@ -66,6 +67,10 @@ int main(int argc, char** argv) {
   const auto loaded = settled::load_config(argc, argv, environ, settled::connector_schemas());
   if (loaded.command == settled::Command::failpoints) {
     print_failpoints();
+    return 0;
+  }
+  if (loaded.command == settled::Command::openapi) {
+    std::cout << settled::openapi_document() << '\n';
     return 0;
   }
   if (loaded.command == settled::Command::init) return settled::init_installation(loaded.init);

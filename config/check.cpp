@@ -180,6 +180,7 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
     out.push_back("server.http_port and server.grpc_port are both " +
                   std::to_string(config.server.http_port) + ". Give each its own, or 0 for a free one.");
   for (auto& wrong : problems_of(config.nats)) out.push_back(std::move(wrong));
+  for (auto& wrong : problems_of(config.mail)) out.push_back(std::move(wrong));
   if (config.settlement.inquiry_first > config.settlement.inquiry_max)
     out.emplace_back("settlement.inquiry_first_ms is greater than settlement.inquiry_max_ms.");
   for (const auto& wrong : AmountLimits{}.set(config.settlement.amount_limits))
@@ -248,6 +249,7 @@ int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& 
     case Command::version:
     case Command::init:
     case Command::failpoints:
+    case Command::openapi:
       out << loaded.text << '\n';
       return 0;
     case Command::wrong_usage:

@@ -3,6 +3,7 @@
 // does not see the whole.
 #pragma once
 #include "config/connectors/connector_config.hpp"
+#include "config/mail.hpp"
 #include "config/nats.hpp"
 #include "config/sources/environment.hpp"
 #include "domain/access/strict_controls.hpp"
@@ -382,6 +383,7 @@ struct Config {
   JwtConfig jwt;
   OidcConfig oidc;
   NatsConfig nats;
+  MailConfig mail;
   TelemetryConfig telemetry;
   SupervisionConfig supervision;
   VaultSettings vault;

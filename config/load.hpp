@@ -11,7 +11,16 @@
 
 namespace settled {
 
-enum class Command : std::uint8_t { run, config_check, init, failpoints, version, help, wrong_usage };
+enum class Command : std::uint8_t {
+  run,
+  config_check,
+  init,
+  failpoints,
+  openapi,
+  version,
+  help,
+  wrong_usage
+};
 
 /// As in sysexits.h and settlectl: 64 is a wrong command line, 78 a wrong configuration.
 inline constexpr int exit_usage = 64;

@@ -31,19 +31,23 @@ void answer_page(PendingRequest& asker, const auto& items, const auto& next, con
   });
 }
 
-/// A page of a list that is in memory as a whole. Its cursor counts the items before it.
-void answer_part(PendingRequest& asker, const auto& all, std::int64_t skipped, int limit, const auto& shape) {
-  const auto first = std::clamp<std::int64_t>(skipped, 0, std::ssize(all)),
-             end = std::min<std::int64_t>(first + limit, std::ssize(all));
-  answer_page(asker, std::span(all.begin() + first, all.begin() + end), end < std::ssize(all) ? end : 0,
-              shape);
+/// A page of a list that is in memory as a whole.
+template <class Name = Nameless>
+void answer_part(PendingRequest& asker, const auto& all, std::int64_t cursor, int limit, const auto& shape,
+                 const Name& name_of_item = {}) {
+  const auto [first, end, next] = slice_of(all, {cursor, limit}, name_of_item);
+  answer_page(asker, std::span(all.begin() + first, all.begin() + end), next, shape);
 }
-/// A list of one page. Released clients read its items under `name`, so they stand there, too.
-void answer_list(PendingRequest& asker, std::string_view name, const auto& items, const auto& shape) {
+/// The same for a Route::whole_list. Released clients read its items under `name`, so they stand there, too.
+template <class Name = Nameless>
+void answer_list(PendingRequest& asker, std::string_view name, const auto& all, const auto& shape,
+                 const Name& name_of_item = {}) {
+  const ListSlice slice = slice_of(all, asker.part, name_of_item);
+  const std::ranges::subrange items(std::next(all.begin(), slice.first), std::next(all.begin(), slice.end));
   answer_with(asker, 200, [&](Shape out) {
     if (name != "data") out.list(name, items, shape);
     out.list("data", items, shape);
-    out.text_or_null("next_cursor", "");
+    out.text_or_null("next_cursor", cursor_text(slice.next_cursor));
   });
 }
 

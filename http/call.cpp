@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/written/written_phone.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "security/digest.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/orders.hpp"
@@ -43,15 +44,28 @@ std::string new_name_in_path(Call& call, int n) {
   return {};
 }
 
-std::optional<Query> query_of(Call& call, const std::vector<std::string_view>& known) {
-  auto query = Query::parse(call.request.query, known);
-  if (query) return std::move(*query);
-  call.errors.push_back(std::move(query.refusal()));
-  return std::nullopt;
+RequestMark Call::mark() const {
+  const auto* key = request.header("idempotency-key");
+  if (!key || key->empty()) return {};
+  return RequestMark(sha256(caller() + '\n' + *key + '\n' + request.path + '\n' + request.body));
 }
 
-int limit_of(Call& call, const Query& query) {
-  auto limit = query.limit();
+std::optional<Query> query_of(Call& call, std::vector<std::string_view> known) {
+  if (call.route.whole_list) known.insert(known.end(), {"limit", "cursor"});
+  auto query = Query::parse(call.request.query, known);
+  if (!query) {
+    call.errors.push_back(std::move(query.refusal()));
+    return std::nullopt;
+  }
+  if (call.route.whole_list) {
+    call.part.cursor = number_cursor_of(call, *query);
+    if (!(*query)["limit"].empty()) call.part.limit = limit_of(call, *query);
+  }
+  return std::move(*query);
+}
+
+int limit_of(Call& call, const Query& query, int most) {
+  auto limit = query.limit(most);
   if (limit) return *limit;
   call.errors.push_back(std::move(limit.refusal()));
   return 0;

@@ -4,9 +4,11 @@
 #include "api/access/viewer.hpp"
 #include "domain/access/access.hpp"
 #include "domain/calendars/calendar.hpp"
+#include "domain/request_mark.hpp"
 #include "domain/written/number_plan.hpp"
 #include "http/json/body.hpp"
 #include "http/json/json_in.hpp"
+#include "http/list_part.hpp"
 #include "http/problem.hpp"
 #include "http/query.hpp"
 #include "http/routes.hpp"
@@ -29,6 +31,7 @@ struct Call {
   const NumberPlans& plans = known_number_plans();
   const GateRules& gate;
   std::vector<Refusal> errors = {};
+  ListPart part = {};  // of a Route::whole_list; query_of reads it
 
   const std::string& caller() const { return request.caller; }
   /// REQUIRES: the route needs a key.
@@ -39,6 +42,8 @@ struct Call {
   Viewer viewer() const { return {client(), lang_from(request)}; }
   /// What stands in the path where the route's pattern has its n-th braces, as sent.
   std::string_view slot(int n = 0) const { return slot_in(route.pattern, request.path, n); }
+  /// Of this client's Idempotency-Key, path and body. Empty without that header.
+  RequestMark mark() const;
   /// The year of `now`, in UTC.
   int year() const;
 };
@@ -64,8 +69,8 @@ std::string name_in_path(Call& call, int n = 0);
 std::string new_name_in_path(Call& call, int n = 0);
 
 /// Refuses parameters that are not `known`. Every `read` of a GET route calls it.
-std::optional<Query> query_of(Call& call, const std::vector<std::string_view>& known = {});
-int limit_of(Call& call, const Query& query);
+std::optional<Query> query_of(Call& call, std::vector<std::string_view> known = {});
+int limit_of(Call& call, const Query& query, int most = 200);
 /// Of a page whose cursor is an id; zero when absent.
 Uuid cursor_of(Call& call, const Query& query);
 /// Of a page whose cursor is a number; 0 when absent.

@@ -3,6 +3,7 @@
 #include "api/front/requester.hpp"
 #include "api/front/shared_front.hpp"
 #include "http/front/replays.hpp"
+#include "http/list_part.hpp"
 #include "http/problem.hpp"
 #include "http/routes.hpp"
 #include "messages/settling.hpp"
@@ -61,6 +62,7 @@ class PendingRequest final : public Requester, public std::enable_shared_from_th
 
   const Route& route;
   Lang lang = Lang::en;
+  ListPart part;                    // of a Route::whole_list
   Task task;                        // either this
   std::optional<NewOrders> orders;  // or these
 

@@ -101,13 +101,13 @@ const std::string& Query::operator[](std::string_view name) const {
   return none;
 }
 
-Result<int> Query::limit() const {
+Result<int> Query::limit(int most) const {
   const std::string& text = (*this)["limit"];
   if (text.empty()) return 50;
   const auto value = whole_number<int>(text);
-  if (!value || *value < 1 || *value > 200)
+  if (!value || *value < 1 || *value > most)
     return Refusal{Errc::invalid_value, "?limit", say_request("not_a_limit", excerpt(text)),
-                   say("from_to", 1, 200)};
+                   say("from_to", 1, most)};
   return *value;
 }
 

@@ -20,8 +20,8 @@ class Query {
   static Result<Query> parse(std::string_view raw, const std::vector<std::string_view>& known);
   /// Empty when absent.
   const std::string& operator[](std::string_view name) const;
-  /// 1 to 200; 50 when absent.
-  Result<int> limit() const;
+  /// 1 to `most`; 50 when absent.
+  Result<int> limit(int most = 200) const;
 
  private:
   std::vector<std::pair<std::string, std::string>> values_;

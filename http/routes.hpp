@@ -99,10 +99,15 @@ struct Route {
   bool by_person = false;         // one of the two people who decide: a system cannot be one
   bool open_on_loopback = false;  // see GateRules::metrics_open_on_loopback
   bool for_payment_token = false;  // such a token is refused on all others
+  bool whole_list = false;         // it answers with answer_list: all items, unless the query has a limit
+  bool reads_mark = false;         // it creates something, and recognises a repeat (domain/request_mark.hpp)
   bool calls_provider = false;     // for anybody, so it has a limit for each address
   AnsweredBy answered_by = AnsweredBy::owner;
+  /// The route is deprecated, and new programs call this one instead. It keeps working.
+  std::string_view replaced_by = {};
 
   static constexpr std::string_view no_body = "{}";
+  static constexpr std::string_view workbook = "file/xlsx";  // in `answer`, short for its media type
   /// The two bodies that a client may leave out.
   static constexpr std::string_view cancellation = "Cancellation", resumption = "BulkResumption";
 

@@ -1,5 +1,6 @@
 // Messages about accounts. The API asks; ledger/commit/ledger_writer creates and funds them.
 #pragma once
+#include "domain/request_mark.hpp"
 #include "messages/settling.hpp"
 
 namespace settled {
@@ -10,6 +11,7 @@ namespace settled {
 struct OpenAccount {
   Caller caller;
   Account account;
+  RequestMark mark = {};
 };
 
 /// Money has come in from outside. It is moved into the account from the clearing account of its currency,

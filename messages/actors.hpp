@@ -67,6 +67,7 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<BookArrivals>::with<Count>, caf::replies_to<FollowOwnTransfers>::with<UnderWay>,
     caf::replies_to<ChangeList>::with<RecordsFound>, caf::replies_to<ReadWalletNames>::with<WalletNames>,
     caf::replies_to<ReadHits>::with<HitsFound>, caf::replies_to<ClearNamesake>::with<RecordsFound>,
+    caf::replies_to<ReadStoppedPayments>::with<StoppedPayments>,
     caf::replies_to<NoteRefusedParty>::with<Count>, caf::replies_to<ChangeCustomer>::with<CustomersFound>,
     caf::replies_to<ReadCustomers>::with<CustomersFound>,
     caf::replies_to<DescribeForCompliance>::with<InWords>, caf::replies_to<OpenNettingRun>::with<RunFound>,

@@ -5,6 +5,7 @@
 #include "domain/bulk/file_choices.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/compliance/screening_lists.hpp"
+#include "domain/request_mark.hpp"
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/settlement.hpp"
 #include "messages/local.hpp"
@@ -56,7 +57,8 @@ struct PartyHit {
   ListHit hit;
   bool cleared = false;  // as a namesake
   AccountId wallet = {};
-  bool frozen = false;  // nothing can leave that wallet
+  bool frozen = false;          // nothing can leave that wallet
+  bool clearing_waits = false;  // for approval
 
   bool holds() const { return hit.holds() && !cleared; }
 };
@@ -73,6 +75,20 @@ struct ClearNamesake {
   std::string hit, reason;
 };
 
+/// Asks which payments in review only these matches stop, each by itself. Answered with StoppedPayments.
+/// A match counts only while its false positive waits for approval.
+struct ReadStoppedPayments {
+  std::vector<std::string> matches;
+};
+struct StoppedPayments {
+  struct One {
+    SettlementId id;
+    Money amount;
+    std::string payer, payee;
+  };
+  std::map<std::string, std::vector<One>> by_match = {};  // the oldest first
+};
+
 /// A rail has offered this payment, and was refused because of a list. Answered with Count.
 struct NoteRefusedParty {
   SettlementOrder order;
@@ -85,6 +101,7 @@ struct ChangeCustomer {
   std::string reference = {}, name = {};
   std::optional<std::optional<Date>> born = {};
   CustomerTerms terms = {};
+  RequestMark mark = {};  // of the request for a new one
 };
 /// One by its id, reference or wallet, or else a page of all. Answered with CustomersFound.
 struct ReadCustomers {
@@ -109,6 +126,7 @@ struct CustomersFound {
   std::vector<CustomerView> customers = {};
   CustomerId next = {};
   Refusal refusal = {};
+  bool replayed = false;  // an earlier request with this mark has made it
 };
 
 /// Answered with InWords. REQUIRES: is_of_compliance.

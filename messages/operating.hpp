@@ -45,6 +45,8 @@ struct ApproveAction {
   /// A participant's person names a payment that waits for its own second person, and may end it with a
   /// reason.
   std::string declined_because = {};
+  /// The approver of a false positive names its match, and a payment in review that nothing else stops.
+  std::string cleared_match = {};
 };
 /// The oldest payments that wait for this participant's own second person. Answered with OwnApprovals.
 struct ReadOwnApprovals {

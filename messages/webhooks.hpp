@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/access/theft.hpp"
 #include "domain/nettings/netting_run.hpp"
+#include "domain/request_mark.hpp"
 #include "domain/webhooks/webhook.hpp"
 #include "messages/bulk.hpp"
 #include "messages/hub.hpp"
@@ -36,6 +37,7 @@ struct ChangeWebhook {
   std::optional<std::vector<std::string>> types = {};
   std::optional<int> overlap_hours = {};  // makes a new secret
   std::string key = {};                   // of the request
+  RequestMark mark = {};                  // of the request for a new one
 };
 /// Removes the webhooks that these keys have made, and switches off those that they have changed.
 struct EndWebhooksOfKeys {
@@ -51,6 +53,7 @@ struct ListWebhooks {
 struct WebhookPage : Page<Webhook> {
   std::string secret = {};  // if it is new
   Refusal refusal = {};
+  bool replayed = false;  // an earlier request with this mark has made it
 };
 
 struct ListDeliveries {

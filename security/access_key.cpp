@@ -12,21 +12,27 @@ namespace settled {
 namespace {
 constexpr std::size_t key_letters = 36;
 
+// Without letters and digits that people confuse.
+constexpr std::string_view key_alphabet = "abcdefghjkmnpqrstvwxyz0123456789";
+static_assert(key_alphabet.size() == 32);
+
+std::string letters_of(std::span<const unsigned char> bytes) {
+  std::string text;
+  for (const unsigned char byte : bytes) text += key_alphabet[byte % key_alphabet.size()];
+  return text;
+}
+
 std::string random_letters() {
-  // Without letters and digits that people confuse.
-  constexpr std::string_view letters = "abcdefghjkmnpqrstvwxyz0123456789";
-  static_assert(letters.size() == 32);
   std::array<unsigned char, key_letters> random{};
   if (RAND_bytes(random.data(), static_cast<int>(random.size())) != 1)
     throw std::runtime_error("no random bytes for a key or a session");
-  std::string text;
-  for (const unsigned char byte : random) text += letters[byte % letters.size()];
-  return text;
+  return letters_of(random);
 }
 }  // namespace
 
-NewKey make_access_key(bool test) {
-  const auto body = random_letters();
+NewKey make_access_key(bool test, const RequestMark& mark) {
+  auto body = random_letters();
+  if (mark) body.replace(0, mark.bytes().size(), letters_of(mark.bytes()));
   return {.text = std::string(test ? test_key_start : key_start) + body, .id = body.substr(0, 8)};
 }
 

@@ -1,6 +1,7 @@
 // Makes the keys of the API.
 #pragma once
 #include "domain/digest.hpp"
+#include "domain/request_mark.hpp"
 
 #include <string>
 #include <string_view>
@@ -10,7 +11,8 @@ struct NewKey {
   std::string text;  // sk_live_ or sk_test_, and 36 letters and digits, of which 140 bits are secret
   std::string id;    // the first 8 of them, which may be shown
 };
-NewKey make_access_key(bool test = false);
+/// The key of a request with a mark has the same id each time, and another secret.
+NewKey make_access_key(bool test = false, const RequestMark& mark = {});
 /// Two people make the key of a third. The first gets a key as above, which proves nothing alone. The second
 /// gets this: a point and 36 letters and digits. The holder writes one behind the other.
 std::string make_second_half();

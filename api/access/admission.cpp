@@ -26,7 +26,8 @@ Refusal without_scope(const Client& client, Scope scope) {
 
 std::optional<Refusal> not_admitted(const Client& client, Needs needs, bool by_person) {
   const bool within_reach = client.participant == house || for_participants(needs.scope) || needs.for_team;
-  if (!(within_reach && client.scopes.has(needs.scope)) && !(needs.or_own && client.participant != house)) {
+  const bool needs_no_scope = needs.by_item || (needs.or_own && client.participant != house);
+  if (!(within_reach && client.scopes.has(needs.scope)) && !needs_no_scope) {
     if (within_reach) return without_scope(client, needs.scope);
     return Refusal{Errc::forbidden, "", say_request("no_scope", client.id, to_string(needs.scope)),
                    say_request("house_client_with_scope")};

@@ -20,6 +20,7 @@ struct Needs {
   bool of_house = false;
   bool or_own = false;
   bool for_team = false;
+  bool by_item = false;
 };
 /// For clients of the house only, although others can have the scope.
 constexpr Needs house_only(Scope scope) {
@@ -40,6 +41,13 @@ constexpr Needs or_own(Scope scope) {
 constexpr Needs also_of_team(Scope scope) {
   Needs needs(scope);
   needs.for_team = true;
+  return needs;
+}
+
+/// Any client may call the route, which checks the scope of each item. `scope` is the usual one.
+constexpr Needs by_item(Scope scope) {
+  Needs needs = or_own(scope);
+  needs.by_item = true;
   return needs;
 }
 

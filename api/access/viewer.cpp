@@ -104,6 +104,7 @@ EventView for_partner(EventView event) {
 EventView without_freeze(EventView event) {
   if (!event.kind.starts_with("record.")) return event;
   const auto payload = json_value_from(event.payload).value_or(JsonValue{});
+  event.about.clear();  // It names a party of a sanctions match.
   if (text_of(payload, "kind") != freeze_type.name) return event;
   JsonObject out;
   for (const JsonValue& member : payload.below)
@@ -197,6 +198,18 @@ std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settle
   for (const auto& [kind, scope] : {std::pair(ActionKind::compensate, Scope::operations_write),
                                     {ActionKind::decide, Scope::compliance_write}})
     if (viewer.scopes.has(scope) && !cannot_decide(kind, "", s, after)) allowed.push_back(to_string(kind));
+  return allowed;
+}
+
+std::vector<std::string_view> allowed_payment_actions(const Viewer& viewer, const Settlement& newest,
+                                                      bool is_refundable) {
+  std::vector<std::string_view> allowed;
+  if (!viewer.scopes.has(Scope::transfers_write)) return allowed;
+  if (!cannot_cancel(newest)) allowed.emplace_back("cancel");
+  if (newest.order.flow == Flow::disbursement && !cannot_retry(newest) && !ended_as_paid_before(newest) &&
+      may_disburse(viewer, newest))
+    allowed.emplace_back("retry");
+  if (is_refundable) allowed.emplace_back("refund");
   return allowed;
 }
 

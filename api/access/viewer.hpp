@@ -50,7 +50,7 @@ void only_own(const Viewer& viewer, ReadTimeline& question);
 /// Without the words of the house.
 Settlement for_partner(Settlement settlement, Lang lang);
 EventView for_partner(EventView event);
-/// Returns the event of a freeze without its reason and its subject, and any other event as it is.
+/// Returns the event of a freeze without its reason and its subject, and that of a match without its party.
 EventView without_freeze(EventView event);
 /// Returns true if no participant may see this event. It would tell a fraud rule from a sanctions match.
 inline bool is_private(const EventView& event) { return event.kind == "settlement.assessed"; }
@@ -61,6 +61,9 @@ PaymentView as_seen(const Viewer& viewer, PaymentView payment);
 /// What the viewer may ask for now: cancel, retry, resolve, book, compensate, decide.
 std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settlement& settlement,
                                               const Aftermath& after);
+/// The same for a payment or a transfer, by its newest leg.
+std::vector<std::string_view> allowed_payment_actions(const Viewer& viewer, const Settlement& newest,
+                                                      bool is_refundable);
 /// A participant sends notices to the hub only under its own name.
 std::optional<Refusal> speaks_for_another(const Client& client, const std::string& participant);
 

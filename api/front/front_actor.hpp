@@ -29,6 +29,7 @@
 #include "messages/statements.hpp"
 #include "messages/supervision.hpp"
 #include "messages/webhooks.hpp"
+#include "messages/work.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/stateful_actor.hpp>
@@ -66,6 +67,8 @@ struct FrontActors {
   ListLoaderActor lists = {};
   SettlerActor settler = {};
   SettlerReaderActor settler_reader = {};
+  WorkQueueActor work = {};
+  ApprovalDeskActor approvals = {};
 };
 
 struct FrontLimits {

@@ -59,6 +59,7 @@ void add_recovery(CLI::App& app, Line& line);
 void add_rules(CLI::App& app, Line& line);
 void add_records(CLI::App& app, Line& line);
 void add_keys(CLI::App& app, Line& line);
+void add_work(CLI::App& app, Line& line);
 void add_approvals(CLI::App& app, Line& line);
 void add_netting(CLI::App& app, Line& line);
 void add_transfers(CLI::App& app, Line& line);

@@ -30,6 +30,7 @@ constexpr Noun nouns[] = {
     {"Payments", "payout", "to bank accounts"},
     {"Payments", "bulk", "payrolls and other files"},
     {"Payments", "hub", "a Mojaloop hub's cycles"},
+    {"Approvals", "work", "all that waits for you"},
     {"Approvals", "doubt", "payments in doubt"},
     {"Approvals", "action", "decisions to approve"},
     {"Approvals", "compliance", "lists, matches, freezes"},

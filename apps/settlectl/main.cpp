@@ -37,14 +37,14 @@ std::string key_from(const std::string& given) {
 void add_commands(CLI::App& app, Line& line) {
   add_nouns(app);
   for (const auto add :
-       {add_settlements, add_accounts,   add_verify,    add_breaks,     add_actions,    add_outages,
-        add_rules,       add_records,    add_keys,      add_merchant,   add_approvals,  add_netting,
-        add_transfers,   add_payments,   add_payouts,   add_webhooks,   add_listen,     add_bank_files,
-        add_connectors,  add_directory,  add_status,    add_office,     add_statements, add_reconciliation,
-        add_cover,       add_treasury,   add_books,     add_hub,        add_bulk,       add_demo,
-        add_doctor,      add_backup,     add_cluster,   add_checks,     add_recovery,   add_actors,
-        add_watch,       add_nats,       add_load,      add_secrets,    add_xml,        add_evidence,
-        add_screen,      add_compliance, add_customers, add_plain_shows})
+       {add_settlements, add_accounts,   add_verify,    add_breaks,   add_actions,    add_outages,
+        add_rules,       add_records,    add_keys,      add_merchant, add_approvals,  add_netting,
+        add_transfers,   add_payments,   add_payouts,   add_webhooks, add_listen,     add_bank_files,
+        add_connectors,  add_directory,  add_status,    add_office,   add_statements, add_reconciliation,
+        add_cover,       add_treasury,   add_books,     add_hub,      add_bulk,       add_demo,
+        add_doctor,      add_backup,     add_cluster,   add_checks,   add_recovery,   add_actors,
+        add_watch,       add_nats,       add_load,      add_secrets,  add_xml,        add_evidence,
+        add_screen,      add_compliance, add_customers, add_work,     add_plain_shows})
     add(app, line);
 }
 

@@ -120,6 +120,7 @@ Flags parse_flags(int argc, const char* const* argv) {
       "ACTION: kill | throw | stop | delay[=MS] | sqlstate=CODE (in_commit1, in_commit2), each with @N only\n"
       "at the Nth time. Several with commas. Production refuses the variable.\n"
       "Example: FAILPOINT=after_commit1_before_ack:kill settled");
+  const auto* openapi = app.add_subcommand("openapi", "print the OpenAPI document; start nothing");
   const auto* init = add_init(app, out.init);
   try {
     app.parse(argc, argv);
@@ -130,6 +131,7 @@ Flags parse_flags(int argc, const char* const* argv) {
     out.init.config_file = out.config_file;
     out.init.flags = out.values;
     if (failpoints->parsed()) out.command = Command::failpoints;
+    if (openapi->parsed()) out.command = Command::openapi;
   } catch (const CLI::CallForHelp&) {
     out.command = Command::help;
     out.text = app.help();

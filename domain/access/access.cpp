@@ -3,8 +3,11 @@
 #include "domain/access/participant_reader.hpp"
 #include "domain/bank.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
+#include "domain/work/reminders.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/catalogue/decisions.hpp"
+#include "text/catalogue/house/work.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/words.hpp"
 
@@ -95,7 +98,7 @@ void check_dfsp(const RecordCheck& check, JsonFields& fields) {
 
 void check_participant(const RecordCheck& check) {
   check_id(check);
-  JsonFields fields(check.value, "", {"kind", "name", "bic", "dfsp"}, check.problems);
+  JsonFields fields(check.value, "", names_of(record_fields::participant), check.problems);
   check_dfsp(check, fields);
   fields.text("name", true);
   const auto kind = fields.text("kind", true);
@@ -130,10 +133,19 @@ void check_scopes(JsonFields& fields, Role role, RoleHolder holder) {
   }
 }
 
+void check_mail_fields(JsonFields& fields) {
+  if (const JsonValue* address = fields.find("email", false, JsonKind::text);
+      address && !is_mail_address(address->text))
+    fields.refuse_word("email", address->text, say_work("mail_address_form"));
+  if (const auto lang = fields.text("language", false); !lang.empty() && lang != "en" && lang != "fr")
+    fields.refuse_word("language", lang, verbatim("en, fr"));
+}
+
 void check_client(const RecordCheck& check) {
   check_id(check, text_of(check.value, "participant"));
-  JsonFields fields(check.value, "", {"participant", "name", "role", "scopes", "person"}, check.problems);
+  JsonFields fields(check.value, "", names_of(record_fields::client), check.problems);
   fields.text("name", false);
+  check_mail_fields(fields);
   const bool person = fields.flag("person");
   const auto participant = fields.text("participant", true);
   if (!participant.empty() && participant != house &&
@@ -225,6 +237,7 @@ bool brings_keys_back(const Record& change, const Records& records) {
 const RecordType participant_type{.name = "participant",
                                   .purpose = "a bank, wallet operator or merchant whose clients use the API",
                                   .check = check_participant,
+                                  .fields = record_fields::participant,
                                   .changed_with = Scope::clients_write,
                                   .widens = widens_participant,
                                   .widens_by_effect = brings_keys_back,
@@ -232,6 +245,7 @@ const RecordType participant_type{.name = "participant",
 const RecordType client_type{.name = "client",
                              .purpose = "a system or a person of a participant, with its role",
                              .check = check_client,
+                             .fields = record_fields::client,
                              .changed_with = Scope::clients_write,
                              .widens = widens_client,
                              .at_once = true};

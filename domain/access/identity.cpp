@@ -3,6 +3,7 @@
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/requests.hpp"
@@ -14,7 +15,7 @@ namespace settled {
 namespace {
 void check_identity(const RecordCheck& check) {
   constexpr std::size_t longest = 255;
-  JsonFields fields(check.value, "", {"issuer", "subject", "client"}, check.problems);
+  JsonFields fields(check.value, "", names_of(record_fields::identity), check.problems);
   const auto issuer = fields.text("issuer", true, longest), subject = fields.text("subject", true, longest),
              client = fields.text("client", true);
   if (!issuer.empty() && issuer != shared_secret_issuer && !issuer.starts_with("https://") &&
@@ -38,6 +39,7 @@ void check_identity(const RecordCheck& check) {
 const RecordType identity_type{.name = "identity",
                                .purpose = "the client that the tokens of one issuer and subject stand for",
                                .check = check_identity,
+                               .fields = record_fields::identity,
                                .changed_with = Scope::clients_write,
                                .widens = [](const Record&, const Records&) { return true; },
                                .at_once = true};

@@ -2,6 +2,7 @@
 
 #include "domain/access/access.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -14,7 +15,7 @@
 namespace settled {
 namespace {
 FundingLimits read_mandate(const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"daily_max"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::mandate), problems);
   FundingLimits sums;
   const JsonValue* listed = fields.find("daily_max", true, JsonValue::Kind::object);
   if (!listed) return sums;
@@ -85,6 +86,7 @@ const RecordType mandate_type{
     .name = "mandate",
     .purpose = "what a client of the institution may do alone in another's name, in a day",
     .check = check_mandate,
+    .fields = record_fields::mandate,
     .changed_with = Scope::clients_write,
     .widens = raises_a_sum,
     .widens_by_effect = lifts_own_limit,
@@ -99,6 +101,7 @@ const RecordType second_person_type{
     .name = "second_person",
     .purpose = "what a participant's clients may pay in a day without its own approver",
     .check = check_second_person,
+    .fields = record_fields::second_person,
     .changed_with = Scope::clients_write,
     .widens = loosens_rule,
     .is_a_limit = true,

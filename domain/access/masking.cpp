@@ -8,8 +8,9 @@
 namespace settled {
 namespace {
 void mask(JsonValue& value, bool of_a_client) {
-  std::erase_if(value.below,
-                [](const JsonValue& part) { return part.name == "digest" || part.name == "bank_account"; });
+  std::erase_if(value.below, [](const JsonValue& part) {
+    return part.name == "digest" || part.name == "bank_account" || part.name == "email";
+  });
   for (JsonValue& part : value.below) mask(part, of_a_client);
   if (value.kind != JsonKind::text) return;
   // A long amount can look like a number, too. Only lists and texts with a plus have numbers.

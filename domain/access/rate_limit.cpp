@@ -2,6 +2,7 @@
 
 #include "domain/access/access.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
@@ -13,7 +14,7 @@ namespace {
 constexpr std::string_view for_all_clients = "@clients", for_failed_sign_ins = "@failed-sign-ins";
 
 RequestRate read_request_rate(const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"requests", "seconds"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::rate_limit), problems);
   return {fields.whole("requests", true, 1, 100'000'000).value_or(1),
           fields.whole("seconds", true, 1, 86'400).value_or(1)};
 }
@@ -31,6 +32,7 @@ const RecordType rate_limit_type{
     .name = "rate_limit",
     .purpose = "how many requests a client may send, or how many sign-ins may fail",
     .check = check_rate_limit,
+    .fields = record_fields::rate_limit,
     .changed_with = Scope::clients_write,
     .at_once = true};
 

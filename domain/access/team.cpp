@@ -56,4 +56,11 @@ std::optional<Refusal> not_for_own_team(const Caller& caller, const Record& chan
 bool has_second_person(const Records& records, std::string_view participant, Micros now) {
   return records.in_force(second_person_type.name, participant, now) != nullptr;
 }
+
+bool lacks_own_signature(const Records& records, const std::string& participant, const std::string& uploader,
+                         const std::string& signer) {
+  return !participant.empty() &&
+         has_second_person(records, participant, std::numeric_limits<Micros>::max()) &&
+         (signer == uploader || participant_of_client(records, signer) != participant);
+}
 }  // namespace settled

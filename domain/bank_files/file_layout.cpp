@@ -2,6 +2,7 @@
 
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/banks/bank_files.hpp"
 #include "text/closest_name.hpp"
 #include "text/words.hpp"
@@ -57,13 +58,13 @@ void check_layout(const RecordCheck& check) { layout_from(check.value, check.pro
 const RecordType file_layout_type{.name = "file_layout",
                                   .purpose = "the fields of a bank's own payment file",
                                   .check = check_layout,
+                                  .fields = record_fields::file_layout,
                                   .two_people = true};
 
 std::string_view to_string(LayoutValue value) { return layout_values.at(static_cast<std::size_t>(value)); }
 
 PaymentLayout layout_from(const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields whole(value, "", {"separator", "line_end", "date", "decimal", "header", "row", "trailer"},
-                   problems);
+  JsonFields whole(value, "", names_of(record_fields::file_layout), problems);
   PaymentLayout layout{
       .separator = whole.given("separator") ? one_word_of(whole, "separator", {";", ",", "|", "\t"}) : "",
       .line_end = one_word_of(whole, "line_end", {"CRLF", "LF"}) == "LF" ? "\n" : "\r\n",
@@ -78,7 +79,7 @@ PaymentLayout layout_from(const JsonValue& value, std::vector<Refusal>& problems
     for (std::size_t i = 0; list && i < list->below.size(); ++i) {
       const auto place = std::string(name) + '/' + std::to_string(i);
       if (!whole.is(list->below[i], place, JsonValue::Kind::object)) continue;
-      JsonFields fields(list->below[i], '/' + place, {"value", "text", "width", "zeros"}, problems);
+      JsonFields fields(list->below[i], '/' + place, names_of(record_fields::layout_field), problems);
       line->push_back(field_from(fields, line == &layout.row, layout.separator.empty()));
     }
   }

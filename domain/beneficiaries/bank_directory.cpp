@@ -2,6 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "text/catalogue/beneficiaries.hpp"
 #include "text/catalogue/general.hpp"
@@ -41,17 +42,18 @@ const RecordType bank_directory_type{
     .name = "bank_directory",
     .purpose = "the banks of a country, by the codes in their account numbers",
     .check = check_directory,
+    .fields = record_fields::bank_directory,
     .two_people = true};
 
 BankDirectory::BankDirectory(std::string country, const JsonValue& value, std::vector<Refusal>& problems)
     : country_(std::move(country)) {
   constexpr std::size_t problems_max = 50;
-  JsonFields whole(value, "", {"banks"}, problems);
+  JsonFields whole(value, "", names_of(record_fields::bank_directory), problems);
   const JsonValue* list = whole.find("banks", true, JsonValue::Kind::array);
   for (std::size_t i = 0; list && i < list->below.size() && problems.size() < problems_max; ++i) {
     const auto place = "banks/" + std::to_string(i);
     if (!whole.is(list->below[i], place, JsonValue::Kind::object)) continue;
-    JsonFields fields(list->below[i], '/' + place, {"code", "bic", "name"}, problems);
+    JsonFields fields(list->below[i], '/' + place, names_of(record_fields::listed_bank), problems);
     ListedBank bank{fields.text("code", true), fields.text("bic", true), fields.text("name", false)};
     if (bank.code.empty() || bank.bic.empty()) continue;
     if (const auto wrong = add(std::move(bank))) fields.refuse(wrong->field, *wrong);

@@ -3,17 +3,18 @@
 #include "domain/bank.hpp"
 #include "domain/input.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/requests.hpp"
 
 namespace settled {
 namespace {
 void read_pay_in(const JsonValue& value, OwnAccount& own, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "/pay_in", {"name", "account_number", "bank", "town", "country"}, problems);
+  JsonFields fields(value, "/pay_in", names_of(record_fields::bank_account), problems);
   read_bank_account(fields, own.pay_in, own.address);
 }
 
 OwnAccount read_own_account(const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"safeguarding", "pay_in", "refill_from"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::own_account), problems);
   OwnAccount own{.safeguarding = fields.flag("safeguarding")};
   if (const JsonValue* pay_in = fields.find("pay_in", false, JsonKind::object))
     read_pay_in(*pay_in, own, problems);
@@ -26,7 +27,7 @@ OwnAccount read_own_account(const JsonValue& value, std::vector<Refusal>& proble
 
 int read_transit_days(const JsonValue& value, std::vector<Refusal>& problems) {
   constexpr int usual_days = 3;
-  return JsonFields(value, "", {"transit_days"}, problems)
+  return JsonFields(value, "", names_of(record_fields::cover_rule), problems)
       .whole("transit_days", false, 0, transit_days_max)
       .value_or(usual_days);
 }
@@ -47,6 +48,7 @@ const RecordType own_account_type{
     .name = "own_account",
     .purpose = "whether an account of ours holds customers' money, and how it is refilled",
     .check = [](const RecordCheck& check) { read_own_account(check.value, check.problems); },
+    .fields = record_fields::own_account,
     .changed_with = Scope::operations_write,
     .two_people = true,
     .at_once = true};
@@ -68,6 +70,7 @@ std::vector<AccountId> safeguarding_accounts(const Records& records, Micros at) 
 const RecordType cover_rule_type{.name = "cover_rule",
                                  .purpose = "how long money between our own accounts counts as cover",
                                  .check = check_cover_rule,
+                                 .fields = record_fields::cover_rule,
                                  .two_people = true};
 
 int transit_days(const Records& records, Currency currency, Micros at) {

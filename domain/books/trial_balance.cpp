@@ -2,6 +2,7 @@
 
 #include "domain/input.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/encoding/utf8.hpp"
@@ -22,7 +23,7 @@ void check_chart(const RecordCheck& check) {
   if (check.name != the_chart)
     check.problems.push_back({Errc::invalid_value, input::record_name,
                               say("not_allowed", excerpt(check.name)), verbatim(std::string(the_chart))});
-  JsonFields fields(check.value, "", {"accounts"}, check.problems);
+  JsonFields fields(check.value, "", names_of(record_fields::chart), check.problems);
   const JsonValue* accounts = fields.find("accounts", true, JsonKind::object);
   if (!accounts) return;
   for (const JsonValue& one : accounts->below)
@@ -53,6 +54,7 @@ std::optional<Days> days_of_period(std::string_view period) {
 const RecordType chart_type{.name = "chart",
                             .purpose = "the numbers of our accounts in the institution's chart of accounts",
                             .check = check_chart,
+                            .fields = record_fields::chart,
                             .changed_with = Scope::reconciliation_write};
 
 Chart::Chart(const Records& records, Micros now) {

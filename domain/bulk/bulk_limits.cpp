@@ -1,12 +1,13 @@
 #include "domain/bulk/bulk_limits.hpp"
 
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/accounts.hpp"
 
 namespace settled {
 namespace {
 std::int64_t limit_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"one_person_max"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::bulk_limits), problems);
   const auto text = fields.text("one_person_max", true, 20);
   if (text.empty()) return 0;
   const auto minor = parse_amount(text, currency);
@@ -27,6 +28,7 @@ const RecordType bulk_limits_type{
     .name = "bulk_limits",
     .purpose = "up to which sum one person may upload and approve a file of payments",
     .check = check_limits,
+    .fields = record_fields::bulk_limits,
     .two_people = true};
 
 std::optional<std::int64_t> bulk_alone_max(const Records& records, Currency currency, Micros now) {

@@ -5,6 +5,7 @@
 #include "domain/calendars/calendar.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/words.hpp"
@@ -14,17 +15,14 @@
 namespace settled {
 namespace {
 void read_merchants_account(const JsonValue& value, MerchantPlan& plan, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "/bank_account", {"name", "account_number", "bank", "town", "country"}, problems);
+  JsonFields fields(value, "/bank_account", names_of(record_fields::bank_account), problems);
   read_bank_account(fields, plan.payee, plan.address);
 }
 
 MerchantPlan read_merchant_plan(const JsonValue& value, std::vector<Refusal>& problems) {
   constexpr int delay_max = 30, six_o_clock = 360;
   constexpr int minute_max = 23 * 60;  // the job must come round before the day ends
-  JsonFields fields(value, "",
-                    {"merchant", "currency", "bank_account", "delay_days", "at", "weekdays", "minimum",
-                     "reserve", "new_account"},
-                    problems);
+  JsonFields fields(value, "", names_of(record_fields::merchant_plan), problems);
   MerchantPlan plan{.merchant = fields.text("merchant", true),
                     .delay_days = fields.whole("delay_days", false, 0, delay_max).value_or(1)};
   if (const JsonValue* account = fields.find("bank_account", true, JsonKind::object))
@@ -104,6 +102,7 @@ const RecordType merchant_plan_type{
     .name = "merchant_plan",
     .purpose = "when and to which bank account a merchant's wallet is paid out",
     .check = check_merchant_plan,
+    .fields = record_fields::merchant_plan,
     .widens =
         [](const Record& change, const Records& before) {
           return !change.removed() || removed_plan(change, before).reserve > 0;

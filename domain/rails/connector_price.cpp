@@ -2,6 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 
 #include <algorithm>
 
@@ -9,8 +10,7 @@ namespace settled {
 namespace {
 ConnectorPrices::Row row_from(const JsonValue& value, const std::string& pointer,
                               std::vector<Refusal>& problems) {
-  JsonFields fields(value, pointer, {"currency", "for", "bank", "up_to", "flat", "percent", "min", "max"},
-                    problems);
+  JsonFields fields(value, pointer, names_of(record_fields::price), problems);
   ConnectorPrices::Row row{.bank = fields.text("bank", false, 20)};
   if (const auto direction = fields.text("for", false, 10); direction == "collect" || direction == "pay")
     row.collects = direction == "collect";
@@ -26,7 +26,7 @@ ConnectorPrices::Row row_from(const JsonValue& value, const std::string& pointer
 
 std::vector<ConnectorPrices::Row> rows_from(const JsonValue& value, std::vector<Refusal>& problems) {
   std::vector<ConnectorPrices::Row> rows;
-  JsonFields fields(value, "", {"prices"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::connector_price), problems);
   if (const JsonValue* all = fields.find("prices", true, JsonKind::array))
     for (const JsonValue& one : all->below)
       rows.push_back(row_from(one, "/prices/" + std::to_string(rows.size()), problems));
@@ -39,6 +39,7 @@ const RecordType connector_price_type{
     .name = "connector_price",
     .purpose = "what a bank or an operator may charge us for a payment",
     .check = [](const RecordCheck& check) { rows_from(check.value, check.problems); },
+    .fields = record_fields::connector_price,
     .two_people = true};
 
 ConnectorPrices::ConnectorPrices(const Records& records) {

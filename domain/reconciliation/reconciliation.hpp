@@ -42,7 +42,8 @@ struct ImportedFile {
   FileStanding standing = FileStanding::unconfirmed;
   std::string object = {}, object_version = {};  // its address in S3; empty: it is in the database
   SheetReading reading = {};
-  bool archived = false;  // some of its days are
+  bool archived = false;         // some of its days are
+  std::string proposed_as = {};  // the kind of record about it that waits for approval
   // Of all its statements.
   std::int64_t statement_count = 0, lines = 0, repeated = 0, errors = 0, warnings = 0;
   std::vector<ImportedStatement> statements = {};  // the first ones; those with problems come first

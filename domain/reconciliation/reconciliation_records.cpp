@@ -1,6 +1,7 @@
 #include "domain/reconciliation/reconciliation_records.hpp"
 
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/statements/bank_amount.hpp"
 #include "text/catalogue/banks/reconciliation.hpp"
 #include "text/catalogue/requests.hpp"
@@ -11,7 +12,7 @@ namespace settled {
 namespace {
 ReconciliationRule rule_from(const JsonValue& value, std::vector<Refusal>& problems) {
   constexpr int days_max = 31;
-  JsonFields fields(value, "", {"tolerance_days", "due_days", "fetch", "fund_max"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::reconciliation_rule), problems);
   ReconciliationRule rule;
   rule.tolerance_days = fields.whole("tolerance_days", false, 0, days_max).value_or(rule.tolerance_days);
   rule.due_days = fields.whole("due_days", false, 0, days_max).value_or(rule.due_days);
@@ -49,6 +50,7 @@ std::optional<Value> recorded(const Record* record, Value (*from)(const JsonValu
 const RecordType reconciliation_rule_type{.name = "reconciliation_rule",
                                           .purpose = "how an account of ours is compared with its statements",
                                           .check = check_rule,
+                                          .fields = record_fields::reconciliation_rule,
                                           .two_people = true};
 
 ReconciliationRule reconciliation_rule(const Records& records, AccountId account, Micros now) {
@@ -95,6 +97,7 @@ HandMatch hand_match_from(const Record& record) {
 const RecordType statement_mapping_type{.name = "statement_mapping",
                                         .purpose = "how the sheets of a bank are read",
                                         .check = check_mapping,
+                                        .fields = record_fields::statement_mapping,
                                         .widens = [](const Record&, const Records&) { return true; }};
 
 std::vector<SheetMapping> statement_mappings(const Records& records, std::string_view name, Micros now) {

@@ -3,11 +3,13 @@
 // Each change is a new version; nothing is overwritten. A version holds from a date on. If money depends on a
 // kind of record, a change is a proposal until a second person has approved it.
 //
-// A new kind of record is a RecordType: a file such as domain/rules/wallet_limits.cpp, and its line in
-// domain/records/record_types.cpp. The API, the history, the approval and the storage follow from it.
+// A new kind of record is a RecordType: a file such as domain/rules/wallet_limits.cpp, its fields in
+// record_fields.hpp, and its line in record_types.cpp. The API, the history, the approval and the storage
+// follow from it.
 #pragma once
 #include "domain/access/scope.hpp"
 #include "domain/digest.hpp"
+#include "domain/records/field.hpp"
 #include "domain/refusal.hpp"
 #include "text/json/json_value.hpp"
 #include "text/time.hpp"
@@ -89,6 +91,8 @@ struct RecordType {
   std::string_view purpose;  // one line, for people
   /// Finds everything that is wrong with a new value.
   void (*check)(const RecordCheck& check) = nullptr;
+  /// The fields of its value. Empty if only the program writes it.
+  std::span<const Field> fields = {};
   /// The scope that a client needs to change it.
   Scope changed_with = Scope::settings_write;
   /// Money depends on it: a change holds only after a second person has approved it.

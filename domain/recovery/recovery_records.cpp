@@ -3,6 +3,7 @@
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/nettings.hpp"
 
@@ -22,11 +23,12 @@ constexpr RecordType hold_type(std::string_view name, std::string_view purpose) 
 }
 
 constexpr RecordType decision_type(std::string_view name, std::string_view purpose,
-                                   void (*check)(const RecordCheck&),
+                                   void (*check)(const RecordCheck&), std::span<const Field> fields,
                                    Scope scope = Scope::operations_write) noexcept {
   return {.name = name,
           .purpose = purpose,
           .check = check,
+          .fields = fields,
           .changed_with = scope,
           .two_people = true,
           .at_once = true};
@@ -42,7 +44,7 @@ std::set<std::string> read_item_ids(JsonFields& fields, const std::string& name,
 }
 
 RecoveryDecision read_recovery_decision(const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"replay", "book", "waive", "cancel", "skipped"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::recovery_decision), problems);
   RecoveryDecision decision{.replay = read_item_ids(fields, "replay", false),
                             .waive = read_item_ids(fields, "waive", false),
                             .cancel = read_item_ids(fields, "cancel", false)};
@@ -59,7 +61,7 @@ RecoveryDecision read_recovery_decision(const JsonValue& value, std::vector<Refu
 }
 
 void check_lost_transfers(const RecordCheck& check) {
-  JsonFields fields(check.value, "", {"ids"}, check.problems);
+  JsonFields fields(check.value, "", names_of(record_fields::lost_transfers), check.problems);
   read_item_ids(fields, "ids", true);
 }
 
@@ -70,20 +72,22 @@ constinit const RecordType merchant_hold_type =
     hold_type("merchant_hold", "customers' money stays until the recovery from a restore is signed off");
 constinit const RecordType netting_hold_type = hold_type(
     "netting_hold", "nothing is sent until a settlement bank has named the nettings that a restore has lost");
-constinit const RecordType recovery_decision_type =
-    decision_type("recovery_decision", "what becomes of payments that a restore has lost",
-                  [](const RecordCheck& check) { read_recovery_decision(check.value, check.problems); });
+constinit const RecordType recovery_decision_type = decision_type(
+    "recovery_decision", "what becomes of payments that a restore has lost",
+    [](const RecordCheck& check) { read_recovery_decision(check.value, check.problems); },
+    record_fields::recovery_decision);
 constinit const RecordType lost_transfers_type =
     decision_type("lost_transfers", "transfers that a restore has lost, and that need not come again",
-                  check_lost_transfers);
-constinit const RecordType lost_payment_type =
-    decision_type("lost_payment", "a payment that a restore has lost, and that people have booked by hand",
-                  [](const RecordCheck& check) {
-                    const JsonFields fields(check.value, "", {"amount_booked", "fee_booked"}, check.problems);
-                  });
+                  check_lost_transfers, record_fields::lost_transfers);
+constinit const RecordType lost_payment_type = decision_type(
+    "lost_payment", "a payment that a restore has lost, and that people have booked by hand",
+    [](const RecordCheck& check) {
+      const JsonFields fields(check.value, "", names_of(record_fields::lost_payment), check.problems);
+    },
+    record_fields::lost_payment);
 constinit const RecordType lost_request_type = decision_type(
     "lost_request", "a netting that a restore has lost, and that may be booked again",
-    [](const RecordCheck&) {}, Scope::compliance_write);
+    [](const RecordCheck&) {}, {}, Scope::compliance_write);
 
 std::string merchant_hold(const Records& records) {
   const auto holds = records.in_force(merchant_hold_type.name, at_any_time);

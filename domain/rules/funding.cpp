@@ -2,6 +2,7 @@
 
 #include "domain/calendars/calendar.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/requests.hpp"
@@ -13,7 +14,7 @@
 namespace settled {
 namespace {
 Funding read(const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"account", "amount", "currency", "reference", "value_date"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::funding), problems);
   Funding funding;
   const auto account = fields.text("account", true);
   if (const auto id = AccountId::from(account))
@@ -65,6 +66,7 @@ bool same_reference(std::string_view a, std::string_view b) {
 const RecordType funding_type{.name = "funding",
                               .purpose = "money that came in, above the limit of one person",
                               .check = [](const RecordCheck& check) { read(check.value, check.problems); },
+                              .fields = record_fields::funding,
                               .changed_with = Scope::accounts_write,
                               .two_people = true,
                               .at_once = true};

@@ -1,5 +1,6 @@
 // Reads rules against fraud from their records.
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/catalogue/general.hpp"
@@ -184,6 +185,7 @@ std::string_view to_string(Action action) { return action_names.at(static_cast<s
 const RecordType risk_rule_type{.name = "risk_rule",
                                 .purpose = "a rule against fraud: which payments are held or refused",
                                 .check = check_rule,
+                                .fields = record_fields::risk_rule,
                                 .two_people = true};
 
 RiskRule risk_rule_from(const Record& record) {

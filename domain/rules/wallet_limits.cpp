@@ -1,6 +1,7 @@
 #include "domain/rules/wallet_limits.hpp"
 
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/general.hpp"
@@ -8,8 +9,7 @@
 namespace settled {
 namespace {
 WalletLimits limits_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"transfer_max", "balance_max", "day_max", "month_max", "month_in_max"},
-                    problems);
+  JsonFields fields(value, "", names_of(record_fields::wallet_limits), problems);
   const auto read = [&](std::string_view name, std::int64_t& limit) {
     const auto text = fields.text(name, false, 20);
     if (text.empty()) return;
@@ -43,6 +43,7 @@ void check_wallet_limits(const RecordCheck& check) {
 const RecordType wallet_limits_type{.name = "wallet_limits",
                                     .purpose = "how much the wallets of a tier may hold and send",
                                     .check = check_wallet_limits,
+                                    .fields = record_fields::wallet_limits,
                                     .two_people = true};
 
 const Record* wallet_limits_record(const Records& records, Currency currency, std::int16_t tier, Micros now) {

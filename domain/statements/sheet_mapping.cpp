@@ -1,6 +1,7 @@
 #include "domain/statements/sheet_mapping.hpp"
 
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/sheets.hpp"
 #include "text/closest_name.hpp"
@@ -209,9 +210,7 @@ std::string json_of(const SheetMapping& mapping) {
 }
 
 SheetMapping sheet_mapping_from(const JsonValue& value, std::vector<Refusal>& problems) {
-  std::vector<std::string_view> known{"columns", "titles"};
-  known.insert(known.end(), mapping_choices().begin(), mapping_choices().end());
-  JsonFields fields(value, "", known, problems);
+  JsonFields fields(value, "", names_of(record_fields::statement_mapping), problems);
   SheetMapping mapping{.titles = fields.text("titles", false, choice_characters_max)};
   for (const auto name : mapping_choices())
     if (const JsonValue* said = fields.find(name, false, JsonValue::Kind::text))

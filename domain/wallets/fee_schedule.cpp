@@ -1,6 +1,7 @@
 #include "domain/access/access.hpp"
 #include "domain/account.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/wallets/fees.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -22,7 +23,7 @@ constexpr std::int64_t fee_amount_max = 1'000'000'000'000'000'000;
 /// Reads a schedule, and notes everything that is wrong with it.
 FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector<Refusal>& problems) {
   FeeSchedule schedule{.currency = currency};
-  JsonFields fields(value, "", {"paid_by", "bands"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::fee_schedule), problems);
   const auto payer = fields.text("paid_by", false, 10);
   schedule.payee_pays = payer == "receiver";
   if (!payer.empty() && !schedule.payee_pays && payer != "sender")
@@ -34,7 +35,7 @@ FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector
                   say_account("band_limit", bands_max));
   for (std::size_t i = 0; i < bands->below.size(); ++i) {
     const auto name = "bands/" + std::to_string(i);
-    JsonFields band(bands->below[i], '/' + name, {"up_to", "flat", "percent", "min", "max"}, problems);
+    JsonFields band(bands->below[i], '/' + name, names_of(record_fields::fee_band), problems);
     schedule.bands.push_back(fee_band_from(band, currency));
     if (i == 0) continue;
     const auto& before = schedule.bands[i - 1].up_to;
@@ -49,7 +50,7 @@ FeeSchedule schedule_from(Currency currency, const JsonValue& value, std::vector
 constexpr std::array<std::string_view, 5> name_endings{"", "-collect", "-payout", "-transfer", "-receive"};
 
 void read_fee_tax(const JsonValue& value, FeeSchedule& schedule, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"percent", "included"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::fee_tax), problems);
   const auto percent = fields.text("percent", true, 8);
   const auto rate = per_million_from(percent);
   if (!rate && !percent.empty())
@@ -139,11 +140,13 @@ std::optional<std::int64_t> per_million_from(std::string_view percent) {
 const RecordType fee_schedule_type{.name = "fee_schedule",
                                    .purpose = "what transfers and payments in a currency cost",
                                    .check = check_schedule,
+                                   .fields = record_fields::fee_schedule,
                                    .two_people = true};
 
 const RecordType fee_tax_type{.name = "fee_tax",
                               .purpose = "the tax on the fees of a currency",
                               .check = check_fee_tax,
+                              .fields = record_fields::fee_tax,
                               .two_people = true};
 
 std::string fee_schedule_name(Currency currency, Charged what, const std::string& owner) {

@@ -2,6 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "domain/wallets/fees.hpp"
 #include "domain/wallets/providers.hpp"
 #include "text/catalogue/accounts.hpp"
@@ -72,10 +73,7 @@ int time_of_day(JsonFields& fields, std::string_view name) {
 }
 
 Operator operator_from(std::string_view code, const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "",
-                    {"title", "currency", "country", "prefixes", "min", "max", "flat_cost", "percent_cost",
-                     "cut_off", "opens"},
-                    problems);
+  JsonFields fields(value, "", names_of(record_fields::wallet_operator), problems);
   Operator one{.code = std::string(code), .title = fields.text("title", true)};
   const auto currency = fields.text("currency", true, 3);
   if (const auto known = currency_from(currency))
@@ -125,6 +123,7 @@ void check_operator(const RecordCheck& check) {
 const RecordType operator_type{.name = "operator",
                                .purpose = "an operator of mobile wallets: its numbers, limits and costs",
                                .check = check_operator,
+                               .fields = record_fields::wallet_operator,
                                .two_people = true};
 
 std::vector<Operator> operators(const Records& records, Micros now) {

@@ -1,6 +1,7 @@
 #include "domain/wallets/payment_route.hpp"
 
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/payments.hpp"
 #include "text/json/json_text.hpp"
@@ -49,7 +50,7 @@ int score_of(const PaymentRoute& way, const RouteWeights& weights) {
 }
 
 RouteWeights weights_from(const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {route_terms.begin(), route_terms.end()}, problems);
+  JsonFields fields(value, "", names_of(record_fields::routing), problems);
   RouteWeights weights{};
   for (std::size_t i = 0; i < weights.size(); ++i) {
     const JsonValue* found = fields.find(route_terms[i], true, JsonValue::Kind::number);
@@ -102,6 +103,7 @@ int number_of(const JsonValue& object, std::string_view name) {
 const RecordType routing_type{.name = "routing",
                               .purpose = "what counts when the way of a wallet payment is chosen",
                               .check = check_routing,
+                              .fields = record_fields::routing,
                               .two_people = true};
 
 RouteWeights route_weights(const Records& records, Currency currency, Micros now) {

@@ -2,6 +2,7 @@
 
 #include "domain/money.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/record_fields.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/words.hpp"
@@ -24,7 +25,7 @@ std::span<const JsonValue> plan_list(JsonFields& fields, std::string_view name) 
 }
 
 NumberPlan plan_from(const std::string& code, const JsonValue& value, std::vector<Refusal>& problems) {
-  JsonFields fields(value, "", {"country", "lengths", "starts", "trunk_zero", "currency"}, problems);
+  JsonFields fields(value, "", names_of(record_fields::number_plan), problems);
   NumberPlan plan{.code = code,
                   .country = fields.text("country", true, 64),
                   .lengths = {},
@@ -87,6 +88,7 @@ const NumberPlans& known_number_plans() {
 const RecordType number_plan_type{.name = "number_plan",
                                   .purpose = "the lengths and first digits of a country's phone numbers",
                                   .check = check_plan,
+                                  .fields = record_fields::number_plan,
                                   .two_people = true,
                                   .at_once = true};
 

@@ -221,6 +221,7 @@ void Front::Impl::handle(Request request, Responder responder) {
   shared.let_in(*asker, request.share, orders ? orders->orders.orders.size() : 0);
   asker->orders = std::move(orders);
   asker->task = std::move(task);
+  asker->part = call.part;
   caf::anon_send(shared.actor, RequesterPtr(std::move(asker)));
 }
 

@@ -23,6 +23,7 @@ struct GateRules {
   int controls = 1;  // security.controls
   KeyControls of_keys = {};
   std::vector<std::string> connector_secrets = {};  // security.connector_secrets
+  bool has_tls = false;                             // of the port
 };
 
 /// The header Host in two parts: "127.0.0.1" and "8086".

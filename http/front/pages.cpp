@@ -18,22 +18,23 @@ namespace {
 using namespace std::chrono_literals;
 
 // No script or style in the HTML, and nothing from other machines.
-#define LOCAL_ONLY                                                                                     \
-  "default-src 'none'; script-src 'self'; img-src 'self' data:; connect-src 'self'; font-src 'self'; " \
+#define LOCAL_ONLY                                                                    \
+  "default-src 'none'; script-src 'self'; img-src 'self' data:; connect-src 'self'; " \
   "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
-constexpr const char* policy = LOCAL_ONLY "style-src 'self'";
-// ReDoc 2.5.4 makes two style elements, which have these digests, and a worker for its search.
+constexpr const char* policy = LOCAL_ONLY "font-src 'self'; style-src 'self'";
+// Redoc makes an empty style element, which has this digest, and a worker for its search.
 constexpr const char* policy_of_redoc = LOCAL_ONLY
-    "worker-src blob:; style-src 'self' 'sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=' "
-    "'sha256-QMIg+bpjm3JdElJ388KYke01izlUW0UoNOeKjpMxdgc='";
+    "font-src data:; worker-src blob:; style-src 'self' "
+    "'sha256-47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU='";
 #undef LOCAL_ONLY
 
 constexpr const char* html = "text/html; charset=utf-8";
-// The console and the API pages have only the first three beside them.
+// The console and the API pages have only the first four beside them.
 constexpr std::pair<std::string_view, const char*> content_types[] = {
     {".js", "text/javascript; charset=utf-8"},
     {".css", "text/css; charset=utf-8"},
     {".woff2", "font/woff2"},
+    {".tgz", "application/gzip"},
     {".html", html},
     {".json", "application/json"},
     {".png", "image/png"},
@@ -51,7 +52,7 @@ std::optional<Found> file_named(std::string_view name) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' || c == '.';
   };
   if (!std::all_of(name.begin(), name.end(), plain)) return std::nullopt;
-  for (const auto& [ending, type] : std::span(content_types).first(3))
+  for (const auto& [ending, type] : std::span(content_types).first(4))
     if (name.ends_with(ending)) return Found{std::string(name), type};
   return std::nullopt;
 }
@@ -72,6 +73,7 @@ std::optional<Found> find(std::string_view path) {
   if (constexpr std::string_view manual = "/manual/"; path.starts_with(manual))
     return file_of_manual(path.substr(manual.size()));
   if (path == "/api/docs") return Found{"docs.html", html};
+  if (path == "/api/merchants") return Found{"merchants.html", html};
   if (path == "/api/redoc") return Found{"redoc.html", html, policy_of_redoc};
   for (const std::string_view folder : {"/api/pages/", "/console/assets/"})
     if (path.starts_with(folder)) return file_named(path.substr(folder.size()));

@@ -186,6 +186,11 @@ void settlement_shape(Shape out, const Settlement& s, const Viewer& viewer, cons
   links_row(out, "/api/v1/settlements/" + id);
 }
 
+void payment_actions_row(Shape out, const std::vector<std::string_view>& actions) {
+  out.only_if(true).texts("actions", actions,
+                          {.says = "What you may ask for now.", .one_of = "cancel|retry|refund"});
+}
+
 void entry_shape(Shape out, const EntryView& entry, Currency currency) {
   auto magnitude = format_amount(entry.amount, currency);
   out.named("Entry");

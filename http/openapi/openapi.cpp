@@ -5,14 +5,17 @@
 #include "formats/sheets/workbook.hpp"
 #include "http/openapi/examples.hpp"
 #include "http/openapi/openapi_schemas.hpp"
+#include "http/openapi/record_operations.hpp"
 #include "http/problem.hpp"
 #include "http/routes.hpp"
 
 #include <nlohmann/json.hpp>
 
+#include <array>
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace settled {
@@ -56,6 +59,12 @@ Json parameters() {
       {"Idempotency-Key",
        parameter("header", "Idempotency-Key", {{"type", "string"}, {"minLength", 1}, {"maxLength", 255}},
                  "One per order. Store it before the call and send it again on every retry.", true)},
+      {"creation_key",
+       parameter("header", "Idempotency-Key", text,
+                 "A repeat with the same key, path and body makes nothing new. It shows the object without "
+                 "its secret.")},
+      {"part_limit", parameter("query", "limit", {{"type", "integer"}, {"minimum", 1}, {"maximum", 200}},
+                               "Items of a page. Left out: the whole list.")},
       {"Prefer", parameter("header", "Prefer", {{"type", "string"}, {"examples", Json::array({"wait=10"})}},
                            "wait=N waits up to N (1 to 60) seconds for the final state (RFC 7240).")},
       {"traceparent", parameter("header", "traceparent", text, "W3C Trace Context; passed on.")},
@@ -235,6 +244,14 @@ Json parameters() {
                                "Left out: the last day that a statement has.")},
       {"delivery_state", states({"all", "pending", "delivered", "failed"})},
       {"event_types", parameter("query", "types", text, "Only these, such as payment.*,refund.failed")},
+      {"work_kind", parameter("query", "kind", ref("WorkKind"), "Only items of this kind.")},
+      {"work_topic", parameter("query", "topic", text, "Only items of this topic, such as bank_charge.")},
+      {"work_owner", parameter("query", "owner", ref("WorkOwner"), "Only the items of this role.")},
+      {"work_item", parameter("query", "id", text, "Only this item.")},
+      {"mine", parameter("query", "mine", {{"type", "boolean"}}, "Only the items that wait for you.")},
+      {"work_limit",
+       parameter("query", "limit", {{"type", "integer"}, {"minimum", 1}, {"maximum", 1'000}, {"default", 50}},
+                 "Items of a page.")},
       {"match_state", states({"suggested", "matched", "undone"})},
   };
   for (const Route& route : routes())
@@ -265,6 +282,8 @@ Json answer_content(std::string_view answer) {
     both.update(answer_content(answer.substr(at + 1)));
     return both;
   }
+  if (answer == Route::workbook)
+    return {{workbook_type, {{"schema", {{"type", "string"}, {"format", "binary"}}}}}};
   if (answer.find('/') != std::string_view::npos)
     return {
         {std::string(answer), {{"schema", {{"type", answer == "application/json" ? "object" : "string"}}}}}};
@@ -300,8 +319,10 @@ std::vector<std::string_view> parameters_of(const Route& route) {
     names.push_back(slot == "kind" ? "record_kind" : slot == "date" ? "report_date" : slot);
   }
   if (route.moves_money && !route.key_in_body) names.emplace_back("Idempotency-Key");
+  if (route.reads_mark) names.emplace_back("creation_key");
   names.insert(names.end(), route.parameters.begin(), route.parameters.end());
   if (is_page(route.answer)) names.insert(names.end(), {"limit", "cursor"});
+  if (route.whole_list) names.insert(names.end(), {"part_limit", "cursor"});
   return names;
 }
 
@@ -393,14 +414,22 @@ std::string tag_of(std::string_view pattern) {
   return std::string(pattern.substr(0, pattern.find('/')));
 }
 
+/// By Control.
+constexpr std::array<std::string_view, 4> control_names{"none", "free", "own_money", "two_people"};
+
 Json operation(const Route& route) {
   const auto example = example_of(route);
   Json op = {{"summary", route.summary}, {"description", example.description}};
   op["operationId"] = operation_id(route);
   op["tags"] = Json::array({tag_of(route.pattern)});
+  if (!route.replaced_by.empty()) {
+    op["deprecated"] = true;
+    op["description"] = "Use `" + std::string(route.replaced_by) + "` instead. " + example.description;
+  }
+  if (route.changes()) op["x-control"] = control_names.at(std::to_underlying(route.control));
   op["security"] = Json::array();
   if (route.needs_key()) {
-    const Json scopes = Json::array({to_string(route.needs.scope)});
+    const Json scopes = route.needs.by_item ? Json::array() : Json::array({to_string(route.needs.scope)});
     op["security"] = Json::array({{{"ApiKey", scopes}}, {{"Bearer", scopes}}});
   }
   for (const auto p : parameters_of(route))
@@ -475,7 +504,7 @@ void add_page_members(Json& schemas) {
     if (members.size() != 1 || !members.front().contains("items")) continue;
     if (!members.contains("data")) (*schema)["required"].push_back("data");
     members["data"] = Json(members.front());
-    members["next_cursor"] = {{"type", "null"}};
+    members["next_cursor"] = {{"type", Json::array({"string", "null"})}};
     (*schema)["required"].push_back("next_cursor");
   }
 }
@@ -554,6 +583,7 @@ std::string make_document() {
                               {"Bearer", {{"type", "http"}, {"scheme", "bearer"}}}}},
                             {"parameters", parameters()},
                             {"schemas", std::move(schemas)}};
+  add_record_operations(document);
   return document.dump();
 }
 }  // namespace

@@ -14,6 +14,9 @@ Resource routing_resource();
 Resource action_resource();
 Resource account_resource();
 Resource work_list_resource();
+Resource work_queue_resource();
+Resource approval_request_resource();
+Resource approval_batch_resource();
 Resource break_resource();
 Resource netting_resource();
 Resource netting_run_resource();
@@ -88,6 +91,9 @@ inline constexpr std::array resource_files{order_resource,
                                            daily_report_resource,
                                            account_resource,
                                            work_list_resource,
+                                           work_queue_resource,
+                                           approval_request_resource,
+                                           approval_batch_resource,
                                            break_resource,
                                            netting_resource,
                                            netting_run_resource,

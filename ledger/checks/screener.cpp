@@ -159,7 +159,12 @@ std::vector<PartyHit> Screener::hits_of(const std::vector<ScreenedName>& names) 
     for (ListHit& hit : hits) {
       auto id = hex_of(sha256(party, hit.list + stored_form_of(*hit.entry))).substr(0, 32);
       const bool cleared = records_.in_force(namesake_type.name, id, at_any_time) != nullptr;
-      all.push_back({std::move(id), name, std::move(hit), cleared});
+      const bool waits = records_.proposed(namesake_type.name, id) != nullptr;
+      all.push_back({.id = std::move(id),
+                     .name = name,
+                     .hit = std::move(hit),
+                     .cleared = cleared,
+                     .clearing_waits = waits});
     }
   }
   std::ranges::stable_sort(all, std::greater{}, [](const PartyHit& one) { return one.hit.score; });

@@ -8,6 +8,7 @@
 #include "domain/rules/funding.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "ledger/commit/run_decider.hpp"
+#include "ledger/compliance/stopped_payments.hpp"
 #include "ledger/recovery/recovery_operations.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/history.hpp"
@@ -152,6 +153,10 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   if (!request.caller.participant.empty()) {
     if (!may_step(request.settlement)) return std::nullopt;
     return book_.people.decide_own({new_id_()}, request, batch_.rows);
+  }
+  if (!request.cleared_match.empty()) {
+    if (!may_step(request.settlement)) return std::nullopt;
+    return release_after_clearing(book_, {new_id_()}, request, batch_.rows);
   }
   const auto* action = book_.people.pending_action(request);
   if (!action) {

@@ -3,6 +3,7 @@
 #include "ledger/commit/group_commit.hpp"
 #include "ledger/commit/in_halves.hpp"
 #include "ledger/commit/pending_operation.hpp"
+#include "ledger/compliance/stopped_payments.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/accounts.hpp"
 
@@ -435,6 +436,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
           self, [](const auto& book, const auto& asked) { return book.orders.preview(asked.order); }),
       question<ReadHits>(self,
                          [](const auto& book, const auto& asked) { return book.compliance.hits(asked); }),
+      question<ReadStoppedPayments>(self, stopped_payments),
       question<ReadWalletNames>(
           self, [](const auto& book, const auto& asked) { return book.compliance.wallet_names(asked); }),
       question<ReadCustomers>(self,

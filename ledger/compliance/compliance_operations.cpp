@@ -159,6 +159,7 @@ RecordsFound ComplianceOperations::clear_namesake(const ClearNamesake& request, 
                          .text("reference", one->hit.entry->reference)
                          .text("listed_name", one->hit.entry->name)
                          .done();
+  ++revision_;
   return records_.change({.caller = request.caller,
                           .kind = std::string(namesake_type.name),
                           .name = one->id,

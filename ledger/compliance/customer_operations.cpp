@@ -52,7 +52,7 @@ Result<Customer> CustomerOperations::with_details(const ChangeCustomer& request)
     return Refusal{Errc::reference_exists, input::reference,
                    say_compliance("customer_exists", other->id.text()),
                    verbatim("PATCH /api/v1/customers/" + other->id.text())};
-  Customer after = known ? *known : Customer{{settings_.ids()}};
+  Customer after = known ? *known : Customer{{request.mark.put_on(settings_.ids())}};
   if (!request.reference.empty()) after.reference = request.reference;
   if (!request.name.empty()) after.name = request.name;
   if (known) after.former_names.push_back(known->name);
@@ -169,6 +169,9 @@ CustomerTerms CustomerOperations::hold_back(CustomerTerms& terms, const Customer
 CustomersFound CustomerOperations::change(const ChangeCustomer& request, LedgerBatch& batch) {
   if (auto refusal = revoked_meanwhile(records_.records(), request.caller))
     return {.refusal = std::move(*refusal)};
+  if (const Customer* made = customers_.with_reference(request.reference);
+      made && request.mark.is_on(made->id.uuid))
+    return {.customers = {view_of(*made)}, .replayed = true};
   const auto detailed = with_details(request);
   const auto whole = detailed ? with_terms(*detailed, request.terms) : detailed;
   if (!whole) return {.refusal = whole.refusal()};

@@ -18,6 +18,18 @@ namespace {
 std::int64_t debit_of(const FundAccount& request, const AccountRow& target) {
   return debit_normal(target.kind) ? request.amount.minor : -request.amount.minor;
 }
+
+/// Wallets are many, and have an index. Other accounts are opened seldom.
+const AccountRow* opened_before(const OpenAccount& request, const AccountTable& accounts) {
+  if (!request.mark) return nullptr;
+  const auto has_mark = [&](const AccountRow& row) { return request.mark.is_on(row.id.uuid); };
+  if (request.account.kind == AccountKind::wallet) {
+    const AccountRow* wallet = accounts.wallet(request.account.phone, request.account.currency);
+    return wallet && has_mark(*wallet) ? wallet : nullptr;
+  }
+  const auto made = std::ranges::find_if(accounts.rows(), has_mark);
+  return made == accounts.rows().end() ? nullptr : &*made;
+}
 }  // namespace
 
 std::optional<Account> AccountOperations::account(AccountId id) const {
@@ -26,6 +38,8 @@ std::optional<Account> AccountOperations::account(AccountId id) const {
 }
 
 AccountChanged AccountOperations::open_account(AccountId id, const OpenAccount& request, LedgerBatch& batch) {
+  if (const AccountRow* made = opened_before(request, core_.accounts()))
+    return {.account = core_.accounts().whole(*made), .replayed = true};
   Account a = request.account;
   const auto exists = [&](AccountId other, Text detail) {
     return AccountChanged{.account = core_.accounts().whole(core_.accounts().at(other)),
@@ -54,7 +68,7 @@ AccountChanged AccountOperations::open_account(AccountId id, const OpenAccount& 
     return {.refusal = {Errc::invalid_value, input::owner, say_decision("no_participant", a.owner),
                         say_decision("participant_form")}};
   if (auto refusal = wrong_external_id(a)) return {.refusal = std::move(*refusal)};
-  a.id = id;
+  a.id = {request.mark.put_on(id.uuid)};
   a.status = AccountStatus::open;
   a.balance = a.held = a.version = 0;
   // The account of the outside world has no lowest balance.

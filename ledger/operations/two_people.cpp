@@ -308,6 +308,26 @@ ActionAnswered TwoPeople::release_reviewed(OperatorAction a, const std::string& 
   return {.action = std::move(a), .settlement = all.front()};
 }
 
+// The release covers no reason. So the payment is stopped again at its turn if the clearing is revoked.
+ActionAnswered TwoPeople::release_cleared(ActionId id, const Record& clearing, const SettlementPtr& s,
+                                          LedgerBatch& batch) {
+  OperatorAction a{.id = id,
+                   .kind = ActionKind::decide,
+                   .state = ActionState::approved,
+                   .settlement = s->id,
+                   .verdict = "release",
+                   .reason = "false positive: " + clearing.reason,
+                   .requested_by = clearing.changed_by,
+                   .approved_by = clearing.approved_by,
+                   .requested_at = clearing.at,
+                   .approved_at = settings_.clock()};
+  a.shown = shown_text(a, s);
+  a.digest = sha256(a.shown);
+  PendingActions::add_approved(a, core_, batch);
+  auto released = release(a, s, batch);
+  return {.action = std::move(a), .settlement = std::move(released)};
+}
+
 SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s, LedgerBatch& batch) {
   if (const OperatorAction* other = actions_.of(s->id))
     actions_.supersede(*other, a.approved_at, core_, batch);

@@ -42,6 +42,11 @@ class TwoPeople {
   ActionAnswered approve_list(const ApproveAction& request, const std::vector<SettlementPtr>& rows,
                               LedgerBatch& batch);
 
+  /// Records the release of a payment in review in the name of the two people who have cleared its match.
+  /// REQUIRES: nothing else stops it, and it has no pending action.
+  ActionAnswered release_cleared(ActionId id, const Record& clearing, const SettlementPtr& s,
+                                 LedgerBatch& batch);
+
   // A participant's own second person (own_second_person.cpp). The order is the first person's request.
   OwnApprovals own_approvals(const ReadOwnApprovals& question) const;
   ActionAnswered decide_own(ActionId id, const ApproveAction& request, LedgerBatch& batch);

@@ -83,6 +83,11 @@ decltype(ChangeBulk::operators_fee) operators_fee(PartContext& context) {
 }
 }  // namespace
 
+std::int64_t payroll_alone_max(const PartContext& context, Currency currency) {
+  return bulk_alone_max(*context.records.get(), currency, context.clock())
+      .value_or(has_production_rules(context.config.environment) ? 0 : largest_balance);
+}
+
 void start_bulk(PartContext& context) {
   const auto start_store = [&context](const char* name) {
     return context.supervision.start<caf::detached>({ActorKind::bulk_store, name}, pg_bulk,
@@ -91,7 +96,6 @@ void start_bulk(PartContext& context) {
   const auto store = start_store("bulk_store");
   const auto recorder = context.supervision.start(ActorKind::bulk_recorder, bulk_recorder,
                                                   BulkRecorderSettings{store, context.actors.ledger});
-  const bool production = has_production_rules(context.config.environment);
   BulkSupervisorSettings settings{
       .store = store,
       .answers = start_store("bulk_answers"),
@@ -111,11 +115,7 @@ void start_bulk(PartContext& context) {
                  .stored_form = std::bind_front(&FileCipher::stored_form, context.process.cipher),
                  .holders = std::bind_front(holder_source, std::ref(context))},
       .job = {.store = store, .intake = context.actors.intake, .process_start = context.clock()},
-      .alone_max =
-          [&context, production](Currency currency) {
-            return bulk_alone_max(*context.records.get(), currency, context.clock())
-                .value_or(production ? 0 : largest_balance);
-          },
+      .alone_max = [&context](Currency currency) { return payroll_alone_max(context, currency); },
       .operators_fee = std::bind_front(operators_fee, std::ref(context)),
       .doubts_lost_files = is_strict(context.config, "restore"),
       .awaits_sign_off = [&context] { return context.books.awaits_sign_off(); },

@@ -53,6 +53,7 @@ void start_concerns(PartContext& context) {
       add_screening_concerns(context, all);
       std::ranges::copy(*context.feed_concerns.get(), std::back_inserter(all));
       std::ranges::copy(*context.inbound_concerns.get(), std::back_inserter(all));
+      std::ranges::copy(*context.mail_concerns.get(), std::back_inserter(all));
       for (const auto records = context.records.get(); const Record* hold : recovery_holds(*records))
         all.push_back({ConcernKind::restore_hold, hold->kind,
                        say_recovery("recovery_awaits_sign_off", hold->kind, hold->name)});

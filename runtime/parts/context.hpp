@@ -70,6 +70,7 @@ struct PartContext {
   Published<std::vector<Concern>> screening_concerns{std::vector<Concern>()};
   Published<std::vector<Concern>> feed_concerns{std::vector<Concern>()};
   Published<std::vector<Concern>> inbound_concerns{std::vector<Concern>()};
+  Published<std::vector<Concern>> mail_concerns{std::vector<Concern>()};
   LogReaders log_readers;
   const std::shared_ptr<SealGap> seal_gap = std::make_shared<SealGap>();
 

@@ -36,6 +36,8 @@ void start_webhooks(PartContext& context);
 void start_nats(PartContext& context);
 void start_cluster_view(PartContext& context);
 void start_concerns(PartContext& context);
+void start_work_queue(PartContext& context);
+void start_mailer(PartContext& context);
 void start_secret_watch(PartContext& context);
 void choose_replica(PartContext& context);
 void start_standby_health(PartContext& context);
@@ -72,12 +74,16 @@ inline constexpr std::array parts_of_owner{migrate_books,
                                            start_webhooks,
                                            start_nats,
                                            start_cluster_view,
-                                           start_concerns};
+                                           start_concerns,
+                                           start_work_queue,
+                                           start_mailer};
 /// What each node of a cluster always has.
 inline constexpr std::array parts_of_node{
     start_secret_watch,   choose_replica,      make_front,         start_statement_reader, start_readers,
     start_standby_health, start_payout_reader, start_cluster_view, start_concerns,         open_port};
 
+/// Returns the sum up to which the uploader of a payroll may approve it.
+std::int64_t payroll_alone_max(const PartContext& context, Currency currency);
 /// Returns its address; empty if it is not open. Payments go on without it.
 std::string open_grpc_port(PartContext& context);
 

@@ -137,7 +137,8 @@ void make_front(PartContext& context) {
                .of_keys = {is_strict(context.config, "keys"),
                            context.config.environment == Environment::production &&
                                is_strict(context.config, "test_keys")},
-               .connector_secrets = context.config.security.connector_secrets},
+               .connector_secrets = context.config.security.connector_secrets,
+               .has_tls = context.process.certificate != nullptr},
       .allowed_origins = allowed_origins(context.config.server),
       .pages_folder = pages_folder(context.process.program_dir),
       .upload_folder = context.config.storage.data_dir,

@@ -3,7 +3,6 @@
 #include "domain/access/access_key.hpp"
 #include "domain/access/mandate.hpp"
 #include "domain/access/team.hpp"
-#include "domain/compliance/compliance_records.hpp"
 #include "ledger/state/record_book.hpp"
 #include "security/digest.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
@@ -62,16 +61,12 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
   return std::nullopt;
 }
 
-/// Returns true if the uploader's participant has a rule of two people now, and its second person has not
-/// signed. The rule may be younger than the file.
 bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {
-  if (job.uploaded_for.empty() ||
-      !has_second_person(read_versions_of(tx, second_person_type.name, job.uploaded_for), job.uploaded_for,
-                         at_any_time))
-    return false;
-  const std::string& signer = job.first_person;
-  return signer == job.uploaded_by ||
-         participant_of_client(read_versions_of(tx, client_type.name, signer), signer) != job.uploaded_for;
+  if (job.uploaded_for.empty()) return false;
+  Records records = read_versions_of(tx, second_person_type.name, job.uploaded_for);
+  const Records signer = read_versions_of(tx, client_type.name, job.first_person);
+  for (const Record& version : signer.history(client_type.name, job.first_person)) records.add(version);
+  return lacks_own_signature(records, job.uploaded_for, job.uploaded_by, job.first_person);
 }
 
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {

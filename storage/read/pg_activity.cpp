@@ -73,7 +73,9 @@ ActivityPage list_activity(pqxx::transaction_base& tx, const ListActivity& q) {
 EventPage list_audit(pqxx::transaction_base& tx, const ListAudit& q) {
   const auto query = fmt::format(R"(
     select e.*, '' as banks,
-           coalesce((select {} from accounts a where id = e.subject), (select payer || ' → ' || payee from ({}) parties)) as about
+           coalesce((select {} from accounts a where id = e.subject), (select payer || ' → ' || payee from ({}) parties),
+                    (select value::json ->> 'name' from records where e.kind like 'record.%' and kind in ('namesake', 'refused_party')
+                       and (kind, name, version) = (e.payload::json ->> 'kind', e.payload::json ->> 'name', 1))) as about
     from (select {} where stream = 0 and kind not like 'settlement%' and ($1::bigint = 0 or seq < $1) and starts_with(kind, $2)
             and ($3 = '' or payload::json ->> 'client' = $3) and {} order by seq desc limit $4) e
     order by seq desc)",

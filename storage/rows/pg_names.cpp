@@ -21,15 +21,21 @@ const char* const all_payees = R"((
 const char* const label_of_account =
     "coalesce(nullif(a.name, ''), '+' || a.msisdn, trim(a.kind || ' ' || a.bank))";
 
+std::string names_of_parties(bool with_names) {
+  return fmt::format(R"(
+    coalesce(case when {0} then nullif(d.name, '') end, '+' || coalesce(d.msisdn, s.payer_msisdn), d.bank, s.from_bank) as payer,
+    coalesce(case when {0} then nullif(c.name, '') end, nullif(s.payee_name, ''), '+' || coalesce(c.msisdn, s.payee_msisdn), c.bank, s.to_bank) as payee)",
+                     with_names);
+}
+
+const char* const accounts_of_parties = R"(
+    left join accounts d on d.id = s.debit_account and d.kind in ('wallet', 'vostro')
+    left join accounts c on c.id = s.credit_account and c.kind in ('wallet', 'vostro'))";
+
 std::string parties_of_settlement(const std::string& id, bool with_names) {
   return fmt::format(R"(
-    select s.obligation_id, d.id as payer_account, c.id as payee_account,
-           coalesce(case when {1} then nullif(d.name, '') end, '+' || coalesce(d.msisdn, s.payer_msisdn), d.bank, s.from_bank) as payer,
-           coalesce(case when {1} then nullif(c.name, '') end, nullif(s.payee_name, ''), '+' || coalesce(c.msisdn, s.payee_msisdn), c.bank, s.to_bank) as payee
-    from settlement_transactions s
-    left join accounts d on d.id = s.debit_account and d.kind in ('wallet', 'vostro')
-    left join accounts c on c.id = s.credit_account and c.kind in ('wallet', 'vostro')
-    where s.id = {0} offset 0)",
-                     id, with_names);
+    select s.obligation_id, d.id as payer_account, c.id as payee_account, {}
+    from settlement_transactions s {} where s.id = {} offset 0)",
+                     names_of_parties(with_names), accounts_of_parties, id);
 }
 }  // namespace settled

@@ -36,6 +36,7 @@ ImportedFile file_from(const pqxx::row& row) {
   reading.below.push_back(json_value_from(row["columns"].c_str()).value_or(JsonValue{}));
   reading.below.back().name = "columns";
   file.reading = sheet_reading_from(reading);
+  file.proposed_as = row["proposed_as"].c_str();
   file.archived = row["archived"].as<bool>(false);
   return file;
 }
@@ -75,7 +76,11 @@ std::vector<ImportedFile> read_files(StatementWork& work, const std::string& whi
                                      const std::string& value) {
   std::vector<ImportedFile> files;
   for (const auto& row : work.run(R"(
-         select f.*, sums.* from bank_statements_raw f,
+         select f.*, sums.*,
+                (select kind from (select distinct on (kind) kind, state from records
+                                   where kind in ('statement_acceptance', 'statement_retraction') and name = type_id('bst', f.id)
+                                   order by kind, version desc) newest where state = 'proposed' limit 1) as proposed_as
+         from bank_statements_raw f,
          lateral (select count(*) as statements, sum(last_line - first_line + 1) as lines, sum(repeated) as repeated,
                          sum(errors) as errors, sum(warnings) as warnings,
                          bool_or(stage <> 'apart' and first_day <= (select last_at::date from archive_end)) as archived

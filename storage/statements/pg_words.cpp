@@ -8,6 +8,7 @@
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/catalogue/house/work.hpp"
 
 #include <sstream>
 
@@ -126,6 +127,20 @@ void describe_closing(StatementWork& work, const Record& closing, std::vector<Te
   describe_break(work, BreakId::from(closing.name).value(), out);
 }
 
+/// An earlier request about one of the same payments may have said the opposite.
+void describe_earlier_requests(StatementWork& work, ActionId id, std::vector<Text>& out) {
+  constexpr const char* earlier = R"(
+      select before.kind, before.verdict, before.requested_by, before.state
+      from operator_actions own, lateral (select * from operator_actions where id < own.id order by id desc limit 200) before
+      where own.id = $1 and array_remove(before.settlements || before.settlement_id, null) && (own.settlements || own.settlement_id)
+      order by before.id desc limit 3)";
+  for (const auto& row : work.run(earlier, to_string(id.uuid))) {
+    const OperatorAction action{.kind = action_kind_from(row[0].c_str()).value(), .verdict = row[1].c_str()};
+    out.push_back(say_work("work_asked_before", row[2].c_str(), row[3].c_str(),
+                           action_in_words(action, {}, accounts_in(work)).sentences.front()));
+  }
+}
+
 /// Each line gets the warnings of a closing that would book the same.
 void describe_entry(StatementWork& work, const Record& proposal, std::vector<Text>& out) {
   constexpr const char* equal = R"(
@@ -174,6 +189,8 @@ InWords read_words(StatementWork& work, ActionId id) {
          work.run("select " + settlement_columns + " from settlement_transactions where id = $1",
                   to_string(one.uuid)))
       payments.push_back(settlement_from_row(row));
-  return action_in_words(action, payments, accounts_in(work));
+  InWords words = action_in_words(action, payments, accounts_in(work));
+  describe_earlier_requests(work, id, words.sentences);
+  return words;
 }
 }  // namespace settled

@@ -8,7 +8,9 @@ select id, kind, state, subject_kind as subject, settlement_id as settlement,
        opened_at, closed_at, closed_by, close_reason, case when subject_kind <> 'bank_file' then in_suspense end as in_suspense,
        last_note.said ->> 'by' as owner,
        last_note.said ->> 'text' as note,
-       nullif(line.description, '') as bank_text, nullif(line.counterparty_name, '') as counterparty
+       nullif(line.description, '') as bank_text, nullif(line.counterparty_name, '') as counterparty,
+       (select case when r.state = 'proposed' then r.kind || ':' || r.name end from records r
+        where r.kind = 'break_closing' and r.name = type_id('brk', b.id) order by r.version desc limit 1) as approval
 from breaks b
 left join (select id as line_id, description, counterparty_name from bank_statement_lines) line
        on item_kind = 'line' and line_id = item_id

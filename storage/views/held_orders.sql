@@ -6,7 +6,7 @@ select s.id as settlement, s.kind, s.obligation_id, s.from_bank, s.to_bank, '+' 
        s.created_at,
        case when s.flow not in ('between_banks', 'bank_collection', 'bank_payout', 'bank_reversal')
             then s.next_cut_off end as expires_at,
-       s.metadata, a.id as action, nullif(s.reasons, '')::json as reasons
+       s.metadata, a.id as action, type_id('act', a.id) as approval, nullif(s.reasons, '')::json as reasons
 from settlement_transactions s
 left join operator_actions a on a.settlement_id = s.id and a.state = 'pending'
 where s.waiting = 'compliance' and nullif(s.reasons, '')::json -> 0 ->> 'kind' is distinct from 'participant_limit';

@@ -16,7 +16,8 @@ select s.id as settlement,
        coalesce(s.unknown_since, s.last_sent_at) as since,
        extract(epoch from now() - coalesce(s.unknown_since, s.last_sent_at))::bigint as age_s,
        b.id as break,
-       a.id as action
+       a.id as action,
+       type_id('act', a.id) as approval
 from settlement_transactions s
 left join breaks b on b.settlement_id = s.id and b.state = 'open' and b.kind = 'unknown_outcome'
 left join operator_actions a on a.settlement_id = s.id and a.state = 'pending'

@@ -57,12 +57,16 @@ class WebhookStore {
     constexpr const char* insert = R"(
       insert into webhooks(id, participant, url, types, description, state, salt, after_seq, created_by, created_with)
       values ($1, $2, '', '*', '', 'enabled', $3, $4, $5, $6) returning *)";
-    return webhooks_from(tx.exec_params(insert, to_string(settings_.ids()), q.participant, random_hex(16),
-                                        read_end_of_log(tx), q.client, q.key))
+    return webhooks_from(tx.exec_params(insert, to_string(q.mark.put_on(settings_.ids())), q.participant,
+                                        random_hex(16), read_end_of_log(tx), q.client, q.key))
         .at(0);
   }
 
   WebhookPage done(pqxx::work& tx, const ChangeWebhook& q) const {
+    if (q.mark)
+      for (const Webhook& made : webhooks_from(tx.exec_params(
+               "select * from webhooks where participant = $1 and state <> 'removed'", q.participant)))
+        if (q.mark.is_on(made.id.uuid)) return {{{made}}, "", {}, true};
     if (auto wrong = q.url ? settings_.check_url(*q.url) : std::nullopt)
       return {.refusal = std::move(*wrong)};
     const auto before = q.which.id ? find(tx, q.which) : make(tx, q);

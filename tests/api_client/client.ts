@@ -35,6 +35,21 @@ export async function openAccount(): Promise<string | undefined> {
   return data?.id;
 }
 
+// Each value has the type of its kind of record.
+export async function enrolMerchant(wallet: string): Promise<void> {
+  const named = (name: string) => ({ path: { name } });
+  await client.PUT("/api/v1/records/participant/{name}", { params: named("shop"), body: { value: { kind: "merchant", name: "Shop" } } });
+  await client.PUT("/api/v1/records/fee_schedule/{name}", {
+    params: named("XOF-collect@shop"),
+    body: { value: { paid_by: "receiver", bands: [{ percent: "1.5" }] } },
+  });
+  const bank_account = { name: "Shop", account_number: "SN08SN0100152000048500003035", bank: "DAKRSNDA" };
+  const plan: Schemas["MerchantPlanValue"] = { merchant: "shop", currency: "XOF", bank_account, delay_days: 2 };
+  await client.PUT("/api/v1/records/merchant_plan/{name}", { params: named(wallet), body: { value: plan } });
+  // @ts-expect-error: a number of days is no text
+  await client.PUT("/api/v1/records/merchant_plan/{name}", { params: named(wallet), body: { value: { ...plan, delay_days: "2" } } });
+}
+
 // @ts-expect-error: a field that the API does not know
 const wrong: Order = { ...order, amuont: "1" };
 export default wrong;

@@ -436,6 +436,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [](const ChangeList&) { return RecordsFound{}; },
       [](const ReadWalletNames&) { return WalletNames{}; },
       [](const ReadHits&) { return HitsFound{}; },
+      [](const ReadStoppedPayments&) { return StoppedPayments{}; },
       [](const ClearNamesake&) { return RecordsFound{}; },
       [](const NoteRefusedParty&) { return Count{}; },
       [](const ChangeCustomer&) { return CustomersFound{}; },

@@ -478,6 +478,8 @@ BOOST_AUTO_TEST_CASE(every_route_is_documented_and_nothing_else) {
     for (char& c : method) c = static_cast<char>(c + ('a' - 'A'));
     there.insert(method + ' ' + std::string(r.pattern));
   }
+  for (const RecordType& type : record_types())
+    if (!type.fields.empty()) there.insert("put /api/v1/records/" + std::string(type.name) + "/{name}");
   BOOST_TEST(documented == there, boost::test_tools::per_element());
   // Every reference leads somewhere.
   const std::function<void(const Json&)> follow = [&](const Json& node) {

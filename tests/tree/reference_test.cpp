@@ -71,20 +71,16 @@ void check_table(const std::string& page, const std::string& name, const Cells& 
   });
 }
 
-/// A record's check names all its fields when it refuses an unknown one.
-Cells fields_of(const RecordType& type) {
-  const auto value = json_value_from(R"({"?":0})").value();
-  Cells fields;
-  // Some kinds check the record's name first.
-  for (const std::string name : {"XOF", "XOF-1", "SN", "default", "acc_01m7z0wyezet59c98c00x5mgaw"}) {
-    std::vector<Refusal> problems;
-    type.check({name, value, Records(), 0, problems});
-    for (const Refusal& one : problems)
-      if (one.code == Errc::unknown_field)
-        return boost::split(fields, one.allowed.in(Lang::en), boost::is_any_of(", "),
-                            boost::token_compress_on);
+/// With the fields of the objects inside, as "fee_schedule: bands.flat".
+void add_field_rows(std::vector<Cells>& rows, const std::string& before, std::span<const Field> fields) {
+  for (const Field& field : fields) {
+    const auto name = before + std::string(field.name);
+    auto meaning = std::string(field.need == Field::Need::required ? "Required. " : "").append(field.meaning);
+    if (!field.one_of.empty())
+      meaning += " It is one of `" + boost::replace_all_copy(std::string(field.one_of), "|", "`, `") + "`.";
+    rows.push_back({as_code(name), meaning});
+    add_field_rows(rows, name + '.', field.below);
   }
-  return fields;
 }
 }  // namespace
 
@@ -113,15 +109,13 @@ BOOST_AUTO_TEST_CASE(the_reference_has_each_kind_of_record_with_its_fields) {
                      : type.widens || type.widens_by_effect ? "if it allows more"
                                                             : "no",
                      is_set_directly ? "`record set`" : "its own command"});
-    if (is_set_directly && type.check)
-      for (const auto& field : fields_of(type))
-        fields.push_back({as_code(fmt::format("{}: {}", type.name, field))});
+    add_field_rows(fields, std::string(type.name) + ": ", type.fields);
   }
   std::ranges::sort(kinds);
   std::ranges::stable_sort(fields, {}, [](const Cells& row) { return row[0].substr(0, row[0].find(':')); });
   check_table("docs/reference/records.md", "kinds",
               {"Kind", "Dual approval", "Changed with", "Name and purpose"}, kinds);
-  check_table("docs/reference/records.md", "fields", {"Kind: field", "Meaning"}, fields);
+  check_table("docs/reference/records.md", "fields", {"Kind: field", "Meaning"}, fields, false);
 }
 
 BOOST_AUTO_TEST_CASE(the_reference_has_each_error_code_with_its_status) {

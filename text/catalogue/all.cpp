@@ -28,6 +28,7 @@
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/house/recovery.hpp"
+#include "text/catalogue/house/work.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/jobs.hpp"
 #include "text/catalogue/levels.hpp"
@@ -50,18 +51,18 @@ namespace settled {
 
 std::span<const std::span<const Phrase>> catalogues() {
   static constexpr auto all = std::to_array<std::span<const Phrase>>(
-      {catalogue,         account_catalogue,   decision_catalogue,    order_file_catalogue,
-       order_catalogue,   request_catalogue,   window_catalogue,      cluster_catalogue,
-       payment_catalogue, risk_catalogue,      bulk_catalogue,        hub_catalogue,
-       ctl_catalogue,     title_catalogue,     control_catalogue,     rail_catalogue,
-       file_catalogue,    install_catalogue,   statement_catalogue,   reconciliation_catalogue,
-       proof_catalogue,   secret_catalogue,    beneficiary_catalogue, connector_catalogue,
-       payout_catalogue,  bank_file_catalogue, reason_catalogue,      access_catalogue,
-       webhook_catalogue, history_catalogue,   office_catalogue,      try_catalogue,
-       sheet_catalogue,   approval_catalogue,  level_catalogue,       concern_catalogue,
-       job_catalogue,     story_catalogue,     books_catalogue,       compliance_catalogue,
-       channel_catalogue, incoming_catalogue,  netting_catalogue,     merchant_catalogue,
-       recovery_catalogue});
+      {catalogue,          account_catalogue,   decision_catalogue,    order_file_catalogue,
+       order_catalogue,    request_catalogue,   window_catalogue,      cluster_catalogue,
+       payment_catalogue,  risk_catalogue,      bulk_catalogue,        hub_catalogue,
+       ctl_catalogue,      title_catalogue,     control_catalogue,     rail_catalogue,
+       file_catalogue,     install_catalogue,   statement_catalogue,   reconciliation_catalogue,
+       proof_catalogue,    secret_catalogue,    beneficiary_catalogue, connector_catalogue,
+       payout_catalogue,   bank_file_catalogue, reason_catalogue,      access_catalogue,
+       webhook_catalogue,  history_catalogue,   office_catalogue,      try_catalogue,
+       sheet_catalogue,    approval_catalogue,  level_catalogue,       concern_catalogue,
+       job_catalogue,      story_catalogue,     books_catalogue,       compliance_catalogue,
+       channel_catalogue,  incoming_catalogue,  netting_catalogue,     merchant_catalogue,
+       recovery_catalogue, work_catalogue});
   return all;
 }
 

@@ -40,6 +40,7 @@ std::vector<Result> webhooks(Lab& lab);
 std::vector<Result> consoles(Lab& lab);
 std::vector<Result> console_pages(Lab& lab);
 std::vector<Result> find_by_name(Lab& lab);
+std::vector<Result> long_work_queue(Lab& lab);
 std::vector<Result> many_wallets(Lab& lab);
 std::vector<Result> soak(Lab& lab);
 std::vector<Result> own_books(Lab& lab);

@@ -58,6 +58,7 @@ const std::vector<Case>& all_cases() {
       {"names", "Find by name, with 1,000,000 settlements and 100,000 wallets", false, find_by_name},
       {"books", "cover, trial balance and journal, with as many", false, own_books},
       {"screening", "names, transfers and wallets against real sanctions lists", false, screening},
+      {"work", "a work queue of 10,000 items, of which 1,000 are approved at once", false, long_work_queue},
       {"gridlock", "a partial netting of 10,000 obligations, and of 100,000 waiting orders", false, gridlock},
       {"merchants", "10,000 merchants with 1,000,000 collections are settled", false, merchants},
       {"many-wallets", "the start with 5,000,000 wallets", false, many_wallets},

@@ -7,6 +7,7 @@
 #include "formats/lists/list_file.hpp"
 #include "formats/zip_file.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/catalogue/house/work.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/encoding/hex.hpp"
 
@@ -215,6 +216,18 @@ void add_compliance(CLI::App& app, Line& line) {
            " 9f2c…", [](const Context& context, Flags o) {
              return delete_for_compliance(context, "screening-hits/" + percent_encoded(o.id));
            });
+  verb("clearings", "List the matches that are cleared as false positives", "",
+       [](const Context& context, Flags) {
+         ApiClient client(context);
+         print_list(context, all_pages(client, "/api/v1/namesakes?limit=200"), say_work("ctl_no_clearings"),
+                    {{heading("col_name"), "name"},
+                     {say_work("col_work_listed"), "listed_name"},
+                     {heading("col_reason"), "reason"},
+                     {heading("col_approved_by"), "approved_by"},
+                     {heading("col_since"), "at", moment},
+                     {"ID", "id"}});
+         return exit_ok;
+       });
   auto* revoke = verb("revoke", "Revoke a false positive, so that the match stops payments again", " 9f2c…",
                       [](const Context& context, Flags o) {
                         return delete_for_compliance(context, "namesakes/" + percent_encoded(o.id));

@@ -44,7 +44,7 @@ export async function bodyOf<Data>(answer: Answer<Data>): Promise<Data> {
 
 /** Each item of a list. A page may be empty before the end. */
 export async function* each<Item>(page: (cursor?: string) => Answer<{ data: Item[]; next_cursor: string | null }>): AsyncGenerator<Item> {
-  for (let cursor: string | undefined; ; ) {
+  for (let cursor: string | undefined; ;) {
     const { data, next_cursor } = await bodyOf(page(cursor));
     yield* data;
     // The list of events has no last page: its cursor stops moving.

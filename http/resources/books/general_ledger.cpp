@@ -3,6 +3,7 @@
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/books/book_rows.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
@@ -163,6 +164,7 @@ void closing_shape(Shape out, const Closing& closing, const Record* closed_by, b
   out.named("Closing");
   out.text("period", closing.period);
   out.text("state", closed_by && !waits ? "closed" : not_closed, {.one_of = "open|proposed|closed"});
+  approval_row(out, waits, approval_of_record(closing_type.name, closing.period));
   out.text_or_null("closed_with", decision.name, {"This period, or another one that ends no earlier."});
   out.text_or_null("requested_by", decision.changed_by);
   out.text_or_null("approved_by", decision.approved_by);
@@ -234,7 +236,7 @@ Resource general_ledger_resource() {
                .pattern = "/api/v1/trial-balance",
                .summary = "Balances and turnover of a period",
                .needs = Scope::operations_read,
-               .answer = "TrialBalance",
+               .answer = "TrialBalance|text/csv|text/plain|file/xlsx",
                .parameters = {"in_period", "first_day", "last_day", "balance_format", "lang"},
                .refusals = {Errc::chart_gap, Errc::archived},
                .read = show_trial_balance},
@@ -242,7 +244,7 @@ Resource general_ledger_resource() {
                .pattern = "/api/v1/journal",
                .summary = "The journal of a period as a file",
                .needs = Scope::operations_read,
-               .answer = "text/csv",
+               .answer = "text/csv|text/plain|file/xlsx",
                .parameters = {"in_period", "first_day", "last_day", "journal_format", "journal_by", "lang"},
                .refusals = {Errc::chart_gap, Errc::archived},
                .read = export_journal},

@@ -3,6 +3,7 @@
 #include "domain/written/written_amount.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/books/book_rows.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
@@ -107,6 +108,7 @@ void journal_entry_shape(Shape out, const Record& newest, const Records& records
   out.text("requested_by", newest.changed_by);
   out.text_or_null("decided_by", newest.approved_by);
   out.time("at", newest.at);
+  approval_row(out, waits, approval_of_record(newest.kind, newest.name));
   out.object_or_null("proposal", waits, [&] {
     out.text("shown", shown);
     out.text("digest", hex_of(sha256(shown)));

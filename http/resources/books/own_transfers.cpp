@@ -1,12 +1,13 @@
 // Transfers between the house's own accounts (docs/guides/treasury.md).
 #include "api/own_transfers.hpp"
 
+#include "api/compare_again.hpp"
 #include "domain/rules/funding.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/books/book_rows.hpp"
-#include "http/resources/reconciliation/compare_again.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
 #include "http/tasks.hpp"
@@ -63,6 +64,7 @@ void own_transfer_shape(Shape out, const OwnTransfer& transfer, const OperatorAc
   out.flag("awaits_arrival", transfer.awaits_arrival());
   day_row(out, "debit_shown_on", transfer.debit_shown);
   day_row(out, "credit_shown_on", transfer.credit_shown);
+  approval_row(out.only_if(release != nullptr), true, release ? release->id.text() : "");
   out.only_if(release != nullptr)
       .object("action",
               [&](Shape action) {

@@ -8,6 +8,7 @@
 #include "http/front/gate.hpp"
 #include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/list_filter.hpp"
 #include "http/resources/bulk/bulk_json.hpp"
 #include "http/resources/bulk/bulk_sheets.hpp"
@@ -43,6 +44,7 @@ void bulk_summary_shape(Shape out, const BulkView& view) {
   out.time("uploaded_at", job.uploaded_at);
   out.time("ended_at", job.ended_at);
   out.id_or_null("replaced_by", job.replaced_by);
+  approval_row(out, job.state == BulkState::CHECKED, job.id.text());
 }
 
 Task list_files(Call& call) {
@@ -78,23 +80,6 @@ Task rows(Call& call) {
         if (!page.job) return asker.refuse(nothing_here(say_bulk("bulk_no_job", id.text())));
         answer_page(asker, page.items, page.next, with(bulk_item_shape, *page.job, asker.lang));
       });
-}
-
-std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
-  const auto* list =
-      in.array("repeat_of", false, say_bulk("bulk_ids"),
-               {"The files of pays_again that the person has seen. allow_repeat then holds for no others."});
-  if (!list) return std::nullopt;
-  std::vector<BulkId> ids;
-  for (const JsonValue& item : *list) {
-    const auto id = BulkId::from(item.text);
-    if (!id) {
-      in.refuse_word("repeat_of", item.text, say_bulk("bulk_ids"));
-      break;
-    }
-    ids.push_back(*id);
-  }
-  return ids;
 }
 
 bool read_checked_unpaid(Body& in) {
@@ -295,7 +280,6 @@ Route question(std::string_view pattern, std::string_view summary, std::string_v
 }  // namespace
 
 Resource bulk_resource() {
-  static const auto csv_or_workbook = std::string("text/csv|") + workbook_type;
   return {
       .schemas = schemas,
       .shapes = {described<bulk_correction_body>, described<bulk_approval_body>,
@@ -311,8 +295,8 @@ Resource bulk_resource() {
           question("/api/v1/bulk/{id}/rows", "Its rows: first those with a problem", "[BulkRow]", rows),
           question("/api/v1/bulk/{id}/result", "All its rows with their results, as CSV", "text/csv",
                    bulk_result, {"lang"}),
-          question("/api/v1/bulk/template", "An empty payroll to fill in", csv_or_workbook, bulk_template,
-                   {"template_format", "lang"}),
+          question("/api/v1/bulk/template", "An empty payroll to fill in", "text/csv|file/xlsx",
+                   bulk_template, {"template_format", "lang"}),
           question("/api/v1/bulk/{id}/progress", "How far it is, as it happens (SSE)", "text/event-stream",
                    progress),
           {.method = "POST",
@@ -326,7 +310,8 @@ Resource bulk_resource() {
                         Errc::obligation_exists, Errc::insufficient_funds, Errc::risk_refused,
                         Errc::bank_suspended},
            .read = approve_file,
-           .by_person = true},
+           .by_person = true,
+           .replaced_by = "POST /api/v1/approval-requests/{id}/approve"},
           change_route("/api/v1/bulk/{id}/submit",
                        "Ask for the approval of a file that was uploaded as a draft",
                        change<BulkStep::submit>),

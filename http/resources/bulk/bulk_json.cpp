@@ -2,7 +2,9 @@
 
 #include "domain/payouts/payout.hpp"
 #include "http/json/json_out.hpp"
+#include "http/json/json_words.hpp"
 #include "http/list_filter.hpp"
+#include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
@@ -66,6 +68,23 @@ const std::string& title_of(const BulkError& error, const BulkJob& job) {
 }
 }  // namespace
 
+std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
+  const auto* list =
+      in.array("repeat_of", false, say_bulk("bulk_ids"),
+               {"The files of pays_again that the person has seen. allow_repeat then holds for no others."});
+  if (!list) return std::nullopt;
+  std::vector<BulkId> ids;
+  for (const JsonValue& item : *list) {
+    const auto id = BulkId::from(item.text);
+    if (!id) {
+      in.refuse_word("repeat_of", item.text, say_bulk("bulk_ids"));
+      break;
+    }
+    ids.push_back(*id);
+  }
+  return ids;
+}
+
 const std::string& operator_of(const BulkItem& item) {
   if (!item.payment || item.row.operator_code == in_house) return item.row.operator_code;
   return (*item.payment)->order.payee.bank;
@@ -88,6 +107,7 @@ void bulk_shape(Shape out, const BulkView& view, Lang lang) {
   out.text("state", to_string(job.state), {.as = "BulkState"});
   outcome_row(out, outcome_of(job, view.counts));
   out.text("policy", to_string(job.policy), {.as = "BulkPolicy"});
+  approval_row(out, job.state == BulkState::CHECKED, id);
   out.text("digest", hex_of(job.digest), {"SHA-256 of the file. Send it back to approve the file."});
   out.text("account", job.account.text());
   out.currency(job.currency);

@@ -1,5 +1,6 @@
 // Files of payments and their rows, as the API shows them.
 #pragma once
+#include "http/json/body.hpp"
 #include "http/json/shape.hpp"
 #include "messages/bulk.hpp"
 
@@ -14,5 +15,7 @@ void bulk_item_shape(Shape out, const BulkItem& item, const BulkJob& job, Lang l
 const std::string& operator_of(const BulkItem& item);
 /// The error in sentences, with the title that the file gives its column.
 std::string message_of(const BulkError& error, const BulkJob& job, Lang lang);
+/// The field `repeat_of` of the approval of a payroll.
+std::optional<std::vector<BulkId>> read_repeat_of(Body& in);
 
 }  // namespace settled

@@ -2,6 +2,7 @@
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
 #include "http/tasks.hpp"
@@ -36,6 +37,7 @@ void customer_shape(Shape out, const CustomerView& view) {
   out.list("ceilings", view.used, ceilings_shape, {"Over all its wallets, with the payments that are open."});
   out.flag("frozen", view.frozen, {"It, or one of its wallets."});
   out.flag("waits_for_approval", view.has_proposal, {"Of the record customer_terms/{id}."});
+  approval_row(out, view.has_proposal, approval_of_record(customer_terms_type.name, customer.id.text()));
   out.time("changed_at", customer.changed_at);
 }
 
@@ -85,12 +87,15 @@ ChangeCustomer customer_change_body(Body& in, Micros now) {
 }
 
 Task ask_for_customer(auto question, int status, int if_it_waits) {
-  return ask<CustomersFound>(
-      &FrontActors::ledger, std::move(question), [=](PendingRequest& asker, const CustomersFound& found) {
-        if (refused(asker, found.refusal)) return;
-        const CustomerView& one = found.customers.at(0);
-        answer_with(asker, one.has_proposal ? if_it_waits : status, customer_shape, one);
-      });
+  return ask<CustomersFound>(&FrontActors::ledger, std::move(question),
+                             [=](PendingRequest& asker, const CustomersFound& found) {
+                               if (refused(asker, found.refusal)) return;
+                               const CustomerView& one = found.customers.at(0);
+                               auto response = json_response(one.has_proposal ? if_it_waits : status);
+                               if (found.replayed) mark_replayed(response);
+                               response.body = shaped(customer_shape, one);
+                               asker.answer(std::move(response));
+                             });
 }
 
 /// The id of zeros would stand for a new customer, or for all.
@@ -105,6 +110,7 @@ Task make_customer(Call& call) {
   auto change = read_body<new_customer_body>(call, call.now);
   if (!change) return {};
   change->caller = call.acting();
+  change->mark = call.mark();
   return ask_for_customer(std::move(*change), 201, 202);
 }
 
@@ -152,7 +158,8 @@ Resource customer_resource() {
            .answer = "Customer",
            .refusals = {Errc::reference_exists, Errc::blocked_party, Errc::forbidden},
            .other_answers = {terms_wait},
-           .read = make_customer},
+           .read = make_customer,
+           .reads_mark = true},
           {.method = "GET",
            .pattern = "/api/v1/customers",
            .summary = "The customers, the oldest first",

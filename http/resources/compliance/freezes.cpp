@@ -2,6 +2,7 @@
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
 #include "http/tasks.hpp"
@@ -28,6 +29,8 @@ void freeze_shape(Shape out, const Record& record, const Records& records) {
   out.time("at", record.at);
   out.flag("lift_proposed", records.proposed(record.kind, record.name) != nullptr,
            {"Another person approves it as the record freeze/{id}."});
+  approval_row(out, records.proposed(record.kind, record.name) != nullptr,
+               approval_of_record(record.kind, record.name));
 }
 
 ChangeRecord freeze_body(Body& in) {
@@ -78,8 +81,9 @@ Task list_freezes(Call& call) {
         auto all = found.records.in_force(freeze_type.name, at_any_time);
         std::erase_if(all, is_other);
         std::ranges::stable_sort(all, std::greater{}, &Record::at);
-        answer_part(asker, all, skipped, limit,
-                    [&](Shape out, const Record* one) { freeze_shape(out, *one, found.records); });
+        answer_part(
+            asker, all, skipped, limit,
+            [&](Shape out, const Record* one) { freeze_shape(out, *one, found.records); }, &Record::name);
       });
 }
 
@@ -104,7 +108,8 @@ Resource freeze_resource() {
                .status = 201,
                .answer = "Freeze",
                .refusals = {Errc::not_found, Errc::unknown_account, Errc::currency_mismatch,
-                            Errc::amount_decimals, Errc::amount_not_positive, Errc::unknown_currency},
+                            Errc::amount_overflow, Errc::amount_decimals, Errc::amount_not_positive,
+                            Errc::unknown_currency},
                .read = order_freeze},
               {.method = "GET",
                .pattern = "/api/v1/freezes",

@@ -2,6 +2,7 @@
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
 #include "http/tasks.hpp"
@@ -28,6 +29,7 @@ void hit_shape(Shape out, const PartyHit& one, Lang lang) {
   out.flag("holds", one.holds());
   out.flag("cleared", one.cleared, {"It is cleared as a false positive."});
   out.flag("frozen", one.frozen, {"Nothing can leave its account."});
+  approval_row(out, one.clearing_waits, approval_of_record(namesake_type.name, one.id));
   out.object("entry", [&] {
     out.text("reference", entry.reference);
     out.text("name", entry.name);
@@ -112,6 +114,32 @@ Task propose_namesake(Call& call) {
       });
 }
 
+void clearing_shape(Shape out, const Record* clearing) {
+  const Record record = clearing ? *clearing : Record{};
+  const auto value = json_value_from(record.value).value_or(JsonValue{});
+  out.named("Namesake");
+  out.text("id", record.name, {"That of its match."});
+  for (const char* member : {"name", "party", "list", "listed_name"})
+    out.text(member, text_of(value, member));
+  out.text("reason", record.reason);
+  out.text("requested_by", record.changed_by);
+  out.text("approved_by", record.approved_by);
+  out.time("at", record.at);
+}
+
+Task list_namesakes(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  return ask_for_much<RecordsFound>(
+      &FrontActors::ledger, ReadRecords{std::string(namesake_type.name), ""},
+      [skipped = number_cursor_of(call, *query), limit = limit_of(call, *query)](PendingRequest& asker,
+                                                                                 const RecordsFound& found) {
+        auto all = found.records.in_force(namesake_type.name, at_any_time);
+        std::ranges::stable_sort(all, std::greater{}, &Record::at);
+        answer_part(asker, all, skipped, limit, clearing_shape);
+      });
+}
+
 Task remove_namesake(Call& call) {
   return change_record(
       {.caller = call.acting(), .kind = std::string(namesake_type.name), .name = name_in_path(call)},
@@ -127,7 +155,7 @@ Task dismiss_refused_party(Call& call) {
 
 Resource screening_hit_resource() {
   return {.shapes = {described<hit_shape>, described<screening_shape>, described<screening_body>,
-                     described<namesake_body>},
+                     described<namesake_body>, described<clearing_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/screenings",
@@ -163,6 +191,12 @@ Resource screening_hit_resource() {
                .other_answers = {waits_for_second_person()},
                .read = propose_namesake,
                .by_person = true},
+              {.method = "GET",
+               .pattern = "/api/v1/namesakes",
+               .summary = "The matches that are cleared as false positives, newest first",
+               .needs = Scope::operations_read,
+               .answer = "[Namesake]",
+               .read = list_namesakes},
               {.method = "DELETE",
                .pattern = "/api/v1/namesakes/{id}",
                .summary = "Let a cleared hit hold again",

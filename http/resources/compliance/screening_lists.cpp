@@ -2,6 +2,7 @@
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
 #include "http/tasks.hpp"
@@ -44,6 +45,7 @@ void screening_list_shape(Shape out, std::string_view name, const ListLoaded& li
   const auto all = records.history(kind, name), newest = all.last(std::min<std::size_t>(all.size(), 10));
   out.named("ScreeningList");
   out.text("name", name);
+  approval_row(out, proposed != nullptr, approval_of_record(kind, name));
   out.object_or_null("current", current != nullptr, with(list_version_shape, current ? *current : Record{}));
   out.object_or_null("proposed", proposed != nullptr,
                      with(list_version_shape, proposed ? *proposed : Record{}),

@@ -7,6 +7,7 @@
 #include "http/call.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/operating/timelines.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
@@ -21,6 +22,7 @@ void account_proposal_shape(Shape out, const AccountChanged& changed, std::strin
   out.text("id", changed.account.id.text(), {"Of the account."});
   out.text("waits_for", "approval", {.more = R"({"const":"approval"})"});
   out.text("record", changed.proposal);
+  approval_row(out, true, approval_of_record(kind, changed.proposal));
   out.text("shown", changed.shown, {"What the approver approves."});
   out.text("digest", hex_of(sha256(changed.shown)));
   out.text("approve", path + "/approve", {"Where to send the digest."});
@@ -35,22 +37,22 @@ void answer_proposal(PendingRequest& asker, const AccountChanged& changed, const
 Task open(Call& call) {
   auto account = read_body<account_body>(call, call.plans);
   if (!account) return {};
-  return ask<AccountChanged>(&FrontActors::ledger, OpenAccount{call.acting(), std::move(*account)},
-                             [](PendingRequest& asker, const AccountChanged& changed) {
-                               const Account& opened = changed.account;
-                               if (changed.refusal.code != Errc::ok) {
-                                 auto problem = refusal_of(asker.route, changed.refusal);
-                                 if (opened.id) problem.existing_id = opened.id.text();
-                                 return asker.refuse(problem);
-                               }
-                               if (!changed.proposal.empty())
-                                 return answer_proposal(asker, changed, account_terms_type);
-                               auto response = json_response(201);
-                               response.headers.emplace_back("Location",
-                                                             "/api/v1/accounts/" + opened.id.text());
-                               response.body = shaped(account_shape, opened);
-                               asker.answer(std::move(response));
-                             });
+  return ask<AccountChanged>(
+      &FrontActors::ledger, OpenAccount{call.acting(), std::move(*account), call.mark()},
+      [](PendingRequest& asker, const AccountChanged& changed) {
+        const Account& opened = changed.account;
+        if (changed.refusal.code != Errc::ok) {
+          auto problem = refusal_of(asker.route, changed.refusal);
+          if (opened.id) problem.existing_id = opened.id.text();
+          return asker.refuse(problem);
+        }
+        if (!changed.proposal.empty()) return answer_proposal(asker, changed, account_terms_type);
+        auto response = json_response(201);
+        response.headers.emplace_back("Location", "/api/v1/accounts/" + opened.id.text());
+        if (changed.replayed) mark_replayed(response);
+        response.body = shaped(account_shape, opened);
+        asker.answer(std::move(response));
+      });
 }
 
 Task list_of_kind(Call& call, std::string_view fixed_kind) {
@@ -216,7 +218,8 @@ Resource account_resource() {
                         Errc::account_exists},
            .other_answers = {{202, "Opened. Its credit line or its tier waits for approval",
                               "FundingProposal"}},
-           .read = open},
+           .read = open,
+           .reads_mark = true},
           {.method = "GET",
            .pattern = "/api/v1/accounts",
            .summary = "Accounts, oldest first",

@@ -184,7 +184,7 @@ Resource statement_resource() {
                       .pattern = "/api/v1/accounts/{id}/statement",
                       .summary = "The entries of an account on a day, with its balances before and after",
                       .needs = Scope::accounts_read,
-                      .answer = "Statement",
+                      .answer = "Statement|text/csv",
                       .parameters = {"day", "from", "to", "format"},
                       .refusals = {Errc::not_found, Errc::search_too_long, Errc::archived},
                       .read = statement,

@@ -164,8 +164,16 @@ void refund(Call& call, NewOrders& orders) {
   add_order(call, orders, *idempotency_key_of(call.request), std::move(*in));
 }
 
+void transfer_with_actions_shape(Shape out, const Settlement& s, const Viewer& viewer) {
+  transfer_now_shape(out, s, viewer);
+  const bool is_refundable = public_state(s) == "CONFIRMED" && s.order.flow != Flow::refund;
+  payment_actions_row(out, allowed_payment_actions(viewer, s, is_refundable));
+}
+
 WithTransfer show_transfer_to(const PendingPtr& asker) {
-  return [asker](const Settlement& s) { answer_with(*asker, 200, transfer_now_shape, s, asker->viewer); };
+  return [asker](const Settlement& s) {
+    answer_with(*asker, 200, transfer_with_actions_shape, s, asker->viewer);
+  };
 }
 
 Task show_transfer(Call& call) {
@@ -215,7 +223,8 @@ void transfer_now_shape(Shape out, const Settlement& transfer, const Viewer& vie
 }
 
 Resource transfer_resource() {
-  return {.shapes = {described<transfer_body>, described<refund_body>, described<transfer_shape>},
+  return {.shapes = {described<transfer_body>, described<refund_body>, described<transfer_shape>,
+                     described<transfer_with_actions_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/transfers",

@@ -185,7 +185,7 @@ Resource activity_resource() {
                .pattern = "/api/v1/activity/export",
                .summary = "The same list as a file for spreadsheets",
                .needs = Scope::transfers_read,
-               .answer = "text/csv",
+               .answer = "text/csv|file/xlsx",
                .parameters = activity_parameters({"export_format", "lang"}),
                .refusals = {Errc::search_too_long},
                .read = export_activity,

@@ -141,6 +141,7 @@ Resource overview_resource() {
                .parameters = {"day"},
                .refusals = {Errc::search_too_long, Errc::archived},
                .read = show_overview,
+               .whole_list = true,
                .answered_by = AnsweredBy::any_node},
               {.method = "GET",
                .pattern = "/api/v1/volumes",
@@ -150,6 +151,7 @@ Resource overview_resource() {
                .parameters = {"day", "days", "volumes_by"},
                .refusals = {Errc::search_too_long, Errc::archived},
                .read = show_volumes,
+               .whole_list = true,
                .answered_by = AnsweredBy::any_node},
               {.method = "GET",
                .pattern = "/api/v1/accounts/{id}/balances",
@@ -159,6 +161,7 @@ Resource overview_resource() {
                .parameters = {"days"},
                .refusals = {Errc::not_found, Errc::search_too_long, Errc::archived},
                .read = show_balances,
+               .whole_list = true,
                .answered_by = AnsweredBy::any_node},
           }};
 }

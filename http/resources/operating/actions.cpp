@@ -1,12 +1,12 @@
 // Decisions of two people: one asks for it, a second one approves exactly what was shown.
 #include "http/resources/operating/actions.hpp"
 
+#include "api/approvals.hpp"
 #include "http/call.hpp"
 #include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/operating/work_lists.hpp"
-#include "http/resources/reconciliation/compare_again.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
 #include "text/catalogue/controls.hpp"
@@ -53,6 +53,7 @@ void action_shape(Shape out, const OperatorAction& action, const std::vector<Act
   out.time("requested_at", action.requested_at);
   out.text_or_null("approved_by", action.approved_by);
   out.time("approved_at", action.approved_at);
+  approval_row(out, open, id);
   out.only_if(true).text_or_null("approve", open ? "/api/v1/actions/" + id + "/approve" : "",
                                  {"Where the approver approves; in lists it is left out."});
 }
@@ -143,19 +144,15 @@ Task ask_approval(Call& call, ApproveAction approval) {
   if (!digest) return {};
   approval.caller = call.acting();
   approval.digest = *digest;
-  // The intake passes it on to the ledger and wakes the settlement.
-  return [approval](FrontContext context, const PendingPtr& pending) {
-    context.ask<ActionAnswered>(&FrontActors::intake, approval, pending,
-                                [context](PendingRequest& asker, const ActionAnswered& answered) {
-                                  if (refused(asker, answered.refusal)) return;
-                                  // The statements may show it already.
-                                  if (is_own_transfer(answered.settlement->order)) compare_soon(context);
-                                  answer_with(asker, 200, approved_shape, answered, asker.viewer);
-                                });
+  return [approval](FrontContext context, const PendingPtr& asker) {
+    approve_action(context, asker, approval, [asker](const ActionAnswered& answered) {
+      if (!refused(*asker, answered.refusal))
+        answer_with(*asker, 200, approved_shape, answered, asker->viewer);
+    });
   };
 }
 
-Task approve_action(Call& call) {
+Task approve_by_action(Call& call) {
   const auto id = id_in_path<ActionId>(call);
   return id ? ask_approval(call, {.action = *id}) : Task{};
 }
@@ -276,7 +273,8 @@ Resource action_resource() {
            .answer = "Approved",
            .refusals = approval_refusals,
            .read = approve_by_settlement,
-           .by_person = true},
+           .by_person = true,
+           .replaced_by = "POST /api/v1/approval-requests/{id}/approve"},
           {.method = "POST",
            .pattern = "/api/v1/actions",
            .summary = "Say what became of up to 1,000 payments in doubt; another person approves the list",
@@ -302,7 +300,8 @@ Resource action_resource() {
            .needs = Scope::operations_read,
            .answer = "ActionInWords",
            .refusals = {Errc::not_found},
-           .read = describe_action},
+           .read = describe_action,
+           .replaced_by = "GET /api/v1/approval-requests/{id}"},
           {.method = "POST",
            .pattern = "/api/v1/actions/{id}/approve",
            .summary = "Approve exactly what was shown",
@@ -311,8 +310,9 @@ Resource action_resource() {
            .body = "Approval",
            .answer = "Approved",
            .refusals = approval_refusals,
-           .read = approve_action,
-           .by_person = true},
+           .read = approve_by_action,
+           .by_person = true,
+           .replaced_by = "POST /api/v1/approval-requests/{id}/approve"},
           {.method = "POST",
            .pattern = "/api/v1/actions/{id}/reject",
            .summary = "Reject a request, or withdraw it; also needs the scope approve or compliance:write",
@@ -322,7 +322,8 @@ Resource action_resource() {
            .answer = "Action",
            .refusals = {Errc::not_found, Errc::already_resolved},
            .read = reject_action,
-           .by_person = true},
+           .by_person = true,
+           .replaced_by = "POST /api/v1/approval-requests/{id}/reject"},
       }};
 }
 }  // namespace settled

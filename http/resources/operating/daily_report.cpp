@@ -93,7 +93,7 @@ Resource daily_report_resource() {
                .pattern = "/api/v1/reports/daily/{date}",
                .summary = "The payments of a day by operator, state and currency, compared with the ledger",
                .needs = Scope::operations_read,
-               .answer = "DailyReport",
+               .answer = "DailyReport|text/csv|text/html",
                .parameters = {"zone", "report_format", "lang"},
                .refusals = {Errc::search_too_long},
                .read = report,

@@ -1,4 +1,5 @@
 // Payments that wait for a participant's own second person (domain/access/mandate.hpp).
+#include "api/approvals.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_words.hpp"
@@ -19,6 +20,7 @@ void own_approval_shape(Shape out, const OwnApprovals::One& one, Lang lang) {
   out.text("digest", hex_of(one.action.digest));
   out.text("requested_by", one.action.requested_by);
   out.time("requested_at", one.action.requested_at);
+  approval_row(out, true, one.settlement->id.text());
 }
 
 Task list_own_approvals(Call& call) {
@@ -39,10 +41,11 @@ Task decide_as_participant(Call& call, ApproveAction decision) {
     call.errors = {{Errc::forbidden, "header:X-API-Key", say_control("not_for_the_house"),
                     say_control("two_of_house_decide")}};
   if (!call.errors.empty()) return {};
-  return ask<ActionAnswered>(&FrontActors::intake, std::move(decision),
-                             [](PendingRequest& asker, const ActionAnswered& answered) {
-                               if (!refused(asker, answered.refusal)) asker.answer(json_response(204));
-                             });
+  return [decision](FrontContext context, const PendingPtr& asker) {
+    approve_action(context, asker, decision, [asker](const ActionAnswered& answered) {
+      if (!refused(*asker, answered.refusal)) asker->answer(json_response(204));
+    });
+  };
 }
 
 Task approve_own_payment(Call& call) {
@@ -63,7 +66,8 @@ Resource own_approval_resource() {
            .summary = "The payments that wait for a participant's own approver, oldest first",
            .needs = or_own(Scope::operations_read),
            .answer = "[OwnApproval]",
-           .read = list_own_approvals},
+           .read = list_own_approvals,
+           .replaced_by = "GET /api/v1/approval-requests"},
           {.method = "POST",
            .pattern = "/api/v1/approvals/{id}/approve",
            .summary = "Let a payment go, as the approver of its participant",
@@ -73,7 +77,8 @@ Resource own_approval_resource() {
            .status = 204,
            .refusals = {Errc::not_found, Errc::same_person, Errc::already_resolved, Errc::digest_mismatch},
            .read = approve_own_payment,
-           .by_person = true},
+           .by_person = true,
+           .replaced_by = "POST /api/v1/approval-requests/{id}/approve"},
           {.method = "POST",
            .pattern = "/api/v1/approvals/{id}/reject",
            .summary = "End a payment, as the approver of its participant",
@@ -83,7 +88,8 @@ Resource own_approval_resource() {
            .status = 204,
            .refusals = {Errc::not_found, Errc::already_resolved},
            .read = reject_own_payment,
-           .by_person = true},
+           .by_person = true,
+           .replaced_by = "POST /api/v1/approval-requests/{id}/reject"},
       }};
 }
 }  // namespace settled

@@ -106,7 +106,8 @@ Resource work_list_resource() {
   "owner": {"type": "string", "description": "The connector that asks its bank."}, "reference": {"type": "string"},
   "attempts": {"type": "integer"}, "outcome": {"type": ["string", "null"]}, "unknown_since": {"$ref": "#/components/schemas/Time", "description": "Of a doubt."},
   "since": {"$ref": "#/components/schemas/Time", "description": "Of a doubt its begin, else when it was last sent."},
-  "age_s": {"type": "integer"}, "break": {"type": ["string", "null"]}, "action": {"type": ["string", "null"], "description": "What waits for approval."}}},
+  "age_s": {"type": "integer"}, "break": {"type": ["string", "null"]}, "action": {"type": ["string", "null"], "description": "What waits for approval."},
+  "approval": {"type": ["string", "null"], "description": "The request in /api/v1/approval-requests for which it waits."}}},
 "HeldOrder": {"type": "object", "required": ["settlement", "why"], "properties": {
   "settlement": {"type": "string"}, "kind": {"type": "string"}, "connector": {"type": "string"}, "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},
   "obligation_id": {"type": "string"},
@@ -120,7 +121,8 @@ Resource work_list_resource() {
   "reasons": {"type": ["array", "null"], "items": {"$ref": "#/components/schemas/Reason"}},
   "created_at": {"$ref": "#/components/schemas/Time"},
   "expires_at": {"$ref": "#/components/schemas/Time", "description": "A payment that a rule against fraud holds fails then."},
-  "action": {"type": ["string", "null"]}}},
+  "action": {"type": ["string", "null"]},
+  "approval": {"type": ["string", "null"], "description": "The request in /api/v1/approval-requests for which it waits."}}},
 "Compensation": {"type": "object", "required": ["id", "settlement", "action", "amount", "currency", "reason", "at"], "properties": {
   "id": {"type": "string"}, "settlement": {"type": "string"}, "action": {"type": "string"},
   "amount": {"$ref": "#/components/schemas/AmountText"}, "currency": {"$ref": "#/components/schemas/Currency"},

@@ -165,6 +165,7 @@ constexpr std::string_view statement_file_schemas = R"json({
 "StatementFile": {"type": "object", "required": ["id", "file_name", "sha256", "size", "standing", "imported_by", "imported_at", "statement_count", "lines", "repeated", "errors", "warnings", "statements"], "properties": {
   "id": {"type": "string", "examples": ["bst_01m7z0wybfez7rnh5fkc1w62v9"]}, "file_name": {"type": "string"}, "sha256": {"type": "string"}, "size": {"type": "integer"},
   "standing": {"enum": ["unconfirmed", "faulty", "evidence", "withdrawn"], "description": "Only evidence ends a doubt or funds an account. A statement with errors does not count until its file is accepted. An upload is faulty if all its statements have errors."},
+  "approval": {"type": ["string", "null"], "description": "The request in /api/v1/approval-requests for which it waits."},
   "fetched_from": {"type": ["string", "null"], "description": "A connector."}, "imported_by": {"type": "string"}, "imported_at": {"$ref": "#/components/schemas/Time"},
   "object": {"type": ["string", "null"], "description": "Its address in S3."},
   "columns": {"type": "object", "additionalProperties": {"type": "string"}, "description": "Of a sheet: the title from which each field was read."},

@@ -2,6 +2,7 @@
 
 #include "formats/statements/statement_json.hpp"
 #include "http/json/json_out.hpp"
+#include "http/json/json_words.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/json/json_text.hpp"
 
@@ -69,6 +70,7 @@ void file_shape(Shape out, const ImportedFile& file, Lang lang) {
   out.text("sha256", hex_of(file.hash));
   out.number("size", file.size);
   out.text("standing", to_string(file.standing));
+  approval_row(out, !file.proposed_as.empty(), approval_of_record(file.proposed_as, file.id.text()));
   out.text_or_null("fetched_from", file.fetched_from);
   out.text("imported_by", file.imported_by);
   out.time("imported_at", file.imported_at);

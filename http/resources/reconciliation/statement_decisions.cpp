@@ -52,53 +52,50 @@ std::string facts_of_file(const ImportedFile& file) {
   return facts.done();
 }
 
-using FileObjection = std::optional<Refusal> (*)(const ImportedFile&);
+std::optional<Refusal> objection_to(std::string_view kind, const ImportedFile& file) {
+  if (kind == statement_acceptance_type.name) {
+    if (file.standing == FileStanding::unconfirmed || file.standing == FileStanding::faulty)
+      return std::nullopt;
+    return Refusal{Errc::illegal_transition, "path:id",
+                   say_reconciliation("file_needs_no_acceptance", file.id.text(), to_string(file.standing)),
+                   say_reconciliation("a_file_to_accept")};
+  }
+  if (file.archived) return in_the_archive();
+  if (file.standing != FileStanding::withdrawn) return std::nullopt;
+  return Refusal{Errc::illegal_transition, "path:id", say_reconciliation("file_is_gone", file.id.text())};
+}
 
-Task propose_about_file(Call& call, const RecordType& kind, FileObjection objection_to) {
+Task ask_about_file(Call& call, const RecordType& kind) {
   const auto id = id_in_path<StatementFileId>(call);
   const auto reason = read_body<reason_body>(call);
   if (!id || !reason) return {};
   const ChangeRecord request{
       .caller = call.acting(), .kind = std::string(kind.name), .name = id->text(), .reason = *reason};
-  const auto show = [request, now = call.now](PendingRequest& asker, const RecordsFound& found) {
-    if (!found.refusals.empty()) return asker.refuse(problem_of(found.refusals, MoneyState::untouched));
-    answer_changed_record(asker, found.records, request.kind, request.name, now);
-  };
-  return [=](FrontContext context, const PendingPtr& asker) {
-    context.ask<StatementFilesFound>(&FrontActors::statements, ReadStatementFile{*id}, asker,
-                                     [=](PendingRequest& t, const StatementFilesFound& found) {
-                                       if (refused(t, found.refusal)) return;
-                                       if (auto objection = objection_to(found.files.at(0)))
-                                         return t.decline(std::move(*objection));
-                                       auto change = request;
-                                       change.value = facts_of_file(found.files.at(0));
-                                       context.ask<RecordsFound>(&FrontActors::ledger, std::move(change),
-                                                                 asker, show);
-                                     });
+  return [request, now = call.now](FrontContext context, const PendingPtr& asker) {
+    propose_about_file(context, asker, request, [=](const RecordsFound& found) {
+      if (!found.refusals.empty()) return asker->refuse(problem_of(found.refusals, MoneyState::untouched));
+      answer_changed_record(*asker, found.records, request.kind, request.name, now);
+    });
   };
 }
 }  // namespace
 
-Task accept_statement_file(Call& call) {
-  return propose_about_file(
-      call, statement_acceptance_type, [](const ImportedFile& file) -> std::optional<Refusal> {
-        if (file.standing == FileStanding::unconfirmed || file.standing == FileStanding::faulty)
-          return std::nullopt;
-        return Refusal{
-            Errc::illegal_transition, "path:id",
-            say_reconciliation("file_needs_no_acceptance", file.id.text(), to_string(file.standing)),
-            say_reconciliation("a_file_to_accept")};
+void propose_about_file(const FrontContext& context, const PendingPtr& asker, const ChangeRecord& request,
+                        const std::function<void(const RecordsFound&)>& then) {
+  context.ask<StatementFilesFound>(
+      &FrontActors::statements, ReadStatementFile{StatementFileId::from(request.name).value()}, asker,
+      [=](PendingRequest&, const StatementFilesFound& found) {
+        if (found.refusal.code != Errc::ok) return then({{}, {found.refusal}});
+        if (auto objection = objection_to(request.kind, found.files.at(0)))
+          return then({{}, {std::move(*objection)}});
+        auto change = request;
+        change.value = facts_of_file(found.files.at(0));
+        context.ask<RecordsFound>(&FrontActors::ledger, std::move(change), asker,
+                                  [then](PendingRequest&, const RecordsFound& proposed) { then(proposed); });
       });
 }
 
-Task retract_statement_file(Call& call) {
-  return propose_about_file(call, statement_retraction_type,
-                            [](const ImportedFile& file) -> std::optional<Refusal> {
-                              if (file.archived) return in_the_archive();
-                              if (file.standing != FileStanding::withdrawn) return std::nullopt;
-                              return Refusal{Errc::illegal_transition, "path:id",
-                                             say_reconciliation("file_is_gone", file.id.text())};
-                            });
-}
+Task accept_statement_file(Call& call) { return ask_about_file(call, statement_acceptance_type); }
+Task retract_statement_file(Call& call) { return ask_about_file(call, statement_retraction_type); }
 
 }  // namespace settled

@@ -147,6 +147,31 @@ std::string merchant_in_path(Call& call) {
   return name;
 }
 
+void listed_merchant_shape(Shape out, const std::string& id, const std::string& name) {
+  out.named("ListedMerchant");
+  out.text("id", id);
+  out.text("name", name);
+}
+
+Task list_merchants(Call& call) {
+  const auto query = query_of(call, {"limit", "cursor"});
+  if (!query) return {};
+  const auto field_of = [](const Record* one, std::string_view name) {
+    return text_of(json_value_from(one->value).value(), name);
+  };
+  return ask<RecordsFound>(
+      &FrontActors::ledger, ReadRecords{std::string(participant_type.name), call.acting().participant},
+      [=, now = call.now, cursor = number_cursor_of(call, *query), limit = limit_of(call, *query)](
+          PendingRequest& asker, const RecordsFound& found) {
+        auto all = found.records.in_force(participant_type.name, now);
+        std::erase_if(all, [&](const Record* one) { return field_of(one, "kind") != "merchant"; });
+        const auto shape = [&](Shape out, const Record* one) {
+          listed_merchant_shape(out, one->name, field_of(one, "name"));
+        };
+        answer_part(asker, all, cursor, limit, shape, &Record::name);
+      });
+}
+
 Task show_merchant(Call& call) {
   query_of(call);
   return ask<MerchantFound>(
@@ -292,10 +317,12 @@ Route merchant_question(std::string_view pattern, std::string_view summary, std:
 
 Resource merchant_resource() {
   return {
-      .shapes = {described<merchant_shape>, described<merchant_settlement_shape>,
-                 described<merchant_line_shape>, described<merchant_fees_shape>,
-                 described<merchants_settled_shape>},
+      .shapes = {described<merchant_shape>, described<listed_merchant_shape>,
+                 described<merchant_settlement_shape>, described<merchant_line_shape>,
+                 described<merchant_fees_shape>, described<merchants_settled_shape>},
       .routes = {
+          merchant_question("/api/v1/merchants", "The merchants, in the order of their ids",
+                            "[ListedMerchant]", list_merchants),
           merchant_question("/api/v1/merchants/{name}", "A merchant's wallets, people, prices and volume",
                             "Merchant", show_merchant),
           merchant_question("/api/v1/merchants/{name}/settlements", "Its settlements, newest first",

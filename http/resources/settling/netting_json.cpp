@@ -1,5 +1,6 @@
 #include "http/resources/settling/netting_json.hpp"
 
+#include "http/json/json_words.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/encoding/hex.hpp"
@@ -77,6 +78,7 @@ void netting_run_shape(Shape out, const RunFound& found, const NettingChoice& as
   out.time("waits_until", run.state() == RunState::waiting ? run.wait_until : 0);
   out.flag("has_proposal", found.has_proposal,
            {"The record netting_decision with its id waits for approval."});
+  approval_row(out, found.has_proposal, approval_of_record(netting_decision_type.name, run.id.text()));
   for (const auto& [name, fate] : {std::pair("settled", NettingFate::settled),
                                    {"at_bank", NettingFate::at_bank},
                                    {"owed", NettingFate::owed},

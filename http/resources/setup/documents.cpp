@@ -1,4 +1,6 @@
 // What the API says about itself: its OpenAPI document, and a page for each type of problem.
+#include "http/front/gate.hpp"
+#include "http/openapi/merchant_document.hpp"
 #include "http/openapi/openapi.hpp"
 #include "http/problem.hpp"
 #include "http/resources/resources.hpp"
@@ -13,6 +15,21 @@ std::optional<Response> document(const Request&, const FrontStatus&) {
   Response response;
   response.body = openapi_document();
   return response;
+}
+
+/// Returns the address that the client has asked for. A name with other characters is not repeated.
+std::string own_address(const Request& request, const GateRules& gate) {
+  const auto *host = request.header("host"), *scheme = request.header("x-forwarded-proto");
+  const auto is_plain = [](char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
+           std::string_view(".-:[]").find(c) != std::string_view::npos;
+  };
+  return (gate.has_tls || (scheme && *scheme == "https") ? "https://" : "http://") +
+         (host && !host->empty() && std::ranges::all_of(*host, is_plain) ? *host : "localhost");
+}
+
+std::optional<Response> document_for_merchants(const Request& request, const FrontStatus& status) {
+  return Response{.body = merchant_document(own_address(request, status.gate))};
 }
 
 /// A browser goes to the console, a program gets links.
@@ -69,6 +86,12 @@ Resource document_resource() {
                .needs = Scope::open,
                .answer = "application/json",
                .answer_at_once = document},
+              {.method = "GET",
+               .pattern = "/openapi-merchants.json",
+               .summary = "The short document for a merchant's developer",
+               .needs = Scope::open,
+               .answer = "application/json",
+               .answer_at_once = document_for_merchants},
               {.method = "GET",
                .pattern = "/problems/{id}",
                .summary = "What a problem's type means",

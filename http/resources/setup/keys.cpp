@@ -5,6 +5,7 @@
 #include "http/front/gate.hpp"
 #include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
+#include "http/json/json_words.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
 #include "security/access_key.hpp"
@@ -59,7 +60,26 @@ void show_new(PendingRequest& asker, const RecordsFound& found, const NewKey& ma
   asker.answer(std::move(response));
 }
 
-NewKey make_key_for(const Call& call) { return make_access_key(call.gate.environment != "production"); }
+/// `make` stores a new key. If this request has made one before, that is shown instead, without its secret.
+Task with_new_key(Call& call, Task (*make)(Call&, const NewKey&)) {
+  const auto mark = call.mark();
+  const auto made = make_access_key(call.gate.environment != "production", mark);
+  Task first_time = make(call, made);
+  if (!mark) return first_time;
+  return [first_time, id = made.id, caller = call.caller(), now = call.now](FrontContext context,
+                                                                            const PendingPtr& asker) {
+    const ReadRecords question{std::string(key_type.name), id};
+    context.ask<RecordsFound>(&FrontActors::ledger, question, asker,
+                              [=](PendingRequest& t, const RecordsFound& found) {
+                                const auto key = access_key_from(found.records, id);
+                                if (!key || key->created_by != caller) return first_time(context, asker);
+                                auto response = json_response(key->proposed ? 202 : 201);
+                                mark_replayed(response);
+                                response.body = shaped(key_shape, *key, 0, now, "");
+                                t.answer(std::move(response));
+                              });
+  };
+}
 
 ReadRecords all_keys() { return {std::string(key_type.name), ""}; }
 
@@ -101,7 +121,8 @@ Task list_keys(Call& call) {
           const auto all = keys_seen_by(caller, found.records, whole_team);
           answer_list(
               t, "keys", client.empty() ? all : keys_of(client, all),
-              [&](Shape out, const AccessKey& key) { key_shape(out, key, keys->last_used(key.id), now); });
+              [&](Shape out, const AccessKey& key) { key_shape(out, key, keys->last_used(key.id), now); },
+              &AccessKey::id);
         });
   };
 }
@@ -119,14 +140,14 @@ NewKeyIn new_key_body(Body& in) {
           in.flag("two_people", {.as = "KeyOfTwoPeople"})};
 }
 
-Task create(Call& call) {
+Task make_key(Call& call, const NewKey& made) {
   const auto in = read_body<new_key_body>(call);
   if (!in) return {};
-  const auto made = make_key_for(call);
   auto key = new_key(made, in->client, call.acting());
   if (in->days > 0) key.expires_at = call.now + in->days * one_day;
   auto change = change_of(call, made.id, "", "");
   change.two_people = in->two_people;
+  change.based_on = 0;  // so it never replaces a key of this id
   const auto store = [made, change, now = call.now](const AccessKey& fresh) {
     auto stored = change;
     stored.value = value_of(fresh);
@@ -166,6 +187,7 @@ bool overtaken(const Records& records, const std::string& new_id) {
 void unless_overtaken(const FrontContext& context, const PendingPtr& asker, ChangeRecord stored,
                       const std::string& old, const std::function<void()>& then) {
   stored.value.clear();
+  stored.based_on.reset();
   stored.reason = "never given out";
   context.ask<RecordsFound>(
       &FrontActors::ledger, ReadRecords{stored.kind, ""}, asker,
@@ -213,13 +235,13 @@ KeyRotationIn key_rotation_body(Body& in) {
 }
 
 /// Makes a new key for the client, then lets the old one end after a while.
-Task rotate(Call& call) {
+Task rotate_key(Call& call, const NewKey& made) {
   const auto id = name_in_path(call);
   const auto in = read_body<key_rotation_body>(call);
   if (!call.errors.empty()) return {};
-  const auto made = make_key_for(call);
   auto store = change_of(call, made.id, "", "replaces " + id);
   store.two_people = in->two_people;
+  store.based_on = 0;
   const auto end = change_of(call, id, "", "replaced by " + made.id);
   return with_key(
       call.client(), id,
@@ -267,6 +289,7 @@ void key_shape(Shape out, const AccessKey& key, Micros last_used, Micros now, co
            : expired           ? "expired"
                                : "valid",
            {.one_of = "valid|expired|revoked|proposed"});
+  approval_row(out, key.proposed && key.revoked_at == 0, approval_of_record(key_type.name, key.id));
   out.only_if(!key.replaces.empty())
       .text("replaces", key.replaces, {"The id of the key whose rotation has made this one."});
   out.text("created_by", key.created_by);
@@ -310,7 +333,8 @@ Resource key_resource() {
                .needs = or_own(Scope::clients_write),
                .answer = "Keys",
                .parameters = {"client"},
-               .read = list_keys},
+               .read = list_keys,
+               .whole_list = true},
               {.method = "POST",
                .pattern = "/api/v1/keys",
                .summary = "Make a key for a client; it is shown once",
@@ -320,7 +344,8 @@ Resource key_resource() {
                .status = 201,
                .answer = "Key",
                .other_answers = {waits_for_second_half},
-               .read = create},
+               .read = [](Call& call) { return with_new_key(call, make_key); },
+               .reads_mark = true},
               {.method = "POST",
                .pattern = "/api/v1/keys/{name}/rotate",
                .summary = "Make a new key for the same client; the old one stays valid for a while",
@@ -331,7 +356,8 @@ Resource key_resource() {
                .answer = "Key",
                .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
                .other_answers = {waits_for_second_half},
-               .read = rotate},
+               .read = [](Call& call) { return with_new_key(call, rotate_key); },
+               .reads_mark = true},
           }};
 }
 }  // namespace settled

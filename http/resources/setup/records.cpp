@@ -1,22 +1,14 @@
 // Records: settings that people change while the program runs (domain/records/record.hpp).
 #include "http/resources/setup/records.hpp"
 
-#include "domain/access/access_key.hpp"
-#include "domain/access/mandate.hpp"
+#include "api/approvals.hpp"
 #include "domain/access/team.hpp"
-#include "domain/rails/connector_record.hpp"
-#include "domain/reconciliation/reconciliation_records.hpp"
-#include "domain/records/decisions.hpp"
-#include "domain/recovery/recovery_records.hpp"
-#include "domain/rules/rule_records.hpp"
 #include "http/call.hpp"
 #include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_words.hpp"
-#include "http/resources/reconciliation/compare_again.hpp"
 #include "http/resources/resources.hpp"
 #include "http/tasks.hpp"
-#include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -67,6 +59,7 @@ void story_shape(Shape out, const Records& records, const RecordStory& story, La
                                   lang);
                      },
                      {"The newest version, if it waits for approval."});
+  approval_row(out, proposal != nullptr, approval_of_record(story.kind, story.name));
   out.list("history", std::vector(versions.rbegin(), versions.rend()), record_shape,
            {"All versions, the newest first."});
   out.only_if(!story.second_half.empty())
@@ -93,7 +86,9 @@ const RecordType* type_in_path(Call& call, bool for_a_decision = false) {
 }
 
 void answer_with_records(PendingRequest& asker, const std::vector<const Record*>& records) {
-  answer_list(asker, "records", records, [](Shape out, const Record* record) { record_shape(out, *record); });
+  answer_list(
+      asker, "records", records, [](Shape out, const Record* record) { record_shape(out, *record); },
+      [](const Record* record) { return record->kind + '/' + record->name; });
 }
 
 /// A client of a participant sees those of its team.
@@ -161,19 +156,6 @@ Task show_record(Call& call) {
   };
 }
 
-template <class Actor, class Question>
-Task ask_change(Micros now, Actor FrontActors::*actor, Question question,
-                FrontContext::LimitOf most = &FrontLimits::answer_max) {
-  const auto kind = question.kind, name = question.name;
-  return ask<RecordsFound>(
-      actor, std::move(question),
-      [kind, name, now](PendingRequest& asker, const RecordsFound& found) {
-        if (!found.refusals.empty()) return asker.refuse(problem_of(found.refusals, MoneyState::untouched));
-        answer_changed_record(asker, found.records, kind, name, now);
-      },
-      most);
-}
-
 /// The type that the path names, if the client may change its records.
 const RecordType* type_to_change(Call& call) {
   const RecordType* type = type_in_path(call);
@@ -215,91 +197,33 @@ Task put_record(Call& call) {
   change->caller = call.acting();
   change->kind = type->name;
   change->name = name;
-  return ask_change(call.now, &FrontActors::ledger, std::move(*change));
+  return change_record(*change, call.now);
 }
 
 Task drop_record(Call& call) {
   const RecordType* type = type_to_change(call);
   auto name = name_in_path(call, 1);
   if (!call.errors.empty()) return {};
-  return ask_change(call.now, &FrontActors::ledger,
-                    ChangeRecord{.caller = call.acting(),
-                                 .kind = std::string(type->name),
-                                 .name = std::move(name),
-                                 .value = {},
-                                 .reason = {}});
+  return change_record({.caller = call.acting(), .kind = std::string(type->name), .name = std::move(name)},
+                       call.now);
 }
 
-/// The second person gets the second half of the key. Only its digest leaves this function.
-Task approve_key(const Call& call, DecideRecord decision) {
-  const auto half = make_second_half();
-  decision.second_half = sha256(half);
-  return ask<RecordsFound>(
-      &FrontActors::ledger, decision, [=, now = call.now](PendingRequest& asker, const RecordsFound& found) {
-        if (!found.refusals.empty()) return asker.refuse(problem_of(found.refusals, MoneyState::untouched));
-        auto response = json_response(200);
-        response.headers.emplace_back("Cache-Control", "no-store");
-        const Micros at = std::max(now, found.records.history(decision.kind, decision.name).back().at);
-        response.body = shaped(story_shape, found.records,
-                               RecordStory{decision.kind, decision.name, at, nullptr, half}, asker.lang);
-        asker.answer(std::move(response));
-      });
-}
-
-/// An approved notice goes on to the hub. If it does not get there, the same notice can be sent again, and
-/// then needs no approval.
-Task approve_notice(const Call& call, const DecideRecord& decision) {
-  return [=, now = call.now](FrontContext context, const PendingPtr& asker) {
-    context.ask<RecordsFound>(
-        &FrontActors::ledger, decision, asker, [=](PendingRequest& t, const RecordsFound& found) {
-          if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
-          context.ask<HubNoticeAnswered>(
-              &FrontActors::hub,
-              SubmitHubNotice{notice_from(found.records.history(decision.kind, decision.name).back())}, asker,
-              [=](PendingRequest& last, const HubNoticeAnswered& answered) {
-                if (!refused(last, answered.refusal))
-                  answer_changed_record(last, found.records, decision.kind, decision.name, now);
-              });
-        });
+Task ask_decision(Micros now, const DecideRecord& decision) {
+  return [=](FrontContext context, const PendingPtr& asker) {
+    decide_record(context, asker, decision, [=](const RecordDecided& decided) {
+      const auto& [records, refusals] = decided.found;
+      if (!refusals.empty()) return asker->refuse(problem_of(refusals, MoneyState::untouched));
+      if (decided.second_half.empty())
+        return answer_changed_record(*asker, records, decision.kind, decision.name, now);
+      auto response = json_response(200);
+      response.headers.emplace_back("Cache-Control", "no-store");
+      const Micros at = std::max(now, records.history(decision.kind, decision.name).back().at);
+      response.body =
+          shaped(story_shape, records,
+                 RecordStory{decision.kind, decision.name, at, nullptr, decided.second_half}, asker->lang);
+      asker->answer(std::move(response));
+    });
   };
-}
-
-/// An accepted file can end doubts, and the booking of a break is matched with its line.
-Task approve_and_compare(const Call& call, const DecideRecord& decision) {
-  return [=, now = call.now](FrontContext context, const PendingPtr& asker) {
-    context.ask<RecordsFound>(&FrontActors::ledger, decision, asker,
-                              [=](PendingRequest& t, const RecordsFound& found) {
-                                if (!found.refusals.empty())
-                                  return t.refuse(problem_of(found.refusals, MoneyState::untouched));
-                                compare_again(context);
-                                answer_changed_record(t, found.records, decision.kind, decision.name, now);
-                              });
-  };
-}
-
-/// The answer waits for the connector manager, so that the next order finds the connector. The approval holds
-/// without it.
-Task approve_connector(const Call& call, const DecideRecord& decision) {
-  return [=, now = call.now](FrontContext context, const PendingPtr& asker) {
-    context.ask<RecordsFound>(
-        &FrontActors::ledger, decision, asker, [=](PendingRequest& t, const RecordsFound& found) {
-          if (!found.refusals.empty()) return t.refuse(problem_of(found.refusals, MoneyState::untouched));
-          const auto answer = [=] {
-            answer_changed_record(*asker, found.records, decision.kind, decision.name, now);
-          };
-          const FrontState& front = context.self->state;
-          context.self->request(front.actors.connector_manager, front.limits.answer_max, FollowRecords{})
-              .then([answer](const ManagerAnswer&) { answer(); }, [answer](const caf::error&) { answer(); });
-        });
-  };
-}
-
-Task ask_decision(Micros now, DecideRecord decision) {
-  // The intake judges each order by the rules, so it must learn of their changes. It also answers those
-  // who wait for a transfer that a recovery pays.
-  if (is_rule(decision.kind) || is_decided_by_recovery(decision.kind))
-    return ask_change(now, &FrontActors::intake, std::move(decision));
-  return ask_change(now, &FrontActors::ledger, std::move(decision));
 }
 
 std::optional<DecideRecord> decision_of(Call& call, bool approve) {
@@ -315,24 +239,10 @@ std::optional<DecideRecord> decision_of(Call& call, bool approve) {
   return decision;
 }
 
-Task approve_record(Call& call) {
-  auto decision = decision_of(call, true);
-  if (!decision) return {};
-  const auto& kind = decision->kind;
-  if (kind == key_type.name) return approve_key(call, *std::move(decision));
-  if (kind == connector_record_type.name) return approve_connector(call, *decision);
-  if (kind == notice_type.name) return approve_notice(call, *decision);
-  if (kind == hand_match_type.name)
-    return ask_change(call.now, &FrontActors::reconciler, *std::move(decision), &FrontLimits::statement_max);
-  if (kind == statement_acceptance_type.name || kind == statement_retraction_type.name ||
-      kind == break_closing_type.name || kind == journal_entry_type.name || kind == own_arrival_type.name)
-    return approve_and_compare(call, *decision);
-  return ask_decision(call.now, *std::move(decision));
-}
-
-Task reject(Call& call) {
-  auto decision = decision_of(call, false);
-  return decision ? ask_decision(call.now, *std::move(decision)) : Task();
+template <bool approves>
+Task decide_proposal(Call& call) {
+  const auto decision = decision_of(call, approves);
+  return decision ? ask_decision(call.now, *decision) : Task();
 }
 
 /// The digest keeps it from ending a proposal that a colleague has made meanwhile.
@@ -351,7 +261,7 @@ Task withdraw_proposal(Call& call) {
             {Errc::forbidden, "path:name", say_office("not_your_proposal", proposal->changed_by)});
       DecideRecord decision = request;
       decision.digest = sha256(shown_text(*proposal, found.records));
-      ask_decision(now, std::move(decision))(context, asker);
+      ask_decision(now, decision)(context, asker);
     };
     context.ask<RecordsFound>(&FrontActors::ledger, ReadRecords{request.kind, request.name}, asker,
                               end_if_own);
@@ -374,7 +284,12 @@ void answer_changed_record(PendingRequest& asker, const Records& records, std::s
 }
 
 Task change_record(const ChangeRecord& change, Micros now) {
-  return ask_change(now, &FrontActors::ledger, change);
+  return ask<RecordsFound>(
+      &FrontActors::ledger, change,
+      [kind = change.kind, name = change.name, now](PendingRequest& asker, const RecordsFound& found) {
+        if (!found.refusals.empty()) return asker.refuse(problem_of(found.refusals, MoneyState::untouched));
+        answer_changed_record(asker, found.records, kind, name, now);
+      });
 }
 
 Resource record_resource() {
@@ -386,14 +301,17 @@ Resource record_resource() {
                .summary = "The changes of records that wait for approval",
                .needs = or_own(Scope::settings_read),
                .answer = "Records",
-               .read = list_proposals},
+               .read = list_proposals,
+               .whole_list = true,
+               .replaced_by = "GET /api/v1/approval-requests"},
               {.method = "GET",
                .pattern = "/api/v1/records/{kind}",
                .summary = "The records of a kind that hold now",
                .needs = or_own(Scope::settings_read),
                .answer = "Records",
                .refusals = {Errc::not_found},
-               .read = list_records},
+               .read = list_records,
+               .whole_list = true},
               {.method = "GET",
                .pattern = "/api/v1/records/{kind}/{name}",
                .summary = "A record with its history",
@@ -403,7 +321,7 @@ Resource record_resource() {
                .read = show_record},
               {.method = "PUT",
                .pattern = "/api/v1/records/{kind}/{name}",
-               .summary = "Set a record, at once or from a day on",
+               .summary = "Set a record of any kind; each kind needs a further scope",
                .needs = or_own(Scope::settings_read),
                .control = Control::two_people,
                .body = "RecordChange",
@@ -428,8 +346,9 @@ Resource record_resource() {
                .body = "Approval",
                .answer = "RecordStory",
                .refusals = decision_refusals,
-               .read = approve_record,
-               .by_person = true},
+               .read = decide_proposal<true>,
+               .by_person = true,
+               .replaced_by = "POST /api/v1/approval-requests/{id}/approve"},
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/reject",
                .summary = "Reject a change of a record",
@@ -438,8 +357,9 @@ Resource record_resource() {
                .body = "Reason",
                .answer = "RecordStory",
                .refusals = decision_refusals,
-               .read = reject,
-               .by_person = true},
+               .read = decide_proposal<false>,
+               .by_person = true,
+               .replaced_by = "POST /api/v1/approval-requests/{id}/reject"},
               {.method = "POST",
                .pattern = "/api/v1/records/{kind}/{name}/withdraw",
                .summary = "Withdraw a change of a record that you have proposed",
@@ -449,7 +369,8 @@ Resource record_resource() {
                .answer = "RecordStory",
                .refusals = decision_refusals,
                .read = withdraw_proposal,
-               .by_person = true},
+               .by_person = true,
+               .replaced_by = "POST /api/v1/approval-requests/{id}/reject"},
           }};
 }
 }  // namespace settled

@@ -62,6 +62,7 @@ ChangeWebhook webhook_body(Body& in) {
 template <bool is_new>
 ChangeWebhook read_webhook(Call& call, const OwnWebhook& which) {
   auto change = read_body<webhook_body<is_new>>(call).value_or(ChangeWebhook{});
+  if (is_new) change.mark = call.mark();
   change.which = which;
   change.participant = call.client().participant;
   change.client = call.caller();
@@ -72,6 +73,7 @@ Task task_to_change(const Call& call, const char* event, const ChangeWebhook& ch
   return [=, caller = call.acting()](FrontContext context, const PendingPtr& asker) {
     change_webhook(context, asker, caller, event, change, [asker](const WebhookPage& changed) {
       auto response = json_response(asker->route.status);
+      if (changed.replayed) mark_replayed(response);
       if (!asker->route.answer.empty())
         response.body = shaped(webhook_shape, changed.items.at(0), changed.secret);
       asker->answer(std::move(response));
@@ -227,7 +229,8 @@ Resource webhook_resource() {
                .body = "NewWebhook",
                .status = 201,
                .answer = "Webhook",
-               .read = by_manager<add_webhook>},
+               .read = by_manager<add_webhook>,
+               .reads_mark = true},
               {.method = "GET",
                .pattern = "/api/v1/webhooks",
                .summary = "Webhooks, newest first",
