@@ -127,7 +127,9 @@ async function request(method: string, path: string, body?: unknown, headers: Re
         ...headers,
       },
       body: body === undefined ? undefined : form ? body : JSON.stringify(body),
-      signal: AbortSignal.timeout(form || /\/(certification|correct)$|[?&]format=/.test(path) ? 180_000 : 25_000),
+      signal: AbortSignal.timeout(
+        form || /\/(certification|correct|work\/decide|approval-requests\/\w+)$|[?&]format=/.test(path) ? 180_000 : 25_000,
+      ),
     });
   } catch {
     throw new Refusal(0, "no_answer", "");

@@ -294,7 +294,11 @@ test("by keyboard alone, a payment over two operators shows its way and the reas
   await page.locator("h1").waitFor();
   await page.keyboard.press("w");
   await heading(page, "GHS collected");
-  await page.locator(".parties", { hasText: "+233201234567" }).first().waitFor();
+  await page.keyboard.press("l");
+  await page
+    .getByRole("row", { name: /\+233201234567/ })
+    .first()
+    .waitFor();
   await page.locator("[role=grid]").focus();
   await page.keyboard.press("Enter");
   await heading(page, "GHS from +233241234567 to +233201234567");
@@ -307,11 +311,8 @@ test("by keyboard alone, a payment over two operators shows its way and the reas
 
 test("by keyboard alone, a payment that a rule holds is found with its reason", async () => {
   const { id } = await night.suspect();
-  await page.keyboard.press("r");
-  await heading(page, "1 payment waits for a review");
-  await page.getByText("Few people send so much").waitFor();
-  await page.locator("[role=grid]").focus();
-  await page.keyboard.press("Enter");
+  await page.keyboard.press("i");
+  await page.locator("li", { hasText: "Few people send so much" }).getByRole("link").first().press("Enter");
   await page.getByRole("button", { name: "Release" }).waitFor();
   assert.ok(page.url().endsWith(id));
 });

@@ -103,6 +103,15 @@ export class Door {
     return id;
   }
 
+  /** Enrols a person of the institution. Returns the key, for which both admins have given their half. */
+  async enrol(id, value) {
+    await this.record(`client/${id}`, { participant: "house", person: true, ...value });
+    const { key, first_half, approval } = await this.ask(this.first, "POST", "keys", { client: id });
+    if (!approval) return key;
+    const { digest } = await this.ask(this.second, "GET", `approval-requests/${approval}`);
+    return first_half + (await this.ask(this.second, "POST", `approval-requests/${approval}/approve`, { digest })).second_half;
+  }
+
   /** With the second person, if the change needs one. */
   async record(path, value) {
     const { proposal } = await this.ask(this.first, "PUT", `records/${path}`, { value });

@@ -16,7 +16,9 @@ const nats = new Nats(await freePort());
 // They need an identity provider and a browser: browsers.test.mjs has both.
 const testedElsewhere = [
   "DELETE /api/v1/screening-hits/$HIT", // It needs a rail that offers payments: tests/install/rails.
-"POST /api/v1/session/provider", "POST /api/v1/session/code"];
+  "POST /api/v1/session/provider",
+  "POST /api/v1/session/code",
+];
 // It needs a cluster: tests/install/deployment/cluster_test.sh has one.
 testedElsewhere.push("POST /api/v1/cluster/handover");
 
@@ -160,6 +162,13 @@ const values = {
     digest = action.digest;
     return action.id;
   },
+  REQUEST: () => values.ACTION(),
+  REVIEW: () => values.HELD_TRANSFER(),
+  RELEASE: async () => idOf(post(`settlements/${await values.REVIEW()}/decide`, { verdict: "release", reason: "Known" })),
+  async SIGNATURE() {
+    const { items, sums, digest } = await door.ask(door.second, "POST", "approval-requests/preview", { ids: [await values.RELEASE()] });
+    return JSON.stringify({ items: items.map(({ id, digest }) => ({ id, digest })), sums, digest });
+  },
   MERCHANTS_APPROVER: async () => (await bakery()).approver,
   async OWN_APPROVAL() {
     const parties = { sender_msisdn: "+221775550777", receiver_msisdn: "+221785550202" };
@@ -239,7 +248,9 @@ async function answerTo(command) {
 it("has a sentence and an example for each operation, and each example works in the sandbox", async () => {
   const { paths } = await (await fetch(`${door.url}/openapi.json`)).json();
   const file = readFileSync(join(source, "http/openapi/examples.txt"), "utf8").split("\n");
-  const examples = Object.entries(paths).flatMap(([path, methods]) =>
+  // The operations for the kinds of record are one route, which has its example.
+  const routes = Object.entries(paths).filter(([, methods]) => !methods.put?.["x-record-kind"]);
+  const examples = routes.flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, { description, responses }]) => {
       const [, command, target] =
         description.match(/\.\n\n```sh\n(.*?\$URL(.*?)".*)```/s) ?? assert.fail(`${method} ${path} has no example`);

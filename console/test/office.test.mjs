@@ -118,7 +118,7 @@ test("an admin sets up a second person, a merchant and fees", async () => {
   await sees(admin, "Another person must approve it");
 
   second = await person(door.second);
-  await follow(second, "To do", "XOF · Collections");
+  await follow(second, "To do", "Fee schedule: XOF-collect");
   await second.getByRole("row", { name: "Bands – Percent: 1.5" }).waitFor();
   await tabTo(second, "type the code");
   await second.keyboard.type(`${await second.locator(".seal b").textContent()}\n`);

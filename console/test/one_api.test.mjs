@@ -30,7 +30,7 @@ async function merchant(name) {
 
 async function allOf(list, filter) {
   const items = [];
-  for (let cursor = ""; cursor !== null; ) {
+  for (let cursor = ""; cursor !== null;) {
     const page = await get(`${list}limit=3&cursor=${cursor}&${filter}`, house);
     items.push(...page.data);
     cursor = page.next_cursor;
@@ -206,6 +206,54 @@ it("gives data and next_cursor to the lists that had a name of their own", async
     const list = await get(path, house);
     assert.deepEqual(list, { [path.split("/")[0]]: list.data, data: list.data, next_cursor: null });
   }
+});
+
+it("pages the lists of settings if they are given a limit", async () => {
+  for (const path of ["keys", "windows", "calendars", "banks", "jobs", "actors", "connectors", "records/client", "merchants"]) {
+    const names = (items) => items.map(({ id, name, bic }) => id ?? name ?? bic);
+    assert.deepEqual(names(await allOf(`${path}?`, "")), names((await get(path, house)).data), path);
+  }
+  assert.equal((await get("keys?limit=1", house)).data.length, 1);
+});
+
+it("lists all merchants for the institution, and only itself for a merchant", async () => {
+  const ids = (await get("merchants", house)).data.map(({ id }) => id);
+  assert.ok(ids.includes("shop") && ids.includes("rival"));
+  assert.deepEqual((await get("merchants")).data, [{ id: "shop", name: "shop" }]);
+});
+
+it("says what may be done with a payment", async () => {
+  const paid = await collect();
+  assert.deepEqual((await get(`payments/${paid.id}`)).actions, ["refund"]);
+  await refund(paid);
+  assert.deepEqual((await get(`payments/${paid.id}`)).actions, []);
+});
+
+it("creates a thing once for one key and body, also after a restart, and repeats no secret", async () => {
+  await door.record("client/once", { participant: "house", role: "viewer" });
+  const rotated = await door.ask(house, "POST", "keys", { client: "once" });
+  const requests = [
+    ["keys", { client: "once" }, "key"],
+    [`keys/${rotated.id}/rotate`, {}, "key"],
+    ["webhooks", { url: "http://127.0.0.1:9/once", enabled: false }, "secret"],
+    ["accounts", { kind: "treasury", bank: "DAKRSNDA", currency: "XOF", name: "Once" }],
+    ["accounts", { kind: "wallet", msisdn: "+233551110009", currency: "GHS" }],
+    ["customers", { reference: "once", name: "Esi Owusu" }],
+  ];
+  const send = (path, body, key = "once") => door.call(house, "POST", path, body, { "Idempotency-Key": key });
+  const first = [];
+  for (const [path, body] of requests) first.push(await send(path, body));
+  await door.stop("SIGKILL");
+  await door.start(settings);
+  for (const [n, [path, body, secret]] of requests.entries()) {
+    const again = await send(path, body);
+    assert.deepEqual([first[n].status, again.status, again.body.id], [201, 201, first[n].body.id], path);
+    assert.deepEqual([first[n].headers.get("Idempotent-Replayed"), again.headers.get("Idempotent-Replayed")], [null, "true"], path);
+    if (secret) assert.ok(first[n].body[secret] && !again.body[secret], path);
+  }
+  await get("accounts", first[0].body.key);
+  assert.notEqual((await send("keys", { client: "once" }, "another")).body.id, first[0].body.id);
+  assert.notEqual((await send("keys", { client: "once", expires_in_days: 9 })).body.id, first[0].body.id);
 });
 
 describe("a merchant's key", () => {

@@ -14,7 +14,7 @@ const listsOfDetails = [
   ["breaks", "breaks"],
   ["connectors", "connectors", "name"],
   ["files", "bulk"],
-  ["payouts", "payouts"],
+  ["activity", "payouts"],
   ["statements", "bank-statements"],
   ["statements", "reconciliations", "account"],
 ];

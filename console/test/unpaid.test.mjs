@@ -142,7 +142,7 @@ test("an equal payout is paid only when its sender says so, and then leads to th
   await send();
   await closed();
   await page.getByRole("link", { name: first.id }).click();
-  await page.waitForURL(`**/payouts/${first.id}`);
+  await page.waitForURL(`**/activity/${first.id}`);
 });
 
 test("money of a closed break leaves suspense for its owner when a second person agrees", async () => {

@@ -18,7 +18,6 @@ const pageOfView: Record<string, string> = {
   files: "guides/payroll",
   wallets: "guides/wallets",
   payouts: "guides/payouts",
-  payments: "guides/banks",
   netting: "guides/netting",
   merchants: "guides/merchant-settlements",
   liquidity: "guides/treasury",

@@ -12,12 +12,13 @@ export function Menu() {
   const here = viewHere();
   const mine = myViews();
   const tabs = mine.filter(({ group }) => group === here?.group);
-  const { all, more } = tasks.value;
+  const { counts } = tasks.value;
   const atBanks = (of: "in_doubt" | "waiting") => banks.value?.reduce((sum, bank) => sum + bank[of].count, 0) ?? 0;
   const badge = (name: string) => {
     const exact = { doubt: atBanks("in_doubt"), waiting: atBanks("waiting") }[name];
-    const number = exact ?? all.filter(({ kind }) => name === "todo" || kind === name).length;
-    return number > 0 && <b class="badge">{count(number) + (exact === undefined && more && number >= 200 ? "+" : "")}</b>;
+    const kind = { signatures: "approval", breaks: "break" }[name] ?? name;
+    const number = exact ?? counts.reduce((sum, one) => sum + (name === "todo" ? one.mine : one.kind === kind ? one.count : 0), 0);
+    return number > 0 && <b class="badge">{count(number)}</b>;
   };
   return (
     <>

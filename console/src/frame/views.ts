@@ -27,9 +27,7 @@ import { Treasury } from "../views/house/treasury";
 import { Hub } from "../views/hub";
 import { Merchants } from "../views/merchants/merchants";
 import { Netting } from "../views/netting/netting";
-import { Payments } from "../views/payments";
 import { Payouts } from "../views/payouts/payouts";
-import { Review } from "../views/review";
 import { Holidays } from "../views/settings/holidays";
 import { settingsPage } from "../views/settings/records";
 import { Team } from "../views/settings/team";
@@ -71,11 +69,9 @@ const setting = (show: FunctionComponent): View => ({ group: "settings", show, s
 const views = {
   today: { group: "today", show: Today, scope: "", key: "t" },
   shift: { group: "today", show: Shift, scope: operations, key: "0" },
-  activity: { group: "payments", show: Activity, scope: "transfers:read", key: "l" },
+  activity: { group: "payments", show: Activity, scope: "transfers:read", also: () => may("settlements:read"), key: "l" },
   files: { group: "payments", show: Files, scope: "transfers:read", key: "f" },
-  wallets: { group: "payments", show: Wallets, scope: operations, also: () => !ofTheHouse(), key: "w", house: true },
   payouts: { group: "payments", show: Payouts, scope: "transfers:read", key: "p", house: true },
-  payments: { group: "payments", show: Payments, scope: "settlements:read", key: "4", house: true },
   waiting: { group: "payments", show: Waiting, scope: operations, key: "3" },
   netting: { group: "payments", show: Netting, scope: operations },
   find: { group: "payments", show: Find, scope: operations, key: "5" },
@@ -85,7 +81,6 @@ const views = {
   books: { group: "accounts", show: Books, scope: operations, key: "9" },
   todo: { group: "todo", show: ToDo, scope: "", key: "i" },
   signatures: { group: "todo", show: Signatures, scope: operations, key: "6", also: inTeam },
-  review: { group: "todo", show: Review, scope: operations, key: "r" },
   doubt: { group: "todo", show: Doubt, scope: operations, key: "2" },
   failed: { group: "todo", show: Failed, scope: "settlements:read", key: "7", house: true },
   statements: { group: "reconciliation", show: Statements, scope: operations, key: "s" },
@@ -99,6 +94,7 @@ const views = {
   customers: { group: "compliance", show: Customers, scope: operations },
   banks: { group: "connections", show: Banks, scope: operations, key: "1" },
   connectors: { group: "connections", show: Connectors, scope: operations, key: "c" },
+  wallets: { group: "connections", show: Wallets, scope: operations, key: "w" },
   hub: { group: "connections", show: Hub, scope: operations, key: "h" },
   keys: { group: "developers", show: ApiKeys, scope: "clients:write", also: () => !ofTheHouse() },
   webhooks: { group: "developers", show: Webhooks, scope: "events:read" },

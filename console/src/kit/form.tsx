@@ -83,8 +83,9 @@ export function FormPanel({ title, verb, specs, start = {}, keyed = "", single, 
   const send = async () => {
     if (single && attempt.inDoubt) throw new Error(t("no_answer_to_change"));
     try {
-      await act(values, { "Idempotency-Key": attempt.key });
+      const outcome = await act(values, { "Idempotency-Key": attempt.key });
       inDoubt.delete(keyed);
+      return outcome;
     } catch (error) {
       const { status, code } = error as Refusal;
       const lost = status === 0 || status >= 500;

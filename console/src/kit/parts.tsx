@@ -98,7 +98,7 @@ export function WhyItWaits({ settlement, why }: { settlement: string; why: strin
 }
 export function PaymentLink({ id, children }: { id: string; children?: ComponentChildren }) {
   return (
-    <Link class="id" href={to(may("operations:read") ? "payments" : "activity", id)} tabIndex={-1}>
+    <Link class="id" href={to("activity", id)} tabIndex={-1}>
       {children ?? id}
     </Link>
   );

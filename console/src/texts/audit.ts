@@ -2,6 +2,7 @@
 export const auditTexts = {
   topic_record: ["Setting or key", "Réglage ou clé"],
   topic_rules: ["Window, holiday or bank", "Fenêtre, jour férié ou banque"],
+  topic_approvals: ["Many requests with one signature", "Plusieurs demandes avec une seule signature"],
   topic_action: ["Decision", "Décision"],
   topic_account: ["Account", "Compte"],
   topic_bulk: ["Payroll", "Paie"],

@@ -1,6 +1,6 @@
 // The texts about payouts and the files of banks: English, French. How {values} work: text.ts.
 export const payoutTexts = {
-  view_payouts: ["Payouts", "Virements"],
+  view_payouts: ["Bank files and returns", "Fichiers bancaires et retours"],
   payouts_fine: ["No payout needs a correction", "Aucun virement n'est à corriger"],
   payouts_dead: ["{count|1 payment has|{count} payments have} failed", "{count|1 paiement a|{count} paiements ont} échoué"],
   payouts_back: [
@@ -8,8 +8,6 @@ export const payoutTexts = {
     "{count} {count|paiement a été retourné|paiements ont été retournés}",
   ],
   payouts_came_back: ["Payouts that came back", "Virements retournés"],
-  payouts_show: ["Show", "Afficher"],
-  payouts_list_all: ["All payouts", "Tous les virements"],
   payouts_list_dead: ["Not paid, or came back", "Non payés ou retournés"],
   payouts_list_files: ["Files of banks", "Fichiers bancaires"],
   payouts_empty: ["Nothing here yet.", "Rien pour l'instant."],

@@ -117,9 +117,7 @@ function Enough({ accounts, pending }: { accounts: Page<Account>; pending: Page<
       )}
       {starved.length > 0 && (
         <p class="trouble">
-          <Link href={to("payments", "", { status: "PENDING" })}>
-            {t("wait_for_money", { count: starved.length, sum: listed(sums(starved)) })}
-          </Link>
+          <Link href={to("waiting")}>{t("wait_for_money", { count: starved.length, sum: listed(sums(starved)) })}</Link>
         </p>
       )}
       {low.length + starved.length === 0 && !pending.next_cursor && (

@@ -94,7 +94,7 @@ export function Breaks() {
           {!one.closed_at && (
             <div class="actions">
               {one.settlement && (
-                <Link class="button" href={to("payments", one.settlement)}>
+                <Link class="button" href={to("activity", one.settlement)}>
                   {t("the_payment")}
                 </Link>
               )}

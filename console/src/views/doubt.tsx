@@ -78,16 +78,29 @@ export function Doubt() {
         <span>{chosen.length ? listed(sums(chosen)) : t("select_hint")}</span>
       </div>
       <Table
-        label={t("payments_in_doubt")} list={list} id={(row) => row.settlement} href={(row) => to("payments", row.settlement)} selected={selected}
+        label={t("payments_in_doubt")}
+        list={list}
+        id={(row) => row.settlement}
+        href={(row) => to("activity", row.settlement)}
+        selected={selected}
         empty={t("doubt_empty")}
         columns={[
           { head: t("amount"), width: "minmax(9rem, 12rem)", right: true, phone: "a", cell: (row) => <Money {...row} /> },
           { head: t("in_doubt_for"), width: "6.5rem", right: true, phone: "b", cell: (row) => <Since when={row.since} /> },
-          { head: t("payer_payee"), width: "minmax(12rem, 1fr)", phone: "c", cell: (row) => <Parties from={row.from_bank} to={row.to_bank} /> },
+          {
+            head: t("payer_payee"),
+            width: "minmax(12rem, 1fr)",
+            phone: "c",
+            cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
+          },
           { head: t("payer_name"), width: "minmax(6rem, 1.5fr)", cell: (row) => nameOf(row.from_bank) },
           { head: t("view_signatures"), width: "minmax(6rem, 10rem)", cell: (row) => unsigned.has(row.settlement) && t("doubt_asked_for") },
           { head: t("bank"), width: "7rem", phone: "d", cell: (row) => row.owner },
-          { head: t("obligation"), width: "minmax(8rem, 1fr)", cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink> },
+          {
+            head: t("obligation"),
+            width: "minmax(8rem, 1fr)",
+            cell: (row) => <PaymentLink id={row.settlement}>{row.obligation_id || row.settlement}</PaymentLink>,
+          },
         ]}
       />
       {deciding && <Resolve payments={chosen} close={() => setDeciding(false)} done={() => (selected.value = new Map())} />}
@@ -109,12 +122,17 @@ export function Resolve({ payments, close, done }: { payments: Doubtful[]; close
   const sum = listed(sums(fixed));
   const number = fixed.length;
   const ids = new Set(fixed.map((each) => each.settlement));
-  const replaced = useAsked<Page<Action>>("/api/v1/actions?limit=200", 0, ["action."]).data?.data.filter((action) => paymentsOf(action).some((id) => ids.has(id)));
+  const replaced = useAsked<Page<Action>>("/api/v1/actions?limit=200", 0, ["action."]).data?.data.filter((action) =>
+    paymentsOf(action).some((id) => ids.has(id)),
+  );
   const ask = async () => {
     let action: Action;
     try {
       action = await post<Action>("/api/v1/actions", {
-        operation: "resolve", outcome, settlements: fixed.map((each) => each.settlement), reason: reason.trim(),
+        operation: "resolve",
+        outcome,
+        settlements: fixed.map((each) => each.settlement),
+        reason: reason.trim(),
       });
     } catch (error) {
       if (!(error instanceof Refusal && error.notOffered && number === 1)) throw error;
@@ -125,7 +143,10 @@ export function Resolve({ payments, close, done }: { payments: Doubtful[]; close
   };
   return (
     <Dialog
-      title={t("resolve_title", { count: number })} verb={t("resolve_verb", { count: number })} act={ask} close={close}
+      title={t("resolve_title", { count: number })}
+      verb={t("resolve_verb", { count: number })}
+      act={ask}
+      close={close}
       missing={!outcome ? t("outcome_missing") : reason.trim() ? undefined : t("reason_missing")}
     >
       <p class="sum">
@@ -144,14 +165,21 @@ export function Resolve({ payments, close, done }: { payments: Doubtful[]; close
         ))}
       </fieldset>
       <Field label={t("proof")} value={reason} change={setReason} hint={t("proof_hint")} />
-      {replaced?.map((action) => <p class="trouble" key={action.id}>{t("replaces_request", { by: action.requested_by, text: action.reason })}</p>)}
+      {replaced?.map((action) => (
+        <p class="trouble" key={action.id}>
+          {t("replaces_request", { by: action.requested_by, text: action.reason })}
+        </p>
+      ))}
       <p class="hint">{t("second_person")}</p>
       <details>
         <summary>{t("list_fixed", { count: number })}</summary>
         <ul class="fixed">
           {fixed.slice(0, 1_000).map((each) => (
             <li key={each.settlement}>
-              <code>{each.settlement}</code> <span>{grouped(each.amount)} {each.currency}</span>
+              <code>{each.settlement}</code>{" "}
+              <span>
+                {grouped(each.amount)} {each.currency}
+              </span>
             </li>
           ))}
         </ul>

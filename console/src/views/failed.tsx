@@ -30,7 +30,7 @@ export function Failed() {
   const list = useList<Settlement>(`/api/v1/settlements${filters}`, 10);
   // We booked these, the bank denied them, and their money went back. Only the payer can order them again.
   const denied = list.rows.filter((row) => row.compensated_by);
-  const back = tasks.value.all.filter(({ kind }) => kind === "returned" || kind === "partly_returned");
+  const back = tasks.value.all.filter(({ kind, topic }) => kind === "payout" && topic?.endsWith("returned"));
   const selected = useSignal(new Map<string, Settlement>());
   const [sending, setSending] = useState(false);
   const [said, setSaid] = useState("");
@@ -67,7 +67,7 @@ export function Failed() {
           <ul class="checks">
             {denied.map((each) => (
               <li key={each.id}>
-                <Link href={to("payments", each.id)}>
+                <Link href={to("activity", each.id)}>
                   <Money {...each} />
                 </Link>{" "}
                 <Parties from={each.from_bank} to={each.to_bank} /> {each.obligation_id} <StageWord stage={each.stage} />
@@ -119,7 +119,7 @@ export function Failed() {
         label={t("view_failed")}
         list={{ ...list, rows: list.rows.filter((row) => !row.compensated_by) }}
         id={(row) => row.id}
-        href={(row) => to("payments", row.id)}
+        href={(row) => to("activity", row.id)}
         selected={selected}
         empty={t("failed_empty")}
         columns={[

@@ -12,11 +12,10 @@ import {
   post,
   type Settlement,
   type Timeline,
-  type TimelineEvent,
 } from "../api";
 import { at, listed, money, shortId, sums } from "../format";
 import { Answer, Copied, Dialog, Facts, Field, Section, StageWord, Trouble } from "../kit/parts";
-import { go, Link, place, to } from "../route";
+import { go, Link, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
 import { HitsOf } from "./compliance/hits";
@@ -28,9 +27,11 @@ import { Story } from "./story";
 
 type Asking = "book" | "compensate" | "release" | "reject";
 
-export function Payment({ id }: { id: string }) {
+/** With `asLeg`, it is a part of another payment's page, and has only what the institution's staff decide. */
+export function Payment({ id, asLeg = false }: { id: string; asLeg?: boolean }) {
   const asked = useAsked<Settlement>(`/api/v1/settlements/${id}`, 3, ["action."]);
-  const timeline = useAsked<Timeline>(`/api/v1/settlements/${id}/timeline?limit=200`, asked.data?.finalized_at ? 30 : 3, ["action."]);
+  const story = asLeg ? null : `/api/v1/settlements/${id}/timeline?limit=200`;
+  const timeline = useAsked<Timeline>(story, asked.data?.finalized_at ? 30 : 3, ["action."]);
   const actions = useAsked<Page<Action>>(may("operations:read") ? "/api/v1/actions?limit=200" : null, 60, ["action."]);
   const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
@@ -38,6 +39,7 @@ export function Payment({ id }: { id: string }) {
   const breaks = useAsked<Page<Break>>(`/api/v1/breaks?state=all&settlement=${id}`, 60, ["break."]).data?.data;
   const disputes = breaks?.filter(({ kind }) => isDispute(kind));
   const dispute = breaks?.find(({ kind, closed_at }) => !closed_at && known(`advice_${kind}`, ""));
+  if (!payment && asLeg) return null;
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
   const named = { ...payment, from_bank: payment.from_bank || t("our_ledger"), to_bank: payment.to_bank || t("our_ledger") };
@@ -54,7 +56,7 @@ export function Payment({ id }: { id: string }) {
     timeline.again();
     lookAgain();
   };
-  const collects = isCollection(timeline.data?.data ?? []);
+  const collects = (payment.kind as string) === "collection";
   const unpaid = payment.status === "FAILED" || payment.status === "ROLLED_BACK";
   const decided = past.data?.data.find(
     (action) => action.state === "approved" && action.verdict === "executed" && paymentsOf(action).includes(id),
@@ -77,6 +79,75 @@ export function Payment({ id }: { id: string }) {
             : decided && !payment.returned
               ? t("next_decided", { first: decided.requested_by, second: decided.approved_by ?? "", text: decided.reason })
               : next(payment, bank);
+  const buttons = (
+    <>
+      {allows("resolve") && (
+        <button type="button" class="primary" onClick={() => setOpen("resolve")}>
+          {t("record_answer", { count: 1 })}…
+        </button>
+      )}
+      {decision && (
+        <Link class="button" href={to("signatures", decision.id)}>
+          {t("waits_for_signature")}
+        </Link>
+      )}
+      {allows("decide") && !decision && (
+        <>
+          <button type="button" onClick={() => setOpen("release")}>
+            {t("decide_release")}…
+          </button>
+          <button type="button" onClick={() => setOpen("reject")}>
+            {t("decide_reject")}…
+          </button>
+        </>
+      )}
+      {allows("cancel") && !asLeg && (
+        <button type="button" onClick={() => setOpen("cancel")}>
+          {t("cancel_verb", { count: 1 })}…
+        </button>
+      )}
+      {allows("compensate") && !decision && (
+        <button type="button" onClick={() => setOpen("compensate")}>
+          {t(collects ? "uncollect_verb" : "compensate_verb")}…
+        </button>
+      )}
+      {later && (
+        <Link class="button" href={to("activity", later)}>
+          {t("the_new_order")}
+        </Link>
+      )}
+      {dispute && (
+        <Link class="button" href={to("breaks", dispute.id)}>
+          {t("the_disagreement")}
+        </Link>
+      )}
+      {allows("book") && !decision && (
+        <button type="button" onClick={() => setOpen("book")}>
+          {t("book_verb")}…
+        </button>
+      )}
+      {allows("retry") && !asLeg && (
+        <button type="button" onClick={() => setOpen("retry")}>
+          {t("retry_verb", { count: 1 })}…
+        </button>
+      )}
+      {open === "resolve" && <Resolve payments={[row]} close={close} />}
+      {open === "cancel" && <Cancel payments={[row]} close={close} done={again} />}
+      {(open === "book" || open === "compensate" || open === "release" || open === "reject") && (
+        <Ask payment={payment} kind={open} collects={collects} close={close} />
+      )}
+      {open === "retry" && <Retry payments={[payment]} close={close} done={again} />}
+    </>
+  );
+  const hits = payment.status === "VALIDATING" && <HitsOf subject={{ settlement: payment.id }} />;
+  if (asLeg)
+    return (
+      <>
+        {(dispute || dismissed || payment.unknown) && <p class="hint">{note}</p>}
+        <div class="actions">{buttons}</div>
+        {hits}
+      </>
+    );
   return (
     <>
       <Answer tone={dispute ? "act" : payment.unknown ? "doubt" : undefined} note={note}>
@@ -84,68 +155,14 @@ export function Payment({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StageWord stage={payment.stage} />
-        {(payment.kind as string) !== "settlement" && !payment.payout && place.value.view !== "activity" && (
-          <Link class="button" href={to("activity", id)}>
-            {t("whole_payment")}
-          </Link>
-        )}
         {payment.payout && (
-          <Link class="button" href={to("payouts", payment.payout)}>
+          <Link class="button" href={to("activity", payment.payout)}>
             {t("the_payout")}
           </Link>
         )}
-        {allows("resolve") && (
-          <button type="button" class="primary" onClick={() => setOpen("resolve")}>
-            {t("record_answer", { count: 1 })}…
-          </button>
-        )}
-        {decision && (
-          <Link class="button" href={to("signatures", decision.id)}>
-            {t("waits_for_signature")}
-          </Link>
-        )}
-        {allows("decide") && !decision && (
-          <>
-            <button type="button" onClick={() => setOpen("release")}>
-              {t("decide_release")}…
-            </button>
-            <button type="button" onClick={() => setOpen("reject")}>
-              {t("decide_reject")}…
-            </button>
-          </>
-        )}
-        {allows("cancel") && (
-          <button type="button" onClick={() => setOpen("cancel")}>
-            {t("cancel_verb", { count: 1 })}…
-          </button>
-        )}
-        {allows("compensate") && !decision && (
-          <button type="button" onClick={() => setOpen("compensate")}>
-            {t(collects ? "uncollect_verb" : "compensate_verb")}…
-          </button>
-        )}
-        {later && (
-          <Link class="button" href={to("payments", later)}>
-            {t("the_new_order")}
-          </Link>
-        )}
-        {dispute && (
-          <Link class="button" href={to("breaks", dispute.id)}>
-            {t("the_disagreement")}
-          </Link>
-        )}
-        {allows("book") && !decision && (
-          <button type="button" onClick={() => setOpen("book")}>
-            {t("book_verb")}…
-          </button>
-        )}
-        {allows("retry") && (
-          <button type="button" onClick={() => setOpen("retry")}>
-            {t("retry_verb", { count: 1 })}…
-          </button>
-        )}
+        {buttons}
       </div>
-      {payment.status === "VALIDATING" && <HitsOf subject={{ settlement: payment.id }} />}
+      {hits}
       <Section title={t("what_happened")}>
         <Story events={timeline.data?.data ?? []} />
         <Trouble refusal={timeline.refusal} />
@@ -169,12 +186,6 @@ export function Payment({ id }: { id: string }) {
           ]}
         />
       </Section>
-      {open === "resolve" && <Resolve payments={[row]} close={close} />}
-      {open === "cancel" && <Cancel payments={[row]} close={close} done={again} />}
-      {(open === "book" || open === "compensate" || open === "release" || open === "reject") && (
-        <Ask payment={payment} kind={open} collects={collects} close={close} />
-      )}
-      {open === "retry" && <Retry payments={[payment]} close={close} done={again} />}
     </>
   );
 }
@@ -203,8 +214,6 @@ function next(payment: Settlement, bank?: Connector): string {
   if (payment.failure) return `${t("next_unpaid")} ${payment.failure.detail}`;
   return t(payment.status === "FUNDS_LOCKED" ? "next_not_sent" : "next_at_bank");
 }
-
-const isCollection = (events: TimelineEvent[]): boolean => events[0]?.payload.kind === "collection";
 
 function Ask({ payment, kind, collects, close }: { payment: Settlement; kind: Asking; collects: boolean; close: () => void }) {
   const [reason, setReason] = useState("");
@@ -264,7 +273,7 @@ export function Retry({ payments, close, done }: { payments: Settlement[]; close
           // The same key whenever and by whom it is sent again: it is never paid twice.
           const order = await post<Settlement>(`/api/v1/settlements/${payment.id}/retry`, {}, { "Idempotency-Key": `retry-${payment.id}` });
           setMade((before) => [...before, order.id]);
-          if (fixed.length === 1) go(to("payments", order.id));
+          if (fixed.length === 1) go(to("activity", order.id));
         }
         done(fixed);
       }}

@@ -228,7 +228,9 @@ function useDeeds(
   const minutes = new Set(page?.data.map((payment) => timeOf(payment).slice(0, 16)));
   const entries = [...minutes].map((minute): Entry => {
     const payments = page!.data.filter((payment) => timeOf(payment).startsWith(minute));
-    const address = to("payments", "", between(`${minute}:00Z`, `${minute}:59.999999Z`));
+    const made = payments.map(({ created_at }) => created_at!.slice(0, 16)).sort();
+    const period = { created_from: `${made[0]}:00Z`, created_to: `${made.at(-1)}:59.999999Z` };
+    const address = to("activity", "", { ...period, outcome: field === "finalized" ? "failed" : "" });
     const reasons = new Set(field === "finalized" ? payments.map(({ failure }) => failure?.detail) : []);
     return {
       id: text + minute,

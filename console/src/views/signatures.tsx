@@ -103,7 +103,7 @@ const title = (action: Action): string =>
   known(`action_${action.kind}${verdict(action) && "_" + verdict(action)}`, "") === ""
     ? `${action.kind} ${verdict(action)}`
     : t(`action_${action.kind}${verdict(action) && "_" + verdict(action)}` as "action_compensate", { count: number(action) });
-export const titleWithSum = (action: Action): string => [title(action), listed(amounts(action.shown))].filter(Boolean).join(" · ");
+const titleWithSum = (action: Action): string => [title(action), listed(amounts(action.shown))].filter(Boolean).join(" · ");
 
 const sumLine = /^([\d\p{Zs}]*\d(?:\.\d+)?) ([A-Z]{3}) .*\n/gmu;
 const firstSumLines = new RegExp(`(?:${sumLine.source})+`, "mu");

@@ -7,7 +7,7 @@ import { Dialog, Field, Section } from "../kit/parts";
 import { may } from "../store";
 import { t } from "../text";
 
-const codeOf = (digest: string): string => `${digest.slice(0, 4)} ${digest.slice(4, 8)}`;
+export const codeOf = (digest: string): string => `${digest.slice(0, 4)} ${digest.slice(4, 8)}`;
 
 /** What the server says the request is about, with the names behind its ids. */
 export const InWords = ({ words }: { words?: string[] }) =>

@@ -93,7 +93,7 @@ export function Waiting() {
         label={t("view_waiting")}
         list={waiting}
         id={(row) => row.settlement}
-        href={(row) => to("payments", row.settlement)}
+        href={(row) => to("activity", row.settlement)}
         selected={selected}
         empty={t("waiting_empty")}
         columns={[

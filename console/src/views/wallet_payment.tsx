@@ -5,13 +5,16 @@ import { type Account, type Leg, post, type Timeline, type WalletPayment, type W
 import { add, at, grouped, money } from "../format";
 import { Grid } from "../kit/grid";
 import { Answer, Copied, Dialog, Facts, Field, Mark, Money, Section, StageWord, stageOf, Trouble } from "../kit/parts";
-import { go, Link, place, to } from "../route";
+import { go, Link, to } from "../route";
 import { accountName } from "../kit/fields";
 import { may, ofTheHouse, useAsked } from "../store";
 import { known, t } from "../text";
 import { ExchangesOfPayment } from "./connectors/exchanges";
+import { Payment } from "./payment";
 import { Story } from "./story";
-import { payeeOf, payerOf } from "./wallets";
+
+const payerOf = (payment: WalletPayment): string => payment.payer_msisdn ?? payment.account ?? t("our_ledger");
+const payeeOf = (payment: WalletPayment): string => payment.payee_msisdn ?? payment.payee_id ?? payment.account ?? t("our_ledger");
 
 export function OneWalletPayment({ id }: { id: string }) {
   const asked = useAsked<WalletPayment>(`/api/v1/payments/${id}`, 3);
@@ -28,7 +31,7 @@ export function OneWalletPayment({ id }: { id: string }) {
     timeline.again();
   };
   const events = timeline.data?.data ?? [];
-  const refundable = (payment.type === "collect" || payment.type === "transfer") && payment.status === "CONFIRMED";
+  const verbs = { cancel: t("cancel_verb", { count: 1 }), retry: t("retry_verb", { count: 1 }), refund: t("refund_verb") };
   return (
     <>
       <Answer tone={payment.in_doubt ? "doubt" : undefined} note={payment.failure?.detail ?? payment.waiting ?? payment.description}>
@@ -36,26 +39,11 @@ export function OneWalletPayment({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StageWord stage={payment.stage} />
-        {["PENDING", "VALIDATING"].includes(payment.status) && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("cancel")}>
-            {t("cancel_verb", { count: 1 })}…
+        {payment.actions?.map((action) => (
+          <button type="button" key={action} onClick={() => setOpen(action)}>
+            {verbs[action]}…
           </button>
-        )}
-        {(payment.status === "VALIDATING" ? may("compliance:write") : payment.in_doubt && may("operations:write")) && (
-          <Link class="button" href={to("payments", payment.legs.at(-1)!.id)}>
-            {t("decide_about_it")}
-          </Link>
-        )}
-        {payment.type === "disburse" && payment.outcome === "failed" && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("retry")}>
-            {t("retry_verb", { count: 1 })}…
-          </button>
-        )}
-        {refundable && (
-          <button type="button" disabled={!may("transfers:write")} onClick={() => setOpen("refund")}>
-            {t("refund_verb")}…
-          </button>
-        )}
+        ))}
       </div>
       <Section title={t("way_of_money")}>
         <Way payment={payment} />
@@ -68,6 +56,7 @@ export function OneWalletPayment({ id }: { id: string }) {
       {payment.legs.map((leg) => (
         <Section key={leg.id} title={`${t("what_happened")} · ${nameOf(leg)}${leg.operator ? `, ${leg.operator}` : ""}`}>
           <Story events={events.filter((event) => event.subject === leg.id)} />
+          {may("operations:read") && <Payment id={leg.id} asLeg />}
         </Section>
       ))}
       <Trouble refusal={timeline.refusal} />
@@ -204,7 +193,7 @@ function OrderAgain({ payment, close }: ChangeProps) {
       verb={t("retry_verb", { count: 1 })}
       close={close}
       effects={[t("retry_new", { count: 1, sum: money(payment.amount, payment.currency) }), t("retry_once")]}
-      act={async () => go(to(place.value.view, (await post<WalletPayment>(`/api/v1/payments/${payment.id}/retry`, {})).id))}
+      act={async () => go(to("activity", (await post<WalletPayment>(`/api/v1/payments/${payment.id}/retry`, {})).id))}
     />
   );
 }

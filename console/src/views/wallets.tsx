@@ -1,29 +1,21 @@
-// Payments from and to wallets at operators: what moved today, our money there, and each payment.
-import { type Account, type Connector, type DailyReport, type Page, query, type WalletPayment } from "../api";
+// The operators of wallets: what moved today, and our money there.
+import { type Account, type Connector, type DailyReport, type Page, query } from "../api";
 import { Balance, Times } from "../kit/charts";
 import { compact, grouped, listed, type Sum, sums } from "../format";
-import { Answer, Mark, Money, Parties, Section, StageWord, toneOfBank, Trouble, When } from "../kit/parts";
-import { filter, Link, place, to } from "../route";
-import { banks, useAsked, useList } from "../store";
-import { Table } from "../kit/table";
+import { Answer, Mark, Money, Section, toneOfBank, Trouble } from "../kit/parts";
+import { Link, to } from "../route";
+import { banks, useAsked } from "../store";
 import { lang, t } from "../text";
-import { OneWalletPayment } from "./wallet_payment";
 import { connectorState, isOperator } from "../bank_names";
-
-export function Wallets() {
-  return place.value.id ? <OneWalletPayment id={place.value.id} /> : <All />;
-}
 
 const dayBefore = (days: number): string =>
   new Date(Date.now() - days * 86_400_000 - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 
-function All() {
-  const set = place.value.filters;
+export function Wallets() {
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone || "UTC";
   const path = `/api/v1/reports/daily/${dayBefore(0)}`;
   const report = useAsked<DailyReport>(path + query({ zone, format: "json" }), 30);
   const accounts = useAsked<Page<Account>>("/api/v1/accounts?kind=nostro&limit=200", 10, ["account."]);
-  const list = useList<WalletPayment>(`/api/v1/payments${set.size ? "?" + set.toString() : ""}`, 5);
   const moved = report.data?.accounts.filter((one) => isOperator(one.operator) && Number(one.came_in) + Number(one.went_out) > 0) ?? [];
   const total = (which: "came_in" | "went_out"): Sum[] => sums(moved.map((one) => ({ currency: one.currency, amount: one[which] })));
 
@@ -51,43 +43,9 @@ function All() {
         {there.length ? <Operators accounts={there} report={report.data} /> : accounts.data && <p class="empty">{t("no_operator")}</p>}
       </Section>
       {there.length > 0 && <Week accounts={there} report={report.data} />}
-      <Filters />
-      <Trouble refusal={list.refusal} />
-      <Table
-        label={t("view_wallets")}
-        list={list}
-        id={(row) => row.id}
-        href={(row) => to("wallets", row.id)}
-        empty={set.size ? t("no_match") : t("wallets_empty")}
-        columns={[
-          { head: t("amount"), width: "8rem", right: true, phone: "a", cell: (row) => <Money {...row} /> },
-          {
-            head: t("payer_payee"),
-            width: "minmax(19rem, 1.3fr)",
-            phone: "c",
-            cell: (row) => <Parties from={row.payer_msisdn ?? ""} to={row.payee_msisdn ?? row.payee_id ?? ""} />,
-          },
-          { head: t("state"), width: "9rem", phone: "b", cell: (row) => <StageWord stage={row.stage} /> },
-          {
-            head: t("operator"),
-            width: "minmax(8rem, 1fr)",
-            cell: (row) => [row.payer_operator, row.payee_operator].filter(Boolean).join(" → "),
-          },
-          {
-            head: t("why"),
-            width: "minmax(6rem, 1fr)",
-            cell: (row) => <small class="why">{row.failure?.detail ?? row.waiting}</small>,
-          },
-          { head: t("your_reference"), width: "minmax(5rem, 7rem)", cell: (row) => row.reference ?? "" },
-          { head: t("came"), width: "8.75rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} seconds /> },
-        ]}
-      />
     </>
   );
 }
-
-export const payerOf = (payment: WalletPayment): string => payment.payer_msisdn ?? payment.account ?? t("our_ledger");
-export const payeeOf = (payment: WalletPayment): string => payment.payee_msisdn ?? payment.payee_id ?? payment.account ?? t("our_ledger");
 
 /** Of the payments that ended on the day over this operator, how many per cent were paid. */
 function success(report: DailyReport | undefined, account: Account): number | null {
@@ -164,7 +122,8 @@ function Operators({ accounts, report }: { accounts: Account[]; report?: DailyRe
           return (
             <tr key={account.id}>
               <td>
-                <Mark tone={connector ? toneOfBank[connector.state] : "quiet"} /> <b>{account.bank}</b>{" "}
+                <Mark tone={connector ? toneOfBank[connector.state] : "quiet"} />{" "}
+                <Link href={to("activity", "", { bank: account.bank ?? "" })}>{account.bank}</Link>{" "}
                 {connector && <Link href={to("banks", connector.name)}>{connectorState(connector)}</Link>}
               </td>
               <td class="right">
@@ -180,40 +139,5 @@ function Operators({ accounts, report }: { accounts: Account[]; report?: DailyRe
         })}
       </tbody>
     </table>
-  );
-}
-
-const fields = ["msisdn", "operator", "currency", "reference"] as const;
-function Filters() {
-  const set = place.value.filters;
-  return (
-    <form class="filters" role="search" aria-label={t("filters")} onSubmit={(event) => event.preventDefault()}>
-      {fields.map((name) => (
-        <label class={`field ${name}`} key={name}>
-          <span>{t(`filter_${name}`)}</span>
-          <input
-            value={set.get(name) ?? ""}
-            autocomplete="off"
-            spellcheck={false}
-            onChange={(event) => {
-              const value = event.currentTarget.value.trim();
-              filter(name, name === "operator" || name === "currency" ? value.toUpperCase() : value);
-            }}
-          />
-        </label>
-      ))}
-      {set.size > 0 && (
-        <button
-          type="button"
-          onClick={() =>
-            [...set.keys()].forEach((name) => {
-              filter(name, "");
-            })
-          }
-        >
-          {t("all_payments")}
-        </button>
-      )}
-    </form>
   );
 }

@@ -37,15 +37,19 @@ export function OpenAccount({ close }: { close: () => void }) {
     },
     { name: "external_id", label: "f_external_id", when: ({ kind }) => kind === "nostro" || kind === "treasury" },
   ];
-  const open = async (values: Values) => {
-    const body = bodyOf(specs, values) as Record<string, string>;
-    // An account has no idempotency key, and we may have several at one bank.
-    const { data } = await get<Page<Account>>(path + query({ kind: body.kind, name: body.name }));
-    if (data.some((one) => one.name === body.name && one.bank === body.bank && one.currency === body.currency))
-      throw new Error(t("exists_already"));
-    go(to("accounts", (await post<Account>(path, body)).id));
-  };
-  return <FormPanel title={t("open_account")} verb={t("open_account")} specs={specs} start={{ kind: "wallet" }} act={open} close={close} />;
+  const open = async (values: Values, once: Record<string, string>) =>
+    go(to("accounts", (await post<Account>(path, bodyOf(specs, values), once)).id));
+  return (
+    <FormPanel
+      keyed="account"
+      title={t("open_account")}
+      verb={t("open_account")}
+      specs={specs}
+      start={{ kind: "wallet" }}
+      act={open}
+      close={close}
+    />
+  );
 }
 
 /** It sends only the fields that were changed here, so it undoes no change of a colleague. */

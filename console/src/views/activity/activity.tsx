@@ -57,7 +57,8 @@ function SavedViews() {
   return (
     <div class="chips">
       {chip(t("any"), to("activity"))}
-      {(["pending", "failed"] as const).map((outcome) => chip(t(`outcome_${outcome}`), to("activity", "", { outcome })))}
+      {(["pending", "in_doubt", "failed"] as const).map((outcome) => chip(t(`outcome_${outcome}`), to("activity", "", { outcome })))}
+      {(["collect", "payout", "settlement"] as const).map((type) => chip(t(`pay_${type}`), to("activity", "", { type })))}
       {saved.map(([name, address]) => (
         <span key={name}>
           {chip(name, address)}

@@ -26,7 +26,7 @@ function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
       </Answer>
       <div class="actions">
         <StageWord stage={transfer.stage} />
-        {transfer.status === "CONFIRMED" && !transfer.refund_of && may("transfers:write") && (
+        {transfer.actions?.includes("refund") && (
           <Opens label={`${t("refund_verb")}…`}>
             {(close) => (
               <FormPanel
@@ -41,7 +41,7 @@ function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
             )}
           </Opens>
         )}
-        {transfer.outcome === "pending" && may("transfers:write") && (
+        {transfer.actions?.includes("cancel") && (
           <Opens label={`${cancel}…`}>
             {(close) => (
               <FormPanel
@@ -58,6 +58,7 @@ function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
       <Section title={t("what_happened")}>
         <Story events={timeline.data?.data ?? []} />
         <Trouble refusal={timeline.refusal} />
+        {may("operations:read") && <Payment id={id} asLeg />}
       </Section>
       <Section title={t("references")}>
         <Facts
@@ -91,4 +92,10 @@ function OfAnyKind({ id }: { id: string }) {
 }
 
 export const OnePayment = ({ id }: { id: string }) =>
-  id.startsWith("set_") ? <OfAnyKind id={encodeURIComponent(id)} /> : <OnePayout id={id} />;
+  !id.startsWith("set_") ? (
+    <OnePayout id={id} />
+  ) : may("transfers:read") ? (
+    <OfAnyKind id={encodeURIComponent(id)} />
+  ) : (
+    <Payment id={encodeURIComponent(id)} />
+  );

@@ -63,7 +63,13 @@ export function HitCard({ hit, subject, payment }: { hit: Hit; subject: Subject;
           {!hit.account && !subject.settlement && (
             <Opens label={t("hit_dismiss")} of={hit.name}>
               {(close) => (
-                <FormPanel title={hit.name} verb={t("hit_dismiss")} specs={[]} act={() => call("DELETE", `/api/v1/screening-hits/${hit.id}`)} close={close}>
+                <FormPanel
+                  title={hit.name}
+                  verb={t("hit_dismiss")}
+                  specs={[]}
+                  act={() => call("DELETE", `/api/v1/screening-hits/${hit.id}`)}
+                  close={close}
+                >
                   <p>{t("hit_dismiss_note")}</p>
                 </FormPanel>
               )}

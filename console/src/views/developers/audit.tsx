@@ -65,7 +65,7 @@ export function Audit() {
                 <b>{String(event.payload.client ?? "settled")}</b>
                 <span>{about(event)}</span>
               </summary>
-              {event.about && (
+              {event.about && !event.kind.startsWith("record.") && (
                 <Link href={to(event.subject.startsWith("acc_") ? "accounts" : "activity", event.subject)}>{event.about}</Link>
               )}
               <pre>{JSON.stringify(event, null, 2)}</pre>

@@ -153,7 +153,7 @@ function AllWebhooks({ tell }: { tell: (made: Webhook) => void }) {
   const list = useList<Webhook>(path, 30);
   const add = async (values: Values) => {
     const body = bodyOf(fields, values);
-    // A webhook has no idempotency key.
+    // A repeat with an idempotency key would show the webhook without its secret.
     const { data } = await get<Page<Webhook>>(`${path}?limit=200`);
     if (data.some(({ url, types }) => url === body.url && String(types) === String(body.types))) throw new Error(t("exists_already"));
     const made = await post<Webhook>(path, body);

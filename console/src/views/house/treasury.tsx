@@ -82,7 +82,7 @@ export function Treasury() {
               return [
                 one.id,
                 <When when={one.created_at} />,
-                <Link href={to("payments", one.id)}>{t(`own_type_${one.type}`)}</Link>,
+                <Link href={to("activity", one.id)}>{t(`own_type_${one.type}`)}</Link>,
                 way,
                 <>
                   <StateLabel tone={tones[one.state]}>{t(`own_is_${one.state}`)}</StateLabel> <small>{progressOf(one)}</small>

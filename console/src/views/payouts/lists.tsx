@@ -38,7 +38,7 @@ export function SliceTable({ label, list }: { label: string; list: Listed<Slice>
       label={label}
       list={list}
       id={(row) => row.id}
-      href={(row) => (row.payout ? to("payouts", row.payout) : to("payments", row.id))}
+      href={(row) => to("activity", row.payout ?? row.id)}
       empty={t("payouts_empty")}
       columns={[
         {
@@ -71,7 +71,7 @@ export function FileTable({ label, list }: { label: string; list: Listed<BankFil
           cell: ({ direction, connector }) => t(`bank_file_${direction}`, { connector }),
         },
         { head: t("what_it_is"), width: "minmax(9rem, 1fr)", phone: "c", cell: (row) => row.format ?? row.name },
-        { head: t("view_payments"), width: "6rem", right: true, cell: (row) => row.payments > 0 && count(row.payments) },
+        { head: t("group_payments"), width: "6rem", right: true, cell: (row) => row.payments > 0 && count(row.payments) },
         { head: t("state"), width: "10rem", phone: "b", cell: (row) => <State of={`bank_file_${row.state}`} /> },
         { head: t("payout_created"), width: "7rem", right: true, phone: "d", cell: (row) => <When when={row.created_at} /> },
       ]}

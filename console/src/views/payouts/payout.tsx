@@ -139,11 +139,10 @@ export function OnePayout({ id }: { id: string }) {
   if (!payout)
     return (
       <>
-        <Answer>{t("view_payouts")}</Answer>
+        <Answer>{t("pay_payout")}</Answer>
         <Trouble refusal={refusal} />
       </>
     );
-  const waits = payout.slices.some(({ status, file }) => !file && (status === "pending" || status === "queued"));
   return (
     <>
       <Answer note={payout.purpose}>
@@ -151,7 +150,7 @@ export function OnePayout({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StageWord stage={payout.stage} />
-        {waits && may("transfers:write") && (
+        {payout.actions?.includes("cancel") && (
           <button type="button" onClick={() => setCancels(true)}>
             {t("payout_cancel")}…
           </button>
@@ -161,7 +160,7 @@ export function OnePayout({ id }: { id: string }) {
         rows={[
           [t("account"), <Link href={to("accounts", payout.account)}>{account ? accountName(account) : payout.account}</Link>],
           payout.reference && [t("your_reference"), payout.reference],
-          payout.repeats && [t("payout_repeats"), <Link href={to("payouts", payout.repeats)}>{payout.repeats}</Link>],
+          payout.repeats && [t("payout_repeats"), <Link href={to("activity", payout.repeats)}>{payout.repeats}</Link>],
           [t("payout_created"), <When when={payout.created_at} seconds />],
           [t("stage_paid"), money(payout.paid, payout.currency)],
           !isZero(payout.returned) && [t("stage_returned"), money(payout.returned, payout.currency)],

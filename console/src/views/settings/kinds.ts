@@ -208,6 +208,8 @@ export const kindsWith = (participants: Option[] = []) =>
           options: optionsOf("role", ["viewer", "operator", "approver", "admin", "payroll", "accounting", "compliance"]),
         },
         { name: "person", label: "f_person", kind: "flag" },
+        { name: "email", label: "f_email", hint: "f_email_hint" },
+        { name: "language", label: "f_language", options: optionsOf("language", ["en", "fr"]) },
         { name: "scopes", label: "f_scopes", kind: "list", hint: "f_scopes_hint" },
       ],
       columns: ["participant", "role", "person"],

@@ -29,7 +29,7 @@ export function AddRecord({ kind }: { kind: KindName }) {
 }
 
 export function Proposed({ kinds }: { kinds: string[] }) {
-  const some = tasks.value.all.filter(({ href }) => kinds.some((kind) => href.startsWith(to("signatures", `${kind}:`))));
+  const some = tasks.value.all.filter(({ id }) => kinds.some((kind) => id.startsWith(`${kind}:`)));
   return some.length ? (
     <Card title={t("waiting_changes")}>
       <TaskList some={some} />
@@ -39,7 +39,7 @@ export function Proposed({ kinds }: { kinds: string[] }) {
 
 /** A record has one proposal at a time. */
 export function Replaces({ id }: { id: string }) {
-  const by = tasks.value.all.find(({ href }) => href === to("signatures", id))?.request?.by;
+  const by = tasks.value.all.find((task) => task.id === id)?.requested_by;
   return by && by !== session.value?.client ? <p class="trouble">{t("replaces_proposal", { by })}</p> : null;
 }
 

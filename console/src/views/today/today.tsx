@@ -15,7 +15,7 @@ import { Disputes, Situation } from "../banks";
 import { type Day, Figures } from "./figures";
 import { MerchantDay } from "./merchant_day";
 import { PeriodFigures, Shares, useVolumes } from "./period";
-import { isForMe, tasks } from "./tasks";
+import { tasks } from "./tasks";
 import { TaskList } from "./todo";
 
 function CutOff({ currency }: { currency: string }) {
@@ -152,7 +152,7 @@ export function Today() {
       )}
       <div class="cards">
         <Card title={t("todo_mine")} aside={<Link href={to("todo")}>{t("view_todo")}</Link>}>
-          <TaskList some={tasks.value.all.filter(isForMe).slice(0, 4)} brief />
+          <TaskList some={tasks.value.all.filter(({ mine }) => mine).slice(0, 4)} brief />
         </Card>
         {may("windows:read") && <Ahead currencies={days.slice(0, 5).map((one) => one.currency)} />}
       </div>
