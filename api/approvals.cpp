@@ -69,7 +69,7 @@ void release_payments(const FrontContext& context, const RequesterPtr& asker, co
 }
 
 void decide_payroll(const FrontContext& context, const RequesterPtr& asker, BulkId id, const Digest& digest,
-                    const Verdict& verdict, const OnRequestDecided& then) {
+                    const ApprovalVerdict& verdict, const OnRequestDecided& then) {
   const ChangeBulk change{.job = id,
                           .step = verdict.approves ? BulkStep::approve : BulkStep::stop,
                           .caller = verdict.caller,
@@ -139,7 +139,7 @@ void approve_action(const FrontContext& context, const RequesterPtr& asker, Appr
 }
 
 void decide_request(const FrontContext& context, const RequesterPtr& asker, const WorkItem& request,
-                    const Verdict& verdict, const OnRequestDecided& then) {
+                    const ApprovalVerdict& verdict, const OnRequestDecided& then) {
   const ApprovalId id = ApprovalId::from(request.id).value();
   const Digest& digest = request.request.stored_digest;
   const auto tell = [then](const ActionAnswered& answered) { then(decided_as(answered)); };

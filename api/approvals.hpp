@@ -19,7 +19,7 @@ void decide_record(const FrontContext& context, const RequesterPtr& asker, Decid
 void approve_action(const FrontContext& context, const RequesterPtr& asker, ApproveAction approval,
                     const std::function<void(const ActionAnswered&)>& then);
 
-struct Verdict {
+struct ApprovalVerdict {
   Caller caller;
   bool approves = true;
   std::string reason = {};  // of a rejection
@@ -37,7 +37,7 @@ struct RequestDecided {
 };
 /// Decides a request of any kind. It is refused if it has changed since `request` was read.
 void decide_request(const FrontContext& context, const RequesterPtr& asker, const WorkItem& request,
-                    const Verdict& verdict, const std::function<void(RequestDecided)>& then);
+                    const ApprovalVerdict& verdict, const std::function<void(RequestDecided)>& then);
 
 /// Runs `step(n, done)` for each n below `count`, and then `end`. Only a few steps are open at a time, so
 /// that other clients' orders do not wait behind all of them. A step that gets no answer fails the request,

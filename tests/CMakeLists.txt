@@ -96,6 +96,10 @@ set_tests_properties(sim PROPERTIES LABELS smoke)
 settled_tests(actors LINK settled_sim)
 settled_tests(runtime
               LINK settled_sim settled_storage PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
+# Without optimisation, the C++ library checks its pointers. CAF's headers fail that for an actor without arguments.
+foreach(name actors runtime)
+  target_compile_definitions(${name}_tests PRIVATE _GLIBCXX_NO_ASSERTIONS)
+endforeach()
 
 # Random input for the parsers. Without libFuzzer it is only compiled, so that it follows them.
 add_library(settled_fuzzed OBJECT fuzz/parsers.cpp)

@@ -201,18 +201,6 @@ std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settle
   return allowed;
 }
 
-std::vector<std::string_view> allowed_payment_actions(const Viewer& viewer, const Settlement& newest,
-                                                      bool is_refundable) {
-  std::vector<std::string_view> allowed;
-  if (!viewer.scopes.has(Scope::transfers_write)) return allowed;
-  if (!cannot_cancel(newest)) allowed.emplace_back("cancel");
-  if (newest.order.flow == Flow::disbursement && !cannot_retry(newest) && !ended_as_paid_before(newest) &&
-      may_disburse(viewer, newest))
-    allowed.emplace_back("retry");
-  if (is_refundable) allowed.emplace_back("refund");
-  return allowed;
-}
-
 std::optional<Refusal> speaks_for_another(const Client& client, const std::string& participant) {
   if (client.dfsp.empty() || client.dfsp == participant) return std::nullopt;
   return Refusal{Errc::forbidden, "/participantId",

@@ -61,9 +61,6 @@ PaymentView as_seen(const Viewer& viewer, PaymentView payment);
 /// What the viewer may ask for now: cancel, retry, resolve, book, compensate, decide.
 std::vector<std::string_view> allowed_actions(const Viewer& viewer, const Settlement& settlement,
                                               const Aftermath& after);
-/// The same for a payment or a transfer, by its newest leg.
-std::vector<std::string_view> allowed_payment_actions(const Viewer& viewer, const Settlement& newest,
-                                                      bool is_refundable);
 /// A participant sends notices to the hub only under its own name.
 std::optional<Refusal> speaks_for_another(const Client& client, const std::string& participant);
 

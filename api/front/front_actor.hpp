@@ -23,7 +23,7 @@
 #include "messages/cluster.hpp"
 #include "messages/concerns.hpp"
 #include "messages/connectors.hpp"
-#include "messages/nats.hpp"
+#include "messages/delivery/nats.hpp"
 #include "messages/payouts.hpp"
 #include "messages/reader.hpp"
 #include "messages/statements.hpp"

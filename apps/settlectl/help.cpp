@@ -77,7 +77,7 @@ std::string first_screen() {
   const auto lines = std::max(columns[0].size(), columns[1].size());
   for (auto& one : columns) one.resize(lines);
 
-  std::string text = "Usage: settlectl [--json] [--url URL] [--api-key @FILE] NOUN VERB ...\n\n";
+  std::string text = "Usage: settlectl [--json] [--url URL] [--api-key @FILE] NOUN VERB ...\n";
   for (std::size_t i = 0; i < lines; ++i) text += fmt::format("{:<40}{}\n", columns[0][i], columns[1][i]);
   return text +
          "The usual verbs are list, show, send, add, set, remove and approve. Examples:\n"

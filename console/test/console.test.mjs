@@ -210,7 +210,8 @@ test("the shift's log has what was cancelled and what was sent again", async () 
   await page.goto(`${night.url}/console/shift?since=2020-01-01T00:00:00Z`);
   await page.locator(".log li", { hasText: /1 payment was cancelled.*another way.*61\s000/ }).waitFor();
   await page.getByRole("link", { name: "1 payment was sent again." }).click();
-  await page.getByRole("row", { name: /61\s000/ }).waitFor();
+  await heading(page, /61\s000/);
+  await page.locator(".actions .state", { hasText: "Paid" }).waitFor();
 });
 
 test("a click leads into the search, and a second send is shown with the bank's proof", async () => {

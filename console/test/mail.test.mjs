@@ -42,12 +42,12 @@ before(async () => {
     SETTLED_MAIL_PUBLIC_URL: "https://settled.example.com",
     SETTLED_MAIL_PAUSE_S: "1",
   });
+  const list = { method: "POST", headers: { "X-API-Key": door.first }, body: "name\nUthman Exemplaire\n" };
+  await fetch(`${door.url}/api/v1/screening-lists/own`, list);
   await door.openAccount({ kind: "wallet", msisdn: transfer.sender_msisdn, currency: "XOF", name: "Kiosque" }, "900000");
   await door.enrol("awa", { role: "compliance", email: "awa@example.com" });
   await post("accounts", { kind: "wallet", msisdn: "+221775550103", currency: "XOF", name: "Uthman Exemplaire" });
   await post("accounts", { kind: "wallet", msisdn: transfer.receiver_msisdn, currency: "XOF", name: "Moussa Fall" });
-  const list = { method: "POST", headers: { "X-API-Key": door.first }, body: "name\nUthman Exemplaire\n" };
-  await fetch(`${door.url}/api/v1/screening-lists/own`, list);
 });
 after(() => Promise.all([stopServer(), door.end()]));
 

@@ -58,7 +58,7 @@ before(async () => {
   await door.start({ SETTLED_SECURITY_CONTROLS: "2" });
   await door.openAccount({ kind: "wallet", msisdn: payer, currency: "XOF", name: "Kiosque" }, "900000");
   await door.openAccount({ kind: "treasury", bank: "SANDSNDA", currency: "XOF", external_id: "SBX-1-XOF" }, "5000000");
-  for (const role of roles) keys[role] = await door.enrol(role, { role });
+  for (const role of roles) keys[role] = await door.enrol(`our-${role}`, { role });
   await fetch(`${door.url}/api/v1/screening-lists/own`, {
     method: "POST",
     headers: { "X-API-Key": door.first },

@@ -4,7 +4,7 @@
 // last event. If the stream ends before that number, it has lost so many, and they go again.
 #pragma once
 #include "delivery/nats/jetstream.hpp"
-#include "messages/nats.hpp"
+#include "messages/delivery/nats.hpp"
 #include "telemetry/log_readers.hpp"
 
 #include <chrono>

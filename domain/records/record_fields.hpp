@@ -1,5 +1,5 @@
 // The fields of each kind of record that people write as JSON. A kind's reader refuses all others, and the
-// OpenAPI document and the manual are made of these rows. tests/domain/record_fields_test.cpp compares each
+// OpenAPI document and the manual are made of these rows. record_fields_test.cpp compares each
 // row with its reader.
 #pragma once
 #include "domain/records/field.hpp"

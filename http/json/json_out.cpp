@@ -2,9 +2,11 @@
 
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/rules/risk.hpp"
+#include "domain/settlements/allowed.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "domain/settlements/payment_outcome.hpp"
 #include "domain/settlements/reasons.hpp"
+#include "domain/settlements/tries.hpp"
 #include "http/list_filter.hpp"
 #include "telemetry/version.hpp"
 #include "text/json/json_text.hpp"
@@ -186,9 +188,15 @@ void settlement_shape(Shape out, const Settlement& s, const Viewer& viewer, cons
   links_row(out, "/api/v1/settlements/" + id);
 }
 
-void payment_actions_row(Shape out, const std::vector<std::string_view>& actions) {
-  out.only_if(true).texts("actions", actions,
-                          {.says = "What you may ask for now.", .one_of = "cancel|retry|refund"});
+void payment_actions_row(Shape out, const Settlement& newest, bool is_refundable) {
+  std::vector<std::string_view> actions;
+  if (!cannot_cancel(newest)) actions.emplace_back("cancel");
+  if (newest.order.flow == Flow::disbursement && !cannot_retry(newest) && !ended_as_paid_before(newest))
+    actions.emplace_back("retry");
+  if (is_refundable) actions.emplace_back("refund");
+  out.texts("actions", actions,
+            {.says = "What its state allows now. Each needs the scope transfers:write.",
+             .one_of = "cancel|retry|refund"});
 }
 
 void entry_shape(Shape out, const EntryView& entry, Currency currency) {

@@ -23,7 +23,8 @@ void links_row(Shape out, const std::string& self);
 
 /// The settlement as it stands.
 void settlement_shape(Shape out, const Settlement& view, const Viewer& viewer, const Aftermath& after);
-void payment_actions_row(Shape out, const std::vector<std::string_view>& actions);
+/// Of a payment, a transfer or a payout, by its newest leg.
+void payment_actions_row(Shape out, const Settlement& newest, bool is_refundable);
 void entry_shape(Shape out, const EntryView& entry, Currency currency);
 void event_shape(Shape out, const EventView& event);
 

@@ -1,6 +1,6 @@
 // The event log and the place of one stream of NATS in it, in PostgreSQL.
 #pragma once
-#include "messages/nats.hpp"
+#include "messages/delivery/nats.hpp"
 #include "storage/database_url.hpp"
 
 namespace settled {

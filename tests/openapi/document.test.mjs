@@ -19,6 +19,6 @@ test("it has the country of a payroll, and the signed request of a webhook", asy
 test("a generated client compiles with strict types", async () => {
   await createClient({ input: "./openapi.json", output: "client", logs: { level: "silent" } });
   const flags = "--strict --noEmit --target es2022 --module esnext --moduleResolution bundler".split(" ");
-  const { status, stdout } = spawnSync("node_modules/.bin/tsc", [...flags, "client/index.ts"], { encoding: "utf8" });
+  const { status, stdout } = spawnSync("node_modules/typescript-7/bin/tsc", [...flags, "client/index.ts"], { encoding: "utf8" });
   assert.equal(status, 0, stdout);
 });

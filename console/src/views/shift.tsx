@@ -230,7 +230,10 @@ function useDeeds(
     const payments = page!.data.filter((payment) => timeOf(payment).startsWith(minute));
     const made = payments.map(({ created_at }) => created_at!.slice(0, 16)).sort();
     const period = { created_from: `${made[0]}:00Z`, created_to: `${made.at(-1)}:59.999999Z` };
-    const address = to("activity", "", { ...period, outcome: field === "finalized" ? "failed" : "" });
+    const address =
+      payments.length === 1
+        ? to("activity", payments[0]!.id)
+        : to("activity", "", { ...period, outcome: field === "finalized" ? "failed" : "" });
     const reasons = new Set(field === "finalized" ? payments.map(({ failure }) => failure?.detail) : []);
     return {
       id: text + minute,

@@ -39,11 +39,12 @@ export function OneWalletPayment({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StageWord stage={payment.stage} />
-        {payment.actions?.map((action) => (
-          <button type="button" key={action} onClick={() => setOpen(action)}>
-            {verbs[action]}…
-          </button>
-        ))}
+        {may("transfers:write") &&
+          payment.actions?.map((action) => (
+            <button type="button" key={action} onClick={() => setOpen(action)}>
+              {verbs[action]}…
+            </button>
+          ))}
       </div>
       <Section title={t("way_of_money")}>
         <Way payment={payment} />

@@ -163,6 +163,10 @@ void payment_shape(Shape out, const PaymentView& payment, Lang lang) {
   out.time("created_at", first.created_at);
   out.time("ended_at", payment_ended(payment) ? last_leg(payment.legs).finalized_at : 0);
   refunded_and_legs_rows(out, payment, lang);
+  const auto type = payment_type(first.order);
+  payment_actions_row(
+      out.only_if(true), last_leg(payment.legs),
+      (type == "collect" || type == "transfer") && payment_state(payment.legs) == "CONFIRMED");
   payment_links_rows(out, first.id);
 }
 

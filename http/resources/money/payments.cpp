@@ -61,24 +61,13 @@ void initiate(Call& call, NewOrders& orders) {
 
 // ---- One payment.
 
-void payment_with_actions_shape(Shape out, const PaymentView& payment, const Viewer& viewer) {
-  payment_shape(out, payment, viewer.lang);
-  const auto type = payment_type(payment.legs.at(0).order);
-  const bool is_refundable =
-      (type == "collect" || type == "transfer") && payment_state(payment.legs) == "CONFIRMED";
-  payment_actions_row(out, allowed_payment_actions(viewer, last_leg(payment.legs), is_refundable));
-}
-
 /// The payment, or its refund with this id.
 template <auto of_payment, auto of_refund>
 WithPayment show_to(const PendingPtr& asker, SettlementId id) {
   return [=](const PaymentView& payment) {
     if (const auto refund = refund_in(payment.legs, id))
       return answer_with(*asker, 200, of_refund, payment, *refund, asker->lang);
-    if constexpr (of_payment == payment_shape)
-      answer_with(*asker, 200, payment_with_actions_shape, payment, asker->viewer);
-    else
-      answer_with(*asker, 200, of_payment, payment, asker->lang);
+    answer_with(*asker, 200, of_payment, payment, asker->lang);
   };
 }
 
@@ -226,9 +215,9 @@ Task list_payments(Call& call) {
 
 Resource payment_resource() {
   return {
-      .shapes = {described<payment_body>, described<payment_receipt_shape>,
-                 described<payment_with_actions_shape>, described<payment_status_shape>,
-                 described<refund_receipt_shape>, described<refund_shape>, described<refund_status_shape>},
+      .shapes = {described<payment_body>, described<payment_receipt_shape>, described<payment_shape>,
+                 described<payment_status_shape>, described<refund_receipt_shape>, described<refund_shape>,
+                 described<refund_status_shape>},
       .routes = {
           {.method = "POST",
            .pattern = "/api/v1/payments/initiate",

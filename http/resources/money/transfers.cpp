@@ -47,6 +47,8 @@ void transfer_shape(Shape out, const Settlement& s, Lang lang, bool as_opened) {
   out.only_if(!as_opened).amount("refunded", s.refunded, currency);
   outcome_row(out.only_if(!as_opened), outcome_of(s));
   stage_row(out.only_if(!as_opened), stage_of(outcome_of(s), s));
+  payment_actions_row(out.only_if(!as_opened), s,
+                      public_state(s) == "CONFIRMED" && s.order.flow != Flow::refund);
   out.time("created_at", s.created_at);
   failure_row(out, failed, s, lang);
   links_row(out, std::string(transfers_path) + s.id.text());
@@ -164,16 +166,8 @@ void refund(Call& call, NewOrders& orders) {
   add_order(call, orders, *idempotency_key_of(call.request), std::move(*in));
 }
 
-void transfer_with_actions_shape(Shape out, const Settlement& s, const Viewer& viewer) {
-  transfer_now_shape(out, s, viewer);
-  const bool is_refundable = public_state(s) == "CONFIRMED" && s.order.flow != Flow::refund;
-  payment_actions_row(out, allowed_payment_actions(viewer, s, is_refundable));
-}
-
 WithTransfer show_transfer_to(const PendingPtr& asker) {
-  return [asker](const Settlement& s) {
-    answer_with(*asker, 200, transfer_with_actions_shape, s, asker->viewer);
-  };
+  return [asker](const Settlement& s) { answer_with(*asker, 200, transfer_now_shape, s, asker->viewer); };
 }
 
 Task show_transfer(Call& call) {
@@ -223,8 +217,7 @@ void transfer_now_shape(Shape out, const Settlement& transfer, const Viewer& vie
 }
 
 Resource transfer_resource() {
-  return {.shapes = {described<transfer_body>, described<refund_body>, described<transfer_shape>,
-                     described<transfer_with_actions_shape>},
+  return {.shapes = {described<transfer_body>, described<refund_body>, described<transfer_shape>},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/transfers",

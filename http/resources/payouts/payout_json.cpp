@@ -146,8 +146,7 @@ void payout_shape(Shape out, const PayoutView& payout, const Viewer& viewer) {
   out.amount("fee", fee, first.order.amount.currency);
   const auto unsent =
       std::ranges::find_if(payout, [](const SliceView& one) { return !cannot_cancel(one.settlement()); });
-  payment_actions_row(
-      out, allowed_payment_actions(viewer, unsent == payout.end() ? first : unsent->settlement(), false));
+  payment_actions_row(out, unsent == payout.end() ? first : unsent->settlement(), false);
 }
 
 void answer_slices(PendingRequest& asker, const SlicePage& page) {

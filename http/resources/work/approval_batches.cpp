@@ -68,7 +68,7 @@ Task with_batch(Call& call, const std::vector<std::string>& ids, bool with_words
 }
 
 void decide_batch(const FrontContext& context, const PendingPtr& asker, const BatchPtr& batch,
-                  const Verdict& verdict) {
+                  const ApprovalVerdict& verdict) {
   const auto decide_one = [=](std::size_t n, const std::function<void()>& done) {
     const auto [place, item] = batch->open[n];
     decide_request(context, asker, *item, verdict,
@@ -195,7 +195,7 @@ Task approve_batch(Call& call) {
         if (!is_within(batch->sums, signature->sums))
           return asker->decline(
               {Errc::digest_mismatch, "/sums", say_work("work_batch_sums"), say_work("work_from_preview")});
-        const Verdict verdict{.caller = client->acting, .is_one_of_many = true};
+        const ApprovalVerdict verdict{.caller = client->acting, .is_one_of_many = true};
         if (batch->open.empty()) return decide_batch(context, asker, batch, verdict);
         context.ask<EventNoted>(
             &FrontActors::ledger,
@@ -220,7 +220,7 @@ Task reject_batch(Call& call) {
   const auto objection_to = [client](std::size_t, const WorkItem& item) {
     return actions_on(item, *client).empty() ? cannot_approve(item, *client) : std::nullopt;
   };
-  const Verdict verdict{.caller = client->acting, .approves = false, .reason = rejection->reason};
+  const ApprovalVerdict verdict{.caller = client->acting, .approves = false, .reason = rejection->reason};
   return with_batch(call, rejection->ids, false, objection_to,
                     [verdict](FrontContext context, const PendingPtr& asker, const BatchPtr& batch) {
                       if (auto refusal = not_of_one_kind(*batch, "/ids/"))

@@ -85,7 +85,7 @@ void request_decided_shape(Shape out, const WorkItem& item, const RequestDecided
 }
 
 struct OwnVerdict {
-  Verdict verdict;
+  ApprovalVerdict verdict;
   std::optional<Digest> digest = {};
 };
 

@@ -26,7 +26,7 @@ function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
       </Answer>
       <div class="actions">
         <StageWord stage={transfer.stage} />
-        {transfer.actions?.includes("refund") && (
+        {transfer.actions?.includes("refund") && may("transfers:write") && (
           <Opens label={`${t("refund_verb")}…`}>
             {(close) => (
               <FormPanel
@@ -41,7 +41,7 @@ function OneTransfer({ transfer }: { transfer: Shown<"Transfer"> }) {
             )}
           </Opens>
         )}
-        {transfer.actions?.includes("cancel") && (
+        {transfer.actions?.includes("cancel") && may("transfers:write") && (
           <Opens label={`${cancel}…`}>
             {(close) => (
               <FormPanel

@@ -47,8 +47,8 @@ export function OneBankFile({ id }: { id: string }) {
         <FileTable label={t("bank_file_related")} list={related} />
       </Section>
       {file.payments > 0 && (
-        <Section title={t("view_payments")}>
-          <SliceTable label={t("view_payments")} list={payments} />
+        <Section title={t("group_payments")}>
+          <SliceTable label={t("group_payments")} list={payments} />
         </Section>
       )}
     </>

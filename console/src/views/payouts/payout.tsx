@@ -150,7 +150,7 @@ export function OnePayout({ id }: { id: string }) {
       </Answer>
       <div class="actions">
         <StageWord stage={payout.stage} />
-        {payout.actions?.includes("cancel") && (
+        {payout.actions?.includes("cancel") && may("transfers:write") && (
           <button type="button" onClick={() => setCancels(true)}>
             {t("payout_cancel")}…
           </button>
