@@ -1010,6 +1010,24 @@ CREATE TABLE public.bank_statement_lines (
 
 COMMENT ON TABLE public.bank_statement_lines IS 'A line of a bank statement as it was read.';
 
+CREATE TABLE public.records (
+    kind text NOT NULL,
+    name text NOT NULL,
+    version bigint NOT NULL,
+    state text NOT NULL,
+    value text,
+    valid_from timestamp with time zone NOT NULL,
+    changed_by text NOT NULL,
+    approved_by text DEFAULT ''::text NOT NULL,
+    reason text DEFAULT ''::text NOT NULL,
+    at timestamp with time zone NOT NULL,
+    CONSTRAINT approved_by_a_second_person CHECK (((state <> 'in_force'::text) OR (approved_by <> changed_by))),
+    CONSTRAINT records_state_check CHECK ((state = ANY (ARRAY['in_force'::text, 'proposed'::text, 'rejected'::text]))),
+    CONSTRAINT records_version_check CHECK ((version > 0))
+);
+
+COMMENT ON TABLE public.records IS 'One version of a setting that changes while the program runs, such as a connector, a client or a rule.';
+
 CREATE TABLE public.compensation_transactions (
     id uuid NOT NULL,
     settlement_id uuid NOT NULL,
@@ -1225,24 +1243,6 @@ CREATE TABLE public.bank_files (
 );
 
 COMMENT ON TABLE public.bank_files IS 'A file that was written for a bank or read from it, with its bytes and its state.';
-
-CREATE TABLE public.records (
-    kind text NOT NULL,
-    name text NOT NULL,
-    version bigint NOT NULL,
-    state text NOT NULL,
-    value text,
-    valid_from timestamp with time zone NOT NULL,
-    changed_by text NOT NULL,
-    approved_by text DEFAULT ''::text NOT NULL,
-    reason text DEFAULT ''::text NOT NULL,
-    at timestamp with time zone NOT NULL,
-    CONSTRAINT approved_by_a_second_person CHECK (((state <> 'in_force'::text) OR (approved_by <> changed_by))),
-    CONSTRAINT records_state_check CHECK ((state = ANY (ARRAY['in_force'::text, 'proposed'::text, 'rejected'::text]))),
-    CONSTRAINT records_version_check CHECK ((version > 0))
-);
-
-COMMENT ON TABLE public.records IS 'One version of a setting that changes while the program runs, such as a connector, a client or a rule.';
 
 CREATE VIEW public.bank_profiles AS
  SELECT newest.name AS bic,
