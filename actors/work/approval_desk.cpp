@@ -46,7 +46,7 @@ class ApprovalReading {
     ReadStoppedPayments question;
     for (WorkItem& item : items)
       if (item.request.batch == WorkKind::match && item.request.state == ActionState::pending)
-        clearings[question.matches.emplace_back(ApprovalId::from(item.id)->name)] = &item;
+        clearings[question.matches.emplace_back(ApprovalId::from(item.id).value().name)] = &item;
     if (clearings.empty()) return;
     for (const auto& [match, payments] : asker_.ask<StoppedPayments>(sources_.ledger, question).by_match) {
       WorkItem& item = *clearings.at(match);

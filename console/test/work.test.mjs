@@ -78,7 +78,10 @@ test("two people clear 30 matches with at most 12 actions, and the audit page na
   await until("no match is left", async () => !(await queue("match")).length);
   const page = await openPage(browser, door.url, door.first);
   await page.goto(`${door.url}/console/audit`);
-  await page.locator("summary", { hasText: new RegExp(`${listed}.*approved`) }).nth(29).waitFor();
+  await page
+    .locator("summary", { hasText: new RegExp(`${listed}.*approved`) })
+    .nth(29)
+    .waitFor();
   const events = (await get("audit?limit=200")).data;
   assert.doesNotMatch(JSON.stringify(events.map(({ payload }) => payload)), /Exemplaire/);
 });

@@ -3,7 +3,7 @@ import { signal } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
 import type { Account, Incident, Sum } from "../api";
-import { add, at, axisDay, axisTime, compact, count, grouped, listed, milliseconds, money } from "../format";
+import { add, at, axisDay, axisTime, compact, grouped, milliseconds, money } from "../format";
 import { Link, to } from "../route";
 import { now, recentSamples, samples } from "../store";
 import { lang, t } from "../text";

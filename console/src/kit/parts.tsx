@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Account, Page, Connector, Refusal, Settlement, Sums } from "../api";
 import { at, grouped, lasting } from "../format";
 import { Link, to } from "../route";
-import { type Asked, may, now, useAsked } from "../store";
+import { type Asked, now, useAsked } from "../store";
 import { lang, t } from "../text";
 
 /** A state is a shape, a colour and a word. */

@@ -31,7 +31,8 @@ void answer_receipt(PendingRequest& asker, const Settlement& first, bool replaye
 void answer_waited(PendingRequest& asker, const PaymentView& payment, bool replayed) {
   auto response = json_response(payment_ended(payment) ? 200 : 202);
   response.headers.emplace_back("Location", payment_location(payment.legs.at(0).id));
-  response.headers.emplace_back("Preference-Applied", "wait=" + std::to_string(asker.orders->wait->count()));
+  response.headers.emplace_back("Preference-Applied",
+                                "wait=" + std::to_string(asker.orders.value().wait.value().count()));
   if (replayed) mark_replayed(response);
   response.body = shaped(payment_shape, payment, asker.lang);
   asker.answer(std::move(response));
@@ -41,7 +42,7 @@ void answer_new(FrontContext context, const PendingPtr& asker, const Submission&
   const SettlementPtr first = as_seen(asker->viewer, submission.settlement);
   if (failed_at_once(*asker, first, first->id.text())) return;
   const bool replayed = submission.kind == Submission::Kind::replayed;
-  const auto patience = asker->orders->wait;
+  const auto patience = asker->orders.value().wait;
   if (!patience) return answer_receipt(*asker, first, replayed);
   await_payment(context, asker, first->id, *patience, [=](const PaymentView* now) {
     if (now) return answer_waited(*asker, *now, replayed);

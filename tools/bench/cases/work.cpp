@@ -20,6 +20,11 @@ void open_wallets_that_match(Lab& lab, Stand& stand) {
   stand.server().start();
   const auto web = stand.server().web(std::chrono::minutes(1));
   must(web->post("/api/v1/screening-lists/own", "name\nUthman Exemplaire\n"), 200);
+  // A list that matches so many wallets needs a second person.
+  tools::Web approver(web->url(), stand.server().approver_key(), std::chrono::minutes(1));
+  const std::string request = "/api/v1/approval-requests/screening_list:own";
+  const nlohmann::json approval{{"digest", must(approver.get(request), 200).json().at("digest")}};
+  must(approver.post(request + "/approve", approval.dump()), 200);
   must(web->get("/api/v1/screening-hits"), 200);
 }
 

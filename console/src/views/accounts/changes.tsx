@@ -1,7 +1,7 @@
 // Open, fund, limit and close an account; get its statement.
 import { Download } from "lucide";
 import { useState } from "preact/hooks";
-import { type Account, call, download, get, type Page, post, query, session } from "../../api";
+import { type Account, call, download, post, query, session } from "../../api";
 import { dayOf, money } from "../../format";
 import { accountName, amountField, bodyOf, currencyField, optionsOf, type Spec, type Values } from "../../kit/fields";
 import { Change, FormPanel } from "../../kit/form";

@@ -7,7 +7,6 @@ import { Lines } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Card, Empty, Filters, filtersHere, Named, Opens, PageHead } from "../../kit/page";
 import { Dialog, Trouble } from "../../kit/parts";
-import { to } from "../../route";
 import { may } from "../../store";
 import { t } from "../../text";
 import { recordPath, recordTitle } from "../proposal";
