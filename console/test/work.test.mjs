@@ -169,6 +169,34 @@ test("the next item opens after a decision, and a name with HTML stays text", as
   await until("one match has left", async () => (await queue("match")).length === before - 1);
 });
 
+test("a payout in review is decided on its own page", async () => {
+  const [{ id: account }] = (await get(`accounts?msisdn=${encodeURIComponent(payer)}`)).data;
+  const beneficiary = { name: listed, account_number: "00123456", bank: "KAOLSNDA" };
+  const { id } = await post("payouts", { account, amount: "2600", currency: "XOF", beneficiary });
+  const page = await openPage(browser, door.url, keys.compliance);
+  await page.goto(`${door.url}/console/activity/${id}`);
+  await page.getByRole("button", { name: "Release" }).waitFor();
+  await page.getByRole("button", { name: "Mark as a false positive" }).waitFor();
+});
+
+test("the request of a corrected payroll names its corrections, and has a button in the inbox", async () => {
+  const [{ id: account }] = (await get(`accounts?msisdn=${encodeURIComponent(payer)}`)).data;
+  await post("accounts", { kind: "wallet", msisdn: "+221775550107", currency: "XOF", name: "Awa Ba" });
+  const file = {
+    method: "POST",
+    headers: { "X-API-Key": door.first, "Content-Type": "text/csv" },
+    body: "phone,amount\n+221775550107,100\n",
+  };
+  const draft = await (await fetch(`${door.url}/api/v1/bulk?account=${account}`, file)).json();
+  const { id } = await post(`bulk/${draft.id}/correct`, { rows: [{ row: 2, amount: "900" }] });
+  await until("it waits", async () => (await queue("approval")).some((one) => one.id === id));
+  assert.ok((await get(`approval-requests/${id}`)).words.includes("Row 2 is corrected: amount = 900"));
+  const page = await openPage(browser, door.url, keys.approver);
+  await page.goto(`${door.url}/console/todo?kind=approval&topic=payroll`);
+  await page.getByRole("link", { name: "Approve…" }).click();
+  await page.waitForURL(`**/files/${id}`);
+});
+
 test("settlectl has the same queue", async () => {
   assert.match(await door.settlectl("work", "--kind", "match"), new RegExp(listed));
 });

@@ -15,6 +15,7 @@
 #include "domain/rules/funding.hpp"
 #include "domain/work/approval_id.hpp"
 #include "text/catalogue/house/work.hpp"
+#include "text/catalogue/office.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <map>
@@ -98,6 +99,20 @@ Text title_of_action(const OperatorAction& action, const Text& payments) {
                                         : say_work("work_release", payments);
   }
   return {};
+}
+
+/// The file's digest does not cover what was typed afterwards, so the approver must read it.
+std::vector<Text> words_of_payroll(const BulkJob& job) {
+  std::vector words{say_work("work_payroll_detail", job.payments())};
+  for (const auto& [row, edit] : job.choices.edits) {
+    std::string cells;
+    for (const auto& [field, typed] : edit)
+      cells.append(cells.empty() ? "" : ", ").append(field).append(" = ").append(typed);
+    words.push_back(edit.empty() ? say_office("row_dropped", row) : say_office("row_corrected", row, cells));
+  }
+  if (job.choices.pay_at != 0)
+    words.push_back(say_office("paid_from", rfc3339(job.choices.pay_at).substr(0, 16)));
+  return words;
 }
 
 struct AlertOwner {
@@ -229,7 +244,7 @@ std::optional<WorkItem> item_of_payroll(const BulkJob& job, const Records& recor
                   .shown = "pay the file whose SHA-256 is " + hex_of(job.digest),
                   .digest = job.digest,
                   .stored_digest = job.digest,
-                  .words = {item.detail}};
+                  .words = words_of_payroll(job)};
   return item;
 }
 

@@ -221,6 +221,7 @@ void add_compliance(CLI::App& app, Line& line) {
          ApiClient client(context);
          print_list(context, all_pages(client, "/api/v1/namesakes?limit=200"), say_work("ctl_no_clearings"),
                     {{heading("col_name"), "name"},
+                     {say_work("col_work_party"), "party"},
                      {say_work("col_work_listed"), "listed_name"},
                      {heading("col_reason"), "reason"},
                      {heading("col_approved_by"), "approved_by"},

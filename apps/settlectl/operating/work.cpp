@@ -69,7 +69,7 @@ std::vector<std::string> chosen_items(ApiClient& api, const WorkFlags& o, bool a
           return std::ranges::count(actions, one.get<std::string>()) > 0;
         }))
       ids.push_back(text(item, "id"));
-  if (ids.empty()) throw Stop(exit_failed, say_work("ctl_no_work_for_you"));
+  if (ids.empty()) throw Stop(exit_failed, say_work("ctl_no_work_of_kind"));
   return ids;
 }
 

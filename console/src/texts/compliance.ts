@@ -52,8 +52,8 @@ export const complianceTexts = {
   hit_purpose: ["Purpose", "Motif"],
   hit_clear: ["Mark as a false positive", "Marquer comme faux positif"],
   hit_clear_hint: [
-    "Say what shows that this is another party. A payment that is already in review must still be released.",
-    "Dites ce qui montre qu'il s'agit d'un autre. Un paiement déjà retenu doit être libéré séparément.",
+    "Say what shows that this is another party. Its approval in To do also releases the payments that only this match has stopped.",
+    "Dites ce qui montre qu'il s'agit d'un autre. Son approbation dans À faire libère aussi les paiements que seule cette correspondance a arrêtés.",
   ],
   former_names: ["Former names", "Anciens noms"],
   birth_date: ["Birth date", "Date de naissance"],

@@ -128,7 +128,6 @@ export const officeTexts = {
   tasks_decision: ["Decision", "Décision"],
   tasks_to_suspense: ["Book the amounts to suspense", "Porter les montants au compte d'attente"],
   tasks_requests: ["Requests: {count}", "Demandes : {count}"],
-  tasks_releases: ["This also releases the payment", "Cela libère aussi le paiement"],
   tasks_done: ["Done: {count}.", "Traités : {count}."],
   tasks_requested: ["Sent to a second person for approval: {count}.", "Soumis à une seconde personne : {count}."],
   tasks_skipped: ["Skipped: {title}. {why}", "Ignoré : {title}. {why}"],

@@ -48,17 +48,23 @@ export function HitCard({ hit, subject, payment }: { hit: Hit; subject: Subject;
       </div>
       {hit.holds && !subject.name && may("compliance:write") && (
         <div class="actions">
-          <Opens label={t("hit_clear")} of={hit.name}>
-            {(close) => (
-              <FormPanel
-                title={`${hit.name} ≠ ${entry.name}`}
-                verb={t("ask_second_person")}
-                specs={[{ ...reasonField, hint: "hit_clear_hint" }]}
-                act={({ reason }) => post("/api/v1/namesakes", { ...subject, hit: hit.id, reason }).then(followProposal)}
-                close={close}
-              />
-            )}
-          </Opens>
+          {hit.approval ? (
+            <Link class="button" href={to("todo", "", { kind: "approval", topic: "namesake" })}>
+              {t("waits_for_signature")}
+            </Link>
+          ) : (
+            <Opens label={t("hit_clear")} of={hit.name}>
+              {(close) => (
+                <FormPanel
+                  title={`${hit.name} ≠ ${entry.name}`}
+                  verb={t("ask_second_person")}
+                  specs={[{ ...reasonField, hint: "hit_clear_hint" }]}
+                  act={({ reason }) => post("/api/v1/namesakes", { ...subject, hit: hit.id, reason }).then(followProposal)}
+                  close={close}
+                />
+              )}
+            </Opens>
+          )}
           {hit.account && !hit.frozen && <FreezeIt subject={{ account: hit.account }} name={hit.name} />}
           {!hit.account && !subject.settlement && (
             <Opens label={t("hit_dismiss")} of={hit.name}>

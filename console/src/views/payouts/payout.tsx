@@ -7,6 +7,7 @@ import { Answer, Copied, Dialog, Facts, Field, PaymentLink, Section, StageWord, 
 import { go, Link, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";
+import { Payment } from "../payment";
 
 const fields = ["name", "account_number", "bank", "clearing_number", "street", "postcode", "town", "country"] as const;
 const recallCodes = ["CUST", "DUPL", "TECH", "FRAD", "AC03", "AM09"] as const;
@@ -125,6 +126,7 @@ function OneSlice({ slice, number, done }: { slice: Slice; number: number; done:
           </button>
         )}
       </div>
+      {["in_review", "in_doubt"].includes(slice.stage) && may("operations:read") && <Payment id={slice.id} asLeg />}
       {open === "replay" && <Replay slice={slice} close={() => setOpen(null)} done={done} />}
       {open === "dismiss" && <Dismiss slice={slice} close={() => setOpen(null)} done={done} />}
       {open === "recall" && <Recall slice={slice} close={() => setOpen(null)} />}

@@ -4,7 +4,7 @@ import { post, type Refusal, type Shown, tryOut } from "../../api";
 import { listed } from "../../format";
 import { reasonField, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
-import { Dialog, Field, PaymentLink, Trouble } from "../../kit/parts";
+import { Dialog, Field, Trouble } from "../../kit/parts";
 import { known, t } from "../../text";
 import { HitsOf } from "../compliance/hits";
 import { codeOf, InWords, SignedText } from "../signing";
@@ -102,11 +102,6 @@ export function ApproveItems({ items, done, close }: Props) {
             <section key={item.id}>
               <h3>{titleOf(item)}</h3>
               <InWords words={[`${item.requested_by}: ${item.reason}`, ...item.words]} />
-              {item.releases.map((payment) => (
-                <p key={payment}>
-                  {t("tasks_releases")} <PaymentLink id={payment} />
-                </p>
-              ))}
             </section>
           ))}
           <SignedText {...batch} folded />

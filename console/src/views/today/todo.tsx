@@ -58,6 +58,11 @@ function Line({ task, brief, selected, decide }: Omit<ListProps, "some"> & { tas
           {t(kind === "approval" ? "tasks_approve" : "tasks_decide")}…
         </button>
       )}
+      {decide && !groupOf(task) && actions.includes("approve") && (
+        <Link class="button" href={page}>
+          {t("tasks_approve")}…
+        </Link>
+      )}
       {!brief && requested_by && actions.some((one) => one !== "approve") && (
         <Reject title={title} path={`/api/v1/approval-requests/${encodeURIComponent(id)}`} requester={requested_by} />
       )}
