@@ -5,6 +5,8 @@
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
+#include <set>
+
 namespace settled {
 namespace {
 constexpr SqlCheck fact_audits[] = {
@@ -92,6 +94,18 @@ constexpr SqlCheck fact_audits[] = {
 
 /// A line that is younger may not have been compared yet.
 constexpr Micros time_to_compare = 60'000'000;
+
+/// The database of an earlier release is checked as it is. The columns that it lacks are read as empty.
+std::string columns_of_later_schemas(pqxx::transaction_base& tx) {
+  std::set<std::string> there;
+  for (const auto& row :
+       tx.exec("select attname from pg_attribute where attrelid = to_regclass('settlement_transactions')"))
+    there.emplace(row[0].c_str());
+  std::string lacking;
+  for (const auto& column : columns_of_settlements())
+    if (!there.contains(column.name)) lacking.append(", '' as ").append(column.name);
+  return lacking;
+}
 }  // namespace
 
 std::span<const SqlCheck> sql_fact_audits() { return fact_audits; }
@@ -101,9 +115,9 @@ std::vector<OverCredit> over_credited(pqxx::transaction_base& tx) {
   const auto older = tables_of_older_schema(tx);
   std::vector<Settlement> returned;
   std::vector<SettlementId> ids;
-  for (const auto& row : tx.exec("select " + settlement_columns + R"( from (select *)" +
-                                 (older.empty() ? "" : ", '' as reasons") +
-                                 R"( from settlement_transactions) s
+  for (const auto& row :
+       tx.exec("select " + settlement_columns + R"( from (select *)" + columns_of_later_schemas(tx) +
+               R"( from settlement_transactions) s
       where returned <> 0 and status = 'COMPLETED' and kind <> 'collection'
         and id not in (select settlement_id from breaks where state = 'open' and settlement_id is not null))"))
     ids.push_back(returned.emplace_back(settlement_from_row(row)).id);
