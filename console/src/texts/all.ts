@@ -348,6 +348,7 @@ export const all = {
     "Le payeur a récupéré l'argent : deux personnes l'ont contre-passé. Pour payer, il doit repasser son ordre.",
   ],
   waits_for_signature: ["Waits for approval", "Attend une approbation"],
+  review_one_of_two: ["1 of 2", "1 sur 2"],
   week_of_money: ["Our money there, by day", "Nos fonds sur place, par jour"],
   week_of_success: ["Payments that succeeded, by day", "Paiements réussis, par jour"],
   decide_release: ["Release", "Libérer"],

@@ -262,8 +262,8 @@ function placesFor({ subject, booking, kind }: Break): Place[] | undefined {
   return subject === "statement" ? placesOfStatement : places[kind];
 }
 
-function effectsOfClosing({ kind, amount = "", currency = "", booking, subject }: Break, where: Place) {
-  const sum = money(amount, currency);
+function effectsOfClosing({ kind, amount, currency, booking, subject }: Break, where: Place) {
+  const sum = money(amount ?? "", currency ?? "");
   if (booking || subject === "statement")
     return [
       ...(booking ? [] : [t("close_no_bearer")]),

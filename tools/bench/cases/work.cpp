@@ -19,7 +19,7 @@ void open_wallets_that_match(Lab& lab, Stand& stand) {
       from generate_series(1, 10000) k)");
   stand.server().start();
   const auto web = stand.server().web(std::chrono::minutes(1));
-  must(web->post("/api/v1/screening-lists/own", "name\nUthman Exemplaire\n"), 200);
+  must(web->post("/api/v1/screening-lists/own", "name\nUthman Exemplaire\n"), 202);
   // A list that matches so many wallets needs a second person.
   tools::Web approver(web->url(), stand.server().approver_key(), std::chrono::minutes(1));
   const std::string request = "/api/v1/approval-requests/screening_list:own";
@@ -54,7 +54,7 @@ std::vector<Result> long_work_queue(Lab& lab) {
   open_wallets_that_match(lab, stand);
   const auto officer = stand.server().web(std::chrono::minutes(1));
   tools::Web approver(officer->url(), stand.server().approver_key(), std::chrono::minutes(1));
-  const auto page_ms = [&] { return ms_of_answer(*officer, "/api/v1/work?limit=200", R"("count":10000)"); };
+  const auto page_ms = [&] { return ms_of_answer(*officer, "work?limit=200", R"("count":10000)"); };
   const double page = median({page_ms(), page_ms(), page_ms(), page_ms(), page_ms()});
 
   const auto signature = signature_for_clearings(*officer, approver);

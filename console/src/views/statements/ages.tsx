@@ -34,7 +34,7 @@ export function BreaksByAge({ account }: { account?: string }) {
               <span class={name === "age_today" ? "bar" : "bar old"} style={{ width: `${(60 * rows.length) / most}%` }} />
               <b>{count(rows.length)}</b>
               {rows.length > 0 && " · "}
-              {listed(sums(rows.map(({ amount = "0", currency = "" }) => ({ amount, currency }))))}
+              {listed(sums(rows.map(({ amount, currency }) => ({ amount: amount ?? "0", currency: currency ?? "" }))))}
             </dd>
           </div>
         ))}
