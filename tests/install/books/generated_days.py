@@ -27,11 +27,17 @@ def balances_in(journal):
 
 def compare_from(days_ago):
     since = ["--from", str(TODAY - datetime.timedelta(days=days_ago))]
-    rows = json.loads(ctl("--json", "books", "balance", *since))["accounts"]
+    exports = (["journal"], ["journal", "--by", "day"], ["balance"])
+    # After its start, the server may pay a merchant whose plan is due. All readings must be of the same books.
+    before, rows, journals = None, [], []
+    while rows != before:
+        before = json.loads(ctl("--json", "books", "balance", *since))["accounts"]
+        journals = [ctl("books", *words, *since, "--format", "hledger") for words in exports]
+        rows = json.loads(ctl("--json", "books", "balance", *since))["accounts"]
     ours = {(one["path"], one["currency"]): Decimal(one["closing"]) for one in rows if Decimal(one["closing"])}
     assert len(ours) > 15, ours
-    for words in (["journal"], ["journal", "--by", "day"], ["balance"]):
-        theirs = balances_in(ctl("books", *words, *since, "--format", "hledger"))
+    for words, journal in zip(exports, journals):
+        theirs = balances_in(journal)
         assert theirs == ours, (words, theirs.items() ^ ours.items())
 
 
