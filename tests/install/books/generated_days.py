@@ -28,12 +28,17 @@ def balances_in(journal):
 def compare_from(days_ago):
     since = ["--from", str(TODAY - datetime.timedelta(days=days_ago))]
     exports = (["journal"], ["journal", "--by", "day"], ["balance"])
-    # After its start, the server may pay a merchant whose plan is due. All readings must be of the same books.
-    before, rows, journals = None, [], []
-    while rows != before:
-        before = json.loads(ctl("--json", "books", "balance", *since))["accounts"]
+
+    def balances():
+        return json.loads(ctl("--json", "books", "balance", *since))["accounts"]
+
+    def readings_of_the_same_books():
+        """After its start, the server may pay a merchant whose plan is due."""
+        before = balances()
         journals = [ctl("books", *words, *since, "--format", "hledger") for words in exports]
-        rows = json.loads(ctl("--json", "books", "balance", *since))["accounts"]
+        return balances() == before and (before, journals)
+
+    rows, journals = eventually(readings_of_the_same_books)
     ours = {(one["path"], one["currency"]): Decimal(one["closing"]) for one in rows if Decimal(one["closing"])}
     assert len(ours) > 15, ours
     for words, journal in zip(exports, journals):
