@@ -76,9 +76,10 @@ class DemoDays {
       if (at >= end) break;
       server_.move_to(at);
       const bool office_hours = weekday < 5 && hour >= 8 && hour < 16;
+      // Fees are swept first. A deposit lowers the surplus until the next statement shows it.
+      if (weekday == 4 && hour == 8) books_.end_week();
       if (office_hours && hour == 8) books_.top_up(employer_);
       if (hour == 0) books_.import_statements(day - one_day);
-      if (weekday == 4 && hour == 9) books_.end_week();
       if (weekday == 4 && hour == 10) pay_wages(day);
       if (office_hours && hour == 11) settle_merchants();
       if (weekday == 2 && hour == 15) net_obligations();
