@@ -111,6 +111,9 @@ constexpr std::array problem_rows{
     Row{Errc::account_unavailable, 409, {"An account is not available", "Un compte n'est pas disponible"}},
     Row{Errc::still_working, 503, {"The work has not ended yet", "Le travail n'est pas encore terminé"}},
     Row{Errc::rejected_in_review, 422, {"Rejected in review", "Rejeté après examen"}},
+    Row{Errc::invitation_invalid, 403, {"The invitation is not valid", "L'invitation n'est pas valable"}},
+    Row{Errc::passkey_refused, 403, {"The passkey was refused", "La clé d'accès a été refusée"}},
+    Row{Errc::wrong_code, 422, {"The code is wrong", "Le code est incorrect"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -118,8 +121,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::rejected_in_review) + 1,
-              "a row for every code");
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::wrong_code) + 1, "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }
 }  // namespace

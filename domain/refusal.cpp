@@ -85,6 +85,9 @@ constexpr std::array names{
     ErrcName{Errc::account_unavailable, "account_unavailable", false},
     ErrcName{Errc::still_working, "still_working", true},
     ErrcName{Errc::rejected_in_review, "rejected_in_review", false},
+    ErrcName{Errc::invitation_invalid, "invitation_invalid", false},
+    ErrcName{Errc::passkey_refused, "passkey_refused", false},
+    ErrcName{Errc::wrong_code, "wrong_code", false},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

@@ -90,6 +90,9 @@ enum class Errc : std::uint8_t {
   account_unavailable = 71,  // it is frozen, which only the house may learn
   still_working = 72,        // a long piece of work has outlasted its request, and goes on
   rejected_in_review = 73,   // two people rejected the order, for a reason that has no code of its own
+  invitation_invalid = 74,   // it is unknown, was used or has expired
+  passkey_refused = 75,
+  wrong_code = 76,  // that a new person reads out to the approver
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

@@ -33,13 +33,14 @@ constexpr std::array<std::string_view, scope_count> scope_names{"open",
                                                                 "clients:write",
                                                                 "payroll:write",
                                                                 "reconciliation:write",
-                                                                "compliance:write"};
+                                                                "compliance:write",
+                                                                "treasury:write"};
 static_assert(!scope_names.back().empty());
-constexpr std::array<std::string_view, 7> role_names{"viewer",  "operator",   "approver",  "admin",
-                                                     "payroll", "accounting", "compliance"};
-constexpr std::string_view roles_of_all = "viewer, operator, approver, admin",
-                           roles_of_house =
-                               "viewer, operator, approver, admin, payroll, accounting, compliance";
+constexpr std::array<std::string_view, 8> role_names{"viewer",  "operator",   "approver",   "admin",
+                                                     "payroll", "accounting", "compliance", "treasurer"};
+constexpr std::string_view
+    roles_of_all = "viewer, operator, approver, admin",
+    roles_of_house = "viewer, operator, approver, admin, payroll, accounting, compliance, treasurer";
 constexpr std::array<std::string_view, 3> participant_kinds{"bank", "wallet_operator", "merchant"};
 
 /// What kind of client has a role.
@@ -194,7 +195,8 @@ Scopes scopes_in(const JsonValue& value) {
     if (const auto scope = scope_from(word.text); scope && of_role.has(*scope)) scopes.add(*scope);
   for (const auto& [whole, part] : {std::pair(Scope::transfers_write, Scope::payroll_write),
                                     {Scope::operations_write, Scope::reconciliation_write},
-                                    {Scope::operations_write, Scope::compliance_write}})
+                                    {Scope::operations_write, Scope::compliance_write},
+                                    {Scope::operations_write, Scope::treasury_write}})
     if (scopes.has(whole) && of_role.has(part)) scopes.add(part);
   return scopes;
 }
@@ -278,6 +280,8 @@ bool role_has(Role role, Scope scope) {
       return role == Role::accounting || role_has(role, Scope::operations_write);
     case Scope::compliance_write:
       return role == Role::compliance || role_has(role, Scope::operations_write);
+    case Scope::treasury_write:
+      return role == Role::treasurer || role_has(role, Scope::operations_write);
     case Scope::settlements_write:
     case Scope::transfers_write:
     case Scope::operations_write:

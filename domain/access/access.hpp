@@ -16,7 +16,16 @@
 namespace settled {
 
 /// A role is a set of scopes. `operating` is "operator" in JSON, which is a keyword of C++.
-enum class Role : std::uint8_t { viewer, operating, approver, admin, payroll, accounting, compliance };
+enum class Role : std::uint8_t {
+  viewer,
+  operating,
+  approver,
+  admin,
+  payroll,
+  accounting,
+  compliance,
+  treasurer
+};
 std::string_view to_string(Role role);
 std::optional<Role> role_from(std::string_view text);
 bool role_has(Role role, Scope scope);

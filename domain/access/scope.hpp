@@ -28,8 +28,9 @@ enum class Scope : std::uint8_t {
   payroll_write,         // of transfers_write: files of payments
   reconciliation_write,  // of operations_write: statements, matches, breaks
   compliance_write,      // of operations_write: held payments, recalls
+  treasury_write,        // of operations_write: treasury transfers
 };
-inline constexpr std::size_t scope_count = static_cast<std::size_t>(Scope::compliance_write) + 1;
+inline constexpr std::size_t scope_count = static_cast<std::size_t>(Scope::treasury_write) + 1;
 /// "settlements:read".
 std::string_view to_string(Scope scope);
 /// Any scope but `open`.

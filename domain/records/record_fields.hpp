@@ -71,7 +71,7 @@ inline constexpr Field client[] = {
      "The participant to which the client belongs. Your own institution is `house`."},
     {"name", text, optional, "The name that lists and approvals show."},
     {"role", text, required, "Its role, such as `operator`.",
-     "viewer|operator|approver|admin|payroll|accounting|compliance"},
+     "viewer|operator|approver|admin|payroll|accounting|compliance|treasurer"},
     {"scopes", texts, optional, "If set, the client has only these scopes of its role."},
     {"person", flag, optional, "True for a person, who can request and approve changes."},
     {"email", text, optional, "Where this person is told that work waits."},
