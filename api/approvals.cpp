@@ -155,7 +155,8 @@ void decide_request(const FrontContext& context, const RequesterPtr& asker, cons
   const ApproveAction release{.caller = verdict.caller, .cleared_match = id.name};
   const auto payments = verdict.approves ? request.request.releases : std::vector<SettlementId>();
   decide_record(
-      context, asker, {verdict.caller, id.kind, id.name, verdict.approves, digest, verdict.reason},
+      context, asker,
+      {verdict.caller, id.kind, id.name, verdict.approves, digest, verdict.reason, {}, verdict.code},
       [=](const RecordDecided& decided) {
         if (!decided.found.refusals.empty() || payments.empty())
           return then({.refusals = decided.found.refusals, .second_half = decided.second_half});

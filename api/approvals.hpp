@@ -23,6 +23,7 @@ struct ApprovalVerdict {
   Caller caller;
   bool approves = true;
   std::string reason = {};  // of a rejection
+  Digest code{};            // of a passkey; see DecideRecord
   // Of a payroll; see ChangeBulk.
   bool allow_repeat = false;
   std::optional<std::vector<BulkId>> repeat_of = {};

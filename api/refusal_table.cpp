@@ -114,6 +114,7 @@ constexpr std::array problem_rows{
     Row{Errc::invitation_invalid, 403, {"The invitation is not valid", "L'invitation n'est pas valable"}},
     Row{Errc::passkey_refused, 403, {"The passkey was refused", "La clé d'accès a été refusée"}},
     Row{Errc::wrong_code, 422, {"The code is wrong", "Le code est incorrect"}},
+    Row{Errc::sent_twice, 409, {"The form was sent before", "Le formulaire a déjà été envoyé"}},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < problem_rows.size(); ++i)
@@ -121,7 +122,7 @@ constexpr bool in_order() {
   return true;
 }
 static_assert(in_order(), "the table is indexed by the code");
-static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::wrong_code) + 1, "a row for every code");
+static_assert(problem_rows.size() == static_cast<std::size_t>(Errc::sent_twice) + 1, "a row for every code");
 
 const Row& row(Errc code) { return problem_rows.at(static_cast<std::size_t>(code)); }
 }  // namespace

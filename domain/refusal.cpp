@@ -88,6 +88,7 @@ constexpr std::array names{
     ErrcName{Errc::invitation_invalid, "invitation_invalid", false},
     ErrcName{Errc::passkey_refused, "passkey_refused", false},
     ErrcName{Errc::wrong_code, "wrong_code", false},
+    ErrcName{Errc::sent_twice, "sent_twice", false},
 };
 constexpr bool in_order() {
   for (std::size_t i = 0; i < names.size(); ++i)

@@ -93,6 +93,7 @@ enum class Errc : std::uint8_t {
   invitation_invalid = 74,   // it is unknown, was used or has expired
   passkey_refused = 75,
   wrong_code = 76,  // that a new person reads out to the approver
+  sent_twice = 77,  // a form whose first answer had a secret, which is not shown again
 };
 std::string_view to_string(Errc e);
 std::optional<Errc> errc_from(std::string_view text);

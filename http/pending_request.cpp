@@ -74,7 +74,10 @@ void PendingRequest::answer(Response response) {
   responder_(std::move(response));
 }
 
-void PendingRequest::refuse(const Problem& problem) { answer(problem_response(problem, {lang, trace_id_})); }
+void PendingRequest::refuse(const Problem& problem) {
+  auto instead = on_refusal ? on_refusal(problem) : std::nullopt;
+  answer(instead ? std::move(*instead) : problem_response(problem, {lang, trace_id_}));
+}
 
 StreamWriter PendingRequest::stream(Response head, StreamEvents events) {
   answered_ = true;

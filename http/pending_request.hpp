@@ -65,6 +65,8 @@ class PendingRequest final : public Requester, public std::enable_shared_from_th
   ListPart part;                    // of a Route::whole_list
   Task task;                        // either this
   std::optional<NewOrders> orders;  // or these
+  /// Sees each refusal, and may return another answer in its place.
+  std::function<std::optional<Response>(const Problem&)> on_refusal;
 
  private:
   Responder responder_;

@@ -113,6 +113,8 @@ struct Route {
 
   bool needs_key() const { return needs.scope != Scope::open; }
   bool is_probe() const { return about_health && !needs_key(); }
+  /// Its body has the digest that an approver signs.
+  bool approves() const { return pattern.ends_with("/approve"); }
   /// Something is different afterwards: a doubt about the answer is a doubt about what is recorded.
   bool changes() const { return method != "GET"; }
   /// How sure we are when the answer to a change does not come.

@@ -1,5 +1,6 @@
 #include "ledger/ledger_book.hpp"
 
+#include "domain/merchants/new_merchant.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/rule_records.hpp"
 
@@ -54,6 +55,7 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
 }
 
 RecordsFound LedgerBook::change_record(const ChangeRecord& request, LedgerBatch& batch) {
+  if (request.kind == new_merchant_type.name) return enrolments.propose_merchant(request, batch);
   return is_of_compliance(request.kind) ? compliance.change_record(request, batch)
                                         : rule_operations.change_record(request, batch);
 }
@@ -72,6 +74,8 @@ RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch&
     const Record proposal = *open;  // the decision adds a version
     if (request.kind == funding_type.name) return accounts.approve_funding(request, proposal, batch);
     if (request.kind == account_terms_type.name) return accounts.approve_terms(request, proposal, batch);
+    if (request.kind == invitation_type.name) return enrolments.approve_passkey(request, proposal, batch);
+    if (request.kind == new_merchant_type.name) return enrolments.approve_merchant(request, proposal, batch);
     if (request.kind == break_closing_type.name)
       return break_operations.approve_closing(request, proposal, std::move(known), batch);
   }

@@ -15,6 +15,7 @@
 #include "ledger/books/journal_operations.hpp"
 #include "ledger/compliance/compliance_operations.hpp"
 #include "ledger/operations/account_operations.hpp"
+#include "ledger/operations/enrolments.hpp"
 #include "ledger/operations/fact_operations.hpp"
 #include "ledger/operations/netting_operations.hpp"
 #include "ledger/operations/order_opener.hpp"
@@ -83,11 +84,12 @@ class LedgerBook {
   AccountOperations accounts{settings_, core_, records_, open_, breaks_, funds_, sums_, screener_, customers};
   RuleOperations rule_operations{settings_, core_, records_, rules_,   participants_,
                                  risk_,     ways,  open_,    actions_, steps};
+  Enrolments enrolments{settings_, core_, records_, rule_operations, accounts};
 
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
   /// A change that the ledger makes by itself. It ends a proposal about the same record.
   void change_record_alone(const ChangeRecord& request, LedgerBatch& batch);
-  /// An approved funding, credit line, tier or closing of a break is carried out at once.
+  /// An approved funding, credit line, tier, closing of a break, passkey or merchant is carried out at once.
   /// REQUIRES: a funding's account has none with its reference; `known` is of the break that is closed.
   RecordsFound decide_record(const DecideRecord& request, LedgerBatch& batch, BreakFacts known = {});
 

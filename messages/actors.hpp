@@ -72,6 +72,7 @@ using LedgerActor = caf::typed_actor<
     caf::replies_to<ReadCustomers>::with<CustomersFound>,
     caf::replies_to<DescribeForCompliance>::with<InWords>, caf::replies_to<OpenNettingRun>::with<RunFound>,
     caf::replies_to<FollowNettingRun>::with<RunFound>, caf::replies_to<DecideRecovery>::with<RecoveryDecided>,
+    caf::replies_to<AcceptInvitation>::with<RecordsFound>,
     caf::replies_to<ProposeNettingChoice>::with<RecordsFound>>;
 
 /// actors/rails/connector: exchanges messages with one bank.

@@ -41,6 +41,16 @@ struct DecideRecord {
   Digest digest{};  // of the proposal; a rejection without it ends whichever waits
   std::string reason;
   Digest second_half{};  // to approve a key: SHA-256 of the half that this person gets
+  Digest code{};         // to approve a passkey: SHA-256 of the code that its holder has read out
+};
+
+/// A person has registered a passkey with a link that the front has checked. Answered with RecordsFound: the
+/// invitation's history, which ends with a proposal if an approver must enter the code. Refusals:
+/// invitation_invalid, and those of a client's record. REQUIRES: there is such an invitation.
+struct AcceptInvitation {
+  std::string id;
+  Passkey passkey;
+  Digest code{};
 };
 
 /// A client of the house wants to send a notice to the hub in a participant's name. Answered with

@@ -6,6 +6,7 @@
 #include <openssl/rand.h>
 
 #include <array>
+#include <cctype>
 #include <stdexcept>
 
 namespace settled {
@@ -30,10 +31,32 @@ std::string random_letters() {
 }
 }  // namespace
 
+std::string make_invitation_token(const RequestMark& mark) {
+  auto token = random_letters();
+  if (mark) token.replace(0, mark.bytes().size(), letters_of(mark.bytes()));
+  return token;
+}
+
 NewKey make_access_key(bool test, const RequestMark& mark) {
-  auto body = random_letters();
-  if (mark) body.replace(0, mark.bytes().size(), letters_of(mark.bytes()));
-  return {.text = std::string(test ? test_key_start : key_start) + body, .id = body.substr(0, 8)};
+  const auto body = make_invitation_token(mark);
+  return {.text = std::string(test ? test_key_start : key_start) + body,
+          .id = body.substr(0, key_id_letters)};
+}
+
+std::string make_spoken_code() {
+  auto code = random_letters().substr(0, 8);
+  for (char& letter : code) letter = static_cast<char>(std::toupper(letter));
+  return code.insert(4, " ");
+}
+
+Digest digest_of_spoken_code(std::string_view typed) {
+  std::string code;
+  for (const unsigned char c : typed) {
+    const auto letter = static_cast<char>(std::tolower(c));
+    if (letter != ' ' && letter != '-')
+      code += letter == 'o' ? '0' : letter == 'i' || letter == 'l' ? '1' : letter;
+  }
+  return sha256(code);
 }
 
 std::string make_second_half() { return '.' + random_letters(); }

@@ -88,7 +88,11 @@ Digest KeyRing::of_named_key(const std::string& client, const std::string& key_i
   return sha256(salt_, "key\n" + client + '\n' + key_id);
 }
 
-void KeyRing::know(const Records& records) { holders_.set(holders_of(records)); }
+void KeyRing::know(const Records& records) {
+  // The passkeys come first, so that no session of one is taken for that of a key.
+  passkeys_.know(records);
+  holders_.set(holders_of(records));
+}
 
 std::vector<KeyRing::KeyOfClient> KeyRing::keys_in(const Records& records, KeyControls controls) const {
   const auto made = made_keys(records);

@@ -2,6 +2,7 @@
 // without the database. The ledger writer reports each change of clients and keys before it answers the
 // person who made it. So a key that is revoked is refused from then on.
 #pragma once
+#include "api/access/passkey_ring.hpp"
 #include "api/access/session_table.hpp"
 #include "api/published.hpp"
 #include "domain/access/access.hpp"
@@ -76,6 +77,7 @@ class KeyRing {
   /// Returns the text of its cookie.
   std::string open_session(const Digest& key, Micros now) const;
   SessionTable& sessions() const { return *sessions_; }
+  const PasskeyRing& passkeys() const { return passkeys_; }
 
  private:
   using LastUse = std::shared_ptr<std::atomic<Micros>>;
@@ -111,6 +113,7 @@ class KeyRing {
   const Digest salt_;
   mutable std::mutex uses_mutex_;
   std::map<std::string, LastUse> uses_;  // by the key's id
+  PasskeyRing passkeys_;
   Published<Holders> holders_;
   const std::shared_ptr<SessionTable> sessions_;
 };

@@ -53,10 +53,10 @@ Micros micros_in(const JsonValue& value, std::string_view name) {
 }
 
 void check_key(const RecordCheck& check) {
-  JsonFields fields(
-      check.value, "",
-      {"client", "digest", "expires_at", "made_alone_by", "made_with", "replaces", "overlap", "test"},
-      check.problems);
+  JsonFields fields(check.value, "",
+                    {"client", "digest", "expires_at", "made_alone_by", "made_with", "replaces", "overlap",
+                     "test", "passkey"},
+                    check.problems);
   const auto before = access_key_from(check.records, check.name);
   const JsonValue* digest = check.value.member("digest");
   if (before && !before->proposed && digest && digest->text != hex_of(before->digest))
@@ -91,6 +91,7 @@ std::string value_of(const AccessKey& key) {
   if (!key.made_with.empty()) value.text("made_with", key.made_with);
   if (!key.replaces.empty()) value.text("replaces", key.replaces).number("overlap", key.overlap);
   if (key.test) value.raw("test", "true");
+  if (key.passkey) value.raw("passkey", value_of(*key.passkey));
   return value.done();
 }
 
@@ -116,6 +117,7 @@ std::optional<AccessKey> access_key_from(const Records& records, std::string_vie
     key.replaces = text_of(value, "replaces");
     key.overlap = micros_in(value, "overlap");
     key.test = value.member("test") != nullptr;
+    key.passkey = passkey_in(value);
     // An older record does not say it: its maker has seen the key.
     key.made_alone_by = value.member("made_alone_by")  ? text_of(value, "made_alone_by")
                         : key.created_by == key.client ? ""
@@ -132,6 +134,12 @@ std::vector<AccessKey> access_keys(const Records& records) {
   std::sort(keys.begin(), keys.end(),
             [](const auto& a, const auto& b) { return a.created_at < b.created_at; });
   return keys;
+}
+
+// The client that has seen the maker's own key could make this request, too.
+const std::string& made_alone_by(const Caller& maker, const std::string& client) {
+  const bool inherits = client == maker.client || (!maker.participant.empty() && !maker.key_made_by.empty());
+  return inherits ? maker.key_made_by : maker.client;
 }
 
 Refusal key_is_revoked() { return {Errc::unauthorized, "", say_request("api_key_revoked")}; }

@@ -2,6 +2,7 @@
 // the old one ends. Nothing else depends on a key: orders and decisions belong to the client.
 #pragma once
 #include "domain/access/caller.hpp"
+#include "domain/access/passkey.hpp"
 #include "domain/digest.hpp"
 #include "domain/records/record.hpp"
 
@@ -30,7 +31,8 @@ struct AccessKey {
   /// Of a rotation: the key before, and how long that one stays valid beside this one.
   std::string replaces = {};
   Micros overlap = 0;
-  bool test = false;  // it was made outside production
+  bool test = false;                    // it was made outside production
+  std::optional<Passkey> passkey = {};  // Then no text proves the client, but a signature.
 
   bool has_ended(Micros now) const { return revoked_at != 0 || (expires_at != 0 && expires_at <= now); }
   void end_by(Micros at) { expires_at = expires_at == 0 ? at : std::min(expires_at, at); }
@@ -43,6 +45,9 @@ std::string value_of(const AccessKey& key);
 std::optional<AccessKey> access_key_from(const Records& records, std::string_view id);
 /// All keys that ever were, the oldest first.
 std::vector<AccessKey> access_keys(const Records& records);
+
+/// Returns AccessKey::made_alone_by for a key that `maker` makes for `client` without an approver.
+const std::string& made_alone_by(const Caller& maker, const std::string& client);
 
 /// What level 2 of the controls has against a key.
 enum class KeyFault : std::uint8_t {

@@ -1,6 +1,7 @@
 #include "domain/access/masking.hpp"
 
 #include "domain/access/access.hpp"
+#include "domain/access/invitation.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/json/json_value.hpp"
@@ -9,7 +10,8 @@ namespace settled {
 namespace {
 void mask(JsonValue& value, bool of_a_client) {
   std::erase_if(value.below, [](const JsonValue& part) {
-    return part.name == "digest" || part.name == "bank_account" || part.name == "email";
+    return part.name.ends_with("digest") || part.name == "public_key" || part.name == "invitation" ||
+           part.name == "bank_account" || part.name == "email";
   });
   for (JsonValue& part : value.below) mask(part, of_a_client);
   if (value.kind != JsonKind::text) return;
@@ -40,7 +42,7 @@ std::string masked_value(std::string_view kind, const std::string& value) {
       return part.kind == JsonKind::array || part.name.ends_with("name") || part.name == "party" ||
              part.name == "reference";
     });
-  mask(tree, kind == client_type.name);
+  mask(tree, kind == client_type.name || kind == invitation_type.name);
   return json_text(tree);
 }
 }  // namespace settled

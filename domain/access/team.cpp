@@ -1,6 +1,7 @@
 #include "domain/access/team.hpp"
 
 #include "domain/access/access_key.hpp"
+#include "domain/access/invitation.hpp"
 #include "domain/access/mandate.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/controls.hpp"
@@ -12,7 +13,7 @@ constexpr std::ptrdiff_t changes_in_a_day_max = 500;
 
 std::ptrdiff_t changes_by_team(const std::string& participant, const Records& records, Micros since) {
   std::ptrdiff_t changes = 0;
-  for (const auto kind : {client_type.name, key_type.name, second_person_type.name})
+  for (const auto kind : {client_type.name, key_type.name, invitation_type.name, second_person_type.name})
     for (const auto name : records.names(kind))
       changes += std::ranges::count_if(records.history(kind, name), [&](const Record& version) {
         return version.at > since && participant_of_client(records, version.changed_by) == participant;
@@ -22,7 +23,8 @@ std::ptrdiff_t changes_by_team(const std::string& participant, const Records& re
 }  // namespace
 
 bool is_kind_of_teams(std::string_view kind) {
-  return kind == client_type.name || kind == key_type.name || kind == second_person_type.name;
+  return kind == client_type.name || kind == key_type.name || kind == invitation_type.name ||
+         kind == second_person_type.name;
 }
 
 std::string team_of(const Record& version, const Records& records) {
@@ -33,9 +35,8 @@ std::string team_of(const Record& version, const Records& records) {
   auto first = std::ranges::find(versions, RecordState::in_force, &Record::state);
   const Record& deciding = first != versions.end() ? *first : versions.empty() ? version : versions.back();
   const auto value = json_value_from(deciding.value).value_or(JsonValue{});
-  const auto team = version.kind == client_type.name
-                        ? text_of(value, "participant")
-                        : participant_of_client(records, text_of(value, "client"));
+  const auto team = version.kind == key_type.name ? participant_of_client(records, text_of(value, "client"))
+                                                  : text_of(value, "participant");
   return team == house ? std::string() : team;
 }
 

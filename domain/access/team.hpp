@@ -1,5 +1,5 @@
-// A participant's team: its clients, their keys, and its rule of a second person. Its own admin looks after
-// them, and its own approver is their second person. Neither touches any other record.
+// A participant's team: its clients, their keys and invitations, and its rule of a second person. Its own
+// admin looks after them, and its own approver is their second person. Neither touches any other record.
 #pragma once
 #include "domain/access/access.hpp"
 

@@ -1,6 +1,7 @@
 #include "domain/access/theft.hpp"
 
 #include "domain/access/identity.hpp"
+#include "domain/access/invitation.hpp"
 
 #include <limits>
 
@@ -36,11 +37,16 @@ MadeWithKey made_with_key(const Records& records, std::string_view id, Micros si
       if (stolen.key.revoked_at != 0) stolen.until = stolen.key.revoked_at;
   for (const Record* identity : records.in_force(identity_type.name, std::numeric_limits<Micros>::max()))
     if (made.is_by_thief(identity->changed_by, identity->at)) made.identities.push_back(identity->name);
+  for (const auto name : records.names(invitation_type.name))
+    if (const auto versions = records.history(invitation_type.name, name);
+        versions.size() == 1 && made.is_by_thief(versions[0].changed_by, versions[0].at))
+      made.invitations.emplace_back(name);
   for (const Record* proposal : records.proposals())
     if (made.is_by_thief(proposal->changed_by, proposal->at)) made.proposals.push_back(*proposal);
   if (since == 0) return made;
   const auto ends = [&](const Record& one) {
-    return (one.kind == identity_type.name && std::ranges::count(made.identities, one.name) > 0) ||
+    return one.kind == invitation_type.name ||
+           (one.kind == identity_type.name && std::ranges::count(made.identities, one.name) > 0) ||
            (one.kind == key_type.name &&
             std::ranges::any_of(made.keys, [&](const auto& stolen) { return stolen.key.id == one.name; }));
   };

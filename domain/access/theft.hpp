@@ -17,6 +17,7 @@ struct MadeWithKey {
   std::vector<StolenKey> keys = {};
   /// A record names its client, and not its key. So these are all that the keys' clients have asked for.
   std::vector<std::string> identities = {};
+  std::vector<std::string> invitations = {};  // that are still open; a registered passkey is a proposal
   std::vector<Record> proposals = {};
   /// Other records that they have changed or approved since. These stay, for people to read.
   std::vector<Record> changes = {};

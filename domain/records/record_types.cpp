@@ -2,6 +2,7 @@
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/identity.hpp"
+#include "domain/access/invitation.hpp"
 #include "domain/access/mandate.hpp"
 #include "domain/access/rate_limit.hpp"
 #include "domain/bank_files/file_layout.hpp"
@@ -13,6 +14,7 @@
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
+#include "domain/merchants/new_merchant.hpp"
 #include "domain/nettings/netting_decision.hpp"
 #include "domain/rails/connector_hold.hpp"
 #include "domain/rails/connector_price.hpp"
@@ -84,7 +86,9 @@ std::span<const RecordType> record_types() {
                               lost_payment_type,
                               lost_transfers_type,
                               recovery_decision_type,
-                              connector_price_type};
+                              connector_price_type,
+                              invitation_type,
+                              new_merchant_type};
   return all;
 }
 

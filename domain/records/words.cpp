@@ -6,6 +6,7 @@
 #include "domain/access/mandate.hpp"
 #include "domain/books/own_words.hpp"
 #include "domain/merchants/merchant_plan.hpp"
+#include "domain/merchants/new_merchant.hpp"
 #include "domain/nettings/netting_decision.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
@@ -18,6 +19,7 @@
 #include "text/catalogue/house/books.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
+#include "text/catalogue/house/people.hpp"
 #include "text/catalogue/house/recovery.hpp"
 
 namespace settled {
@@ -123,6 +125,14 @@ Text holder_in_words(const JsonValue& value, const Records& records) {
   const auto id = text_of(value, "client");
   const Record* client = records.in_force(client_type.name, id, std::numeric_limits<Micros>::max());
   return client ? client_in_words(id, json_value_from(client->value).value_or(JsonValue{})) : verbatim(id);
+}
+
+InWords passkey_in_words(const Record& proposal, const JsonValue& value, const Records& records) {
+  const JsonValue* new_client = value.member("new_client");
+  return {{new_client ? say_people("passkey_for_new", client_in_words(text_of(value, "client"), *new_client))
+                      : say_people("passkey_for", holder_in_words(value, records)),
+           say_people("passkey_registered_at", passkey_in(value).value().origin),
+           say_people("ask_the_person", proposal.changed_by)}};
 }
 
 std::string daily_sums_in(const JsonValue& value) {
@@ -237,6 +247,8 @@ InWords setting_in_words(const Record& proposal, const Records& records) {
   if (kind == client_type.name)
     return {{say_approval("client_becomes", client_in_words(proposal.name, value))}};
   if (kind == key_type.name) return {{say_approval("key_for", holder_in_words(value, records))}};
+  if (kind == invitation_type.name) return passkey_in_words(proposal, value, records);
+  if (kind == new_merchant_type.name) return new_merchant_in_words(proposal, records);
   if (kind == identity_type.name)
     return {{say_approval("identity_for", text_of(value, "subject"), text_of(value, "issuer"),
                           holder_in_words(value, records))}};

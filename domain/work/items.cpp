@@ -7,6 +7,7 @@
 #include "domain/books/own_account.hpp"
 #include "domain/books/own_transfer.hpp"
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/merchants/new_merchant.hpp"
 #include "domain/nettings/netting_decision.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
@@ -46,6 +47,7 @@ Text what_it_is_about(const Record& version, const JsonValue& value, const Recor
                     text_of(value, "listed_name"));
   if (kind == break_closing_type.name) return title_of_break(text_of(value, "kind"));
   if (kind == journal_entry_type.name) return verbatim(version.reason);
+  if (const JsonValue* invited = value.member("new_client")) return verbatim(text_of(*invited, "name"));
   if (const auto run = kind == netting_decision_type.name ? JournalId::from(version.name) : std::nullopt)
     return verbatim(rfc3339(time_of_id(run->uuid)).substr(0, 10));
   if (kind == freeze_type.name) {
@@ -59,6 +61,8 @@ Text what_it_is_about(const Record& version, const JsonValue& value, const Recor
       {statement_retraction_type.name, "file_name"},
       {key_type.name, "client"},
       {identity_type.name, "client"},
+      {invitation_type.name, "client"},
+      {new_merchant_type.name, "name"},
       {funding_type.name, "account"},
       {hand_match_type.name, "account"},
       {own_arrival_type.name, "account"}};

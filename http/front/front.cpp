@@ -6,9 +6,11 @@
 #include "http/front/throttle.hpp"
 #include "http/query.hpp"
 #include "http/resources/resources.hpp"
+#include "http/resources/setup/passkeys.hpp"
 #include "port/server.hpp"
 #include "port/trace.hpp"
 #include "security/digest.hpp"
+#include "text/json/json_text.hpp"
 
 #include <boost/system/system_error.hpp>
 #include <caf/send.hpp>
@@ -21,7 +23,7 @@
 
 namespace settled {
 
-struct Front::Impl {
+struct Front::Impl : std::enable_shared_from_this<Impl> {
   FrontSettings settings;
   SharedFront shared;
   /// For an actor that is restarted.
@@ -34,12 +36,15 @@ struct Front::Impl {
   Published<NumberPlans> plans{known_number_plans()};
   std::optional<Pages> pages;
   std::unique_ptr<Throttle> throttle;
+  RateCounter audited_failures;
   std::unique_ptr<Server> server;
 
   std::optional<Response> screen(Request& request);
   std::optional<Response> screen_for_another(Request& request);
   void handle(Request request, Responder responder);
   Response refused(const Request& request, const Problem& problem);
+  /// Counts and audits a failure with an invitation or a passkey. Returns the answer 429 after too many.
+  std::optional<Response> note_failed_sign_in(const Request& request, const Problem& problem);
   std::optional<Problem> without_its_key(Request& request) const;
   bool has_a_receipt(const Request& request) const;
   /// Of a single order; nothing for other requests.
@@ -79,6 +84,11 @@ class WithHeaders final : public Exchange {
   const std::vector<Request::Header> headers_;
 };
 
+bool is_failed_sign_in(Errc code) {
+  return code == Errc::invitation_invalid || code == Errc::passkey_refused || code == Errc::wrong_code ||
+         code == Errc::sent_twice;
+}
+
 // What a client calls a method may not become a label of a metric.
 std::string_view known_method(const Request& request) {
   constexpr std::array<std::string_view, 7> known{"GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"};
@@ -100,7 +110,27 @@ Response Front::Impl::seen(const Request& request, Response response) {
 }
 
 Response Front::Impl::refused(const Request& request, const Problem& problem) {
-  return seen(request, problem_response(problem, {lang_from(request), request.trace_id}));
+  auto too_many = note_failed_sign_in(request, problem);
+  return seen(request, too_many ? std::move(*too_many)
+                                : problem_response(problem, {lang_from(request), request.trace_id}));
+}
+
+std::optional<Response> Front::Impl::note_failed_sign_in(const Request& request, const Problem& problem) {
+  if (!is_failed_sign_in(problem.code)) return std::nullopt;
+  if (auto too_many = throttle->count_failed_sign_in(request)) return too_many;
+  // Events are never erased, so all strangers together get only so many. The request log has each failure.
+  constexpr RequestRate audited_max{100, 3'600};
+  if (!audited_failures.count(request.caller, audited_max, request.received_at).allowed) return std::nullopt;
+  NoteEvent event{.kind = "sign_in.refused",
+                  .payload = JsonObject{}
+                                 .text("code", to_string(problem.code))
+                                 .text("reason", problem.errors.front().detail.in(Lang::en))
+                                 .text("trace_id", request.trace_id)
+                                 .done(),
+                  .caller = request.client ? request.client->acting : Caller()};
+  const std::lock_guard lock(known->mutex);
+  caf::anon_send(known->actors.ledger, std::move(event));
+  return std::nullopt;
 }
 
 std::optional<ReplayKey> Front::Impl::replay_key(const Request& request) {
@@ -178,6 +208,10 @@ void Front::Impl::handle(Request request, Responder responder) {
     responder(refused(request, *problem));
     return;
   }
+  if (auto refusal = lacks_touch(request, shared.keys->passkeys(), settings.now())) {
+    responder(refused(request, problem_of(std::move(*refusal), MoneyState::untouched)));
+    return;
+  }
   if (route.answer_at_once) {
     if (auto response = route.answer_at_once(request, {shared.draining, settings.metrics_text, settings.gate,
                                                        *shared.keys, shared.rates, settings.now()})) {
@@ -222,10 +256,15 @@ void Front::Impl::handle(Request request, Responder responder) {
   asker->orders = std::move(orders);
   asker->task = std::move(task);
   asker->part = call.part;
+  if (std::ranges::any_of(route.refusals, is_failed_sign_in))
+    asker->on_refusal = [front = weak_from_this(), request](const Problem& problem) {
+      const auto still_there = front.lock();
+      return still_there ? still_there->note_failed_sign_in(request, problem) : std::nullopt;
+    };
   caf::anon_send(shared.actor, RequesterPtr(std::move(asker)));
 }
 
-Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::make_unique<Impl>()) {
+Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::make_shared<Impl>()) {
   impl_->settings = std::move(settings);
   impl_->pages.emplace(impl_->settings.pages_folder);
   impl_->replays = std::make_shared<Replays>(impl_->settings.front_limits.replays_max);

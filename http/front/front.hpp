@@ -88,7 +88,7 @@ class Front {
 
  private:
   struct Impl;
-  std::unique_ptr<Impl> impl_;
+  std::shared_ptr<Impl> impl_;  // A request that outlives the front has a weak pointer to it.
 };
 
 }  // namespace settled

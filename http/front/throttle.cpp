@@ -55,7 +55,10 @@ std::string Throttle::address_of(const Request& request) const {
 std::optional<Response> Throttle::count_failure(const Request& request) {
   // A console whose session has ended has tried no key, and must learn that it is signed out.
   const bool signs_in = !route_of(request).needs_key() && route_of(request).changes();
-  if (!presented_key(request) && !signs_in) return std::nullopt;
+  return presented_key(request) || signs_in ? count_failed_sign_in(request) : std::nullopt;
+}
+
+std::optional<Response> Throttle::count_failed_sign_in(const Request& request) {
   return if_too_many(request, rates_.of_failure(address_of(request), request.received_at));
 }
 }  // namespace settled

@@ -18,6 +18,8 @@ class Throttle {
   std::optional<Response> count(Request& request);
   /// For a request that was not let in.
   std::optional<Response> count_failure(const Request& request);
+  /// For a request that has surely tried a key, a link or a passkey.
+  std::optional<Response> count_failed_sign_in(const Request& request);
 
  private:
   std::string address_of(const Request& request) const;

@@ -46,6 +46,9 @@ Resource own_approval_resource();
 Resource event_resource();
 Resource session_resource();
 Resource provider_resource();
+Resource invitation_resource();
+Resource passkey_resource();
+Resource new_merchant_resource();
 Resource refund_resource();
 Resource fee_resource();
 Resource checkout_resource();
@@ -99,6 +102,7 @@ inline constexpr std::array resource_files{order_resource,
                                            netting_run_resource,
                                            netting_position_resource,
                                            merchant_resource,
+                                           new_merchant_resource,
                                            window_resource,
                                            calendar_resource,
                                            bank_resource,
@@ -123,6 +127,8 @@ inline constexpr std::array resource_files{order_resource,
                                            document_resource,
                                            session_resource,
                                            provider_resource,
+                                           invitation_resource,
+                                           passkey_resource,
                                            bank_history_resource,
                                            report_resource,
                                            statement_resource,

@@ -3,6 +3,7 @@
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/identity.hpp"
+#include "domain/access/invitation.hpp"
 #include "domain/access/masking.hpp"
 #include "domain/access/team.hpp"
 #include "domain/compliance/compliance_records.hpp"
@@ -273,6 +274,7 @@ MadeWithKey RecordBook::revoke_stolen(const RevokeStolenKey& request, Micros now
     withdraw(proposal.kind, proposal.name, reason, now, core, batch);
   for (const auto& stolen : made.keys) remove(key_type, stolen.key.id);
   for (const std::string& name : made.identities) remove(identity_type, name);
+  for (const std::string& name : made.invitations) remove(invitation_type, name);
   return made;
 }
 

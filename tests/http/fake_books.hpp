@@ -449,6 +449,7 @@ inline LedgerActor::behavior_type fake_ledger(LedgerActor::pointer, const Books&
       [](const RevokeStolenKey&) { return KeyRevoked{}; },
       [](const ReadOwnApprovals&) { return OwnApprovals{}; },
       [](const ProposeEntry&) { return EntryProposed{}; },
+      [](const AcceptInvitation&) { return RecordsFound{}; },
       [](const ConfirmArrival&) { return RecordsFound{}; },
       [](const BookArrivals&) { return Count{}; },
       [](const FollowOwnTransfers&) { return UnderWay{}; },

@@ -27,6 +27,7 @@
 #include "text/catalogue/house/incoming.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
+#include "text/catalogue/house/people.hpp"
 #include "text/catalogue/house/recovery.hpp"
 #include "text/catalogue/house/work.hpp"
 #include "text/catalogue/install.hpp"
@@ -62,7 +63,7 @@ std::span<const std::span<const Phrase>> catalogues() {
        sheet_catalogue,    approval_catalogue,  level_catalogue,       concern_catalogue,
        job_catalogue,      story_catalogue,     books_catalogue,       compliance_catalogue,
        channel_catalogue,  incoming_catalogue,  netting_catalogue,     merchant_catalogue,
-       recovery_catalogue, work_catalogue});
+       recovery_catalogue, work_catalogue,      people_catalogue});
   return all;
 }
 

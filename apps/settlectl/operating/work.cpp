@@ -14,7 +14,7 @@ namespace settled::ctl {
 namespace {
 struct WorkFlags {
   std::vector<std::string> ids;
-  std::string kind, topic, decision, reason, book_to, digest;
+  std::string kind, topic, decision, reason, book_to, digest, code;
   bool all = false;
 };
 
@@ -158,9 +158,10 @@ int approve_requests(const Context& context, const WorkFlags& o) {
   if (o.ids.size() == 1) {
     const json request = fetch(api, path_of_request(ids.front()));
     const auto digest = digest_to_sign(o, json::array({request}), request);
-    return digest.empty() ? exit_failed
-                          : decide_one_request(context, api, path_of_request(ids.front()) + "/approve",
-                                               {{"digest", digest}});
+    if (digest.empty()) return exit_failed;
+    json approval{{"digest", digest}};
+    if (!o.code.empty()) approval["code"] = o.code;
+    return decide_one_request(context, api, path_of_request(ids.front()) + "/approve", approval);
   }
   const json preview =
       parsed(api.post(std::string(requests_path) + "/preview", dumped({{"ids", ids}})), api.url());
@@ -223,6 +224,7 @@ void add_work(CLI::App& app, Line& line) {
       verb("approve", "Approve one request of any kind, or up to 1,000 of one kind with one signature",
            "  settlectl work approve act_01j9…\n  settlectl work approve --kind match\n", approve_requests);
   approve->add_option("--digest", o->digest, "The digest of what you have read. With it, nothing is asked");
+  approve->add_option("--code", o->code, "For a passkey: the code that the invited person reads out to you");
   auto* reject = verb("reject", "Reject requests, or withdraw your own",
                       "  settlectl work reject act_01j9… --reason 'not on the statement'\n", reject_requests);
   for (auto* c : {decide, approve, reject})

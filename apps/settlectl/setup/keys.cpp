@@ -5,6 +5,7 @@
 #include "apps/settlectl/terminal.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/ctl.hpp"
+#include "text/catalogue/house/people.hpp"
 #include "text/catalogue/titles.hpp"
 
 #include <CLI/CLI.hpp>
@@ -64,6 +65,8 @@ void print_made_with_key(const json& made) {
     print_err(say_control("theft_webhook", text(one, "id"), text(one, "origin")));
   for (const json& name : made.at("identities"))
     print_err(say_control("theft_identity", name.get<std::string>()));
+  for (const json& id : made.value("invitations", json::array()))
+    print_err(say_people("theft_invitation", id.get<std::string>()));
   for (const json& one : made.at("proposals"))
     print_err(say_control("theft_proposal", text(one, "kind"), text(one, "name")));
   for (const json& id : made.at("actions")) print_err(say_control("theft_action", id.get<std::string>()));
@@ -116,14 +119,17 @@ int list_keys(const Context& context, const KeyFlags& o) {
     print_json(found);
     return exit_ok;
   }
-  print_table(found, {{heading("col_key"), "id"},
-                      {"client", "client"},
-                      {heading("col_begins_with"), "begins_with"},
-                      {heading("col_state"), "state"},
-                      {heading("col_made"), "created_at", moment},
-                      {heading("col_by"), "created_by"},
-                      {heading("col_ends"), "expires_at", moment},
-                      {heading("col_last_used"), "last_used_at", moment}});
+  print_table(
+      found,
+      {{heading("col_key"), "id"},
+       {"client", "client"},
+       {heading("col_begins_with"),
+        [](const json& key) { return key.value("passkey", false) ? "passkey" : text(key, "begins_with"); }},
+       {heading("col_state"), "state"},
+       {heading("col_made"), "created_at", moment},
+       {heading("col_by"), "created_by"},
+       {heading("col_ends"), "expires_at", moment},
+       {heading("col_last_used"), "last_used_at", moment}});
   return exit_ok;
 }
 }  // namespace

@@ -66,6 +66,7 @@ void offspring_shape(Shape out, const Revocation& asked, const Offspring& found)
            },
            {"One that they have made is removed. One that they have changed is disabled."});
   out.texts("identities", if_stolen(made.identities));
+  out.texts("invitations", if_stolen(made.invitations), {"Their links end. Passkeys are among the keys."});
   out.list("proposals", if_stolen(made.proposals), record_name_shape);
   out.texts("actions", if_stolen(found.in_ledger.actions),
             {"Requests that wait for approval, which are cancelled."});

@@ -7,11 +7,13 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/resources.hpp"
+#include "http/resources/setup/invitations.hpp"
 #include "http/tasks.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/controls.hpp"
+#include "text/catalogue/house/people.hpp"
 #include "text/catalogue/requests.hpp"
 #include "text/encoding/utf8.hpp"
 
@@ -30,23 +32,12 @@ ChangeRecord change_of(const Call& call, const std::string& id, std::string valu
           .reason = std::move(reason)};
 }
 
-bool refused(PendingRequest& asker, const RecordsFound& found) {
-  if (found.refusals.empty()) return false;
-  auto errors = found.refusals;
-  for (Refusal& error : errors)  // the body of the request has no "value"
-    if (error.field.starts_with("/value")) error.field.erase(0, std::string_view("/value").size());
-  asker.refuse(problem_of(std::move(errors), MoneyState::untouched));
-  return true;
-}
-
-/// Whoever has seen the caller's own key could make this request, too.
 AccessKey new_key(const NewKey& made, const std::string& client, const Caller& maker) {
-  const bool inherits = client == maker.client || (!maker.participant.empty() && !maker.key_made_by.empty());
   return {.id = made.id,
           .client = client,
           .digest = sha256(made.text),
           .created_by = {},
-          .made_alone_by = inherits ? maker.key_made_by : maker.client,
+          .made_alone_by = made_alone_by(maker, client),
           .made_with = maker.key,
           .test = made.text.starts_with(test_key_start)};
 }
@@ -153,7 +144,7 @@ Task make_key(Call& call, const NewKey& made) {
     stored.value = value_of(fresh);
     return ask<RecordsFound>(&FrontActors::ledger, stored,
                              [made, now](PendingRequest& asker, const RecordsFound& found) {
-                               if (!refused(asker, found)) show_new(asker, found, made, now);
+                               if (!refused_by_records(asker, found)) show_new(asker, found, made, now);
                              });
   };
   if (call.acting().participant.empty()) return store(key);
@@ -206,13 +197,14 @@ Task store_rotation(const ChangeRecord& stored, const ChangeRecord& ended, const
   return [=](FrontContext context, const PendingPtr& asker) {
     context.ask<RecordsFound>(
         &FrontActors::ledger, stored, asker, [=](PendingRequest& t, const RecordsFound& kept) {
-          if (refused(t, kept)) return;
+          if (refused_by_records(t, kept)) return;
           // The approval ends the old key.
           if (kept.records.proposed(stored.kind, made.id)) return show_new(t, kept, made, now);
           const auto end_old = [=] {
             context.ask<RecordsFound>(&FrontActors::ledger, ended, asker,
                                       [=, records = kept](PendingRequest& last, const RecordsFound& found) {
-                                        if (!refused(last, found)) show_new(last, records, made, now);
+                                        if (!refused_by_records(last, found))
+                                          show_new(last, records, made, now);
                                       });
           };
           if (stored.caller.participant.empty()) return end_old();
@@ -248,7 +240,11 @@ Task rotate_key(Call& call, const NewKey& made) {
       [=, overlap = in->overlap_hours * one_hour, now = call.now](AccessKey old,
                                                                   const std::vector<AccessKey>& seen) {
         const bool own = !store.caller.participant.empty();
-        if (auto refusal = own ? cannot_rotate_own(old, seen, now) : std::nullopt)
+        auto refusal = own ? cannot_rotate_own(old, seen, now) : std::nullopt;
+        if (old.passkey)
+          refusal = {Errc::illegal_transition, "path:name", say_people("passkey_is_not_rotated", old.id),
+                     say_people("a_new_invitation")};
+        if (refusal)
           return Task([why = *refusal](FrontContext, const PendingPtr& asker) { asker->decline(why); });
         auto fresh = new_key(made, old.client, store.caller);
         fresh.replaces = old.id;
@@ -282,6 +278,7 @@ void key_shape(Shape out, const AccessKey& key, Micros last_used, Micros now, co
   out.text("client", key.client);
   out.text("begins_with", std::string(key.test ? test_key_start : key_start) + key.id,
            {.like = "sk_live_a1b2c3d4"});
+  out.flag("passkey", key.passkey.has_value(), {"It is a person's passkey, so no text begins that way."});
   out.flag("test", key.test, {"It was made outside production, and begins with sk_test_."});
   out.text("state",
            key.revoked_at != 0 ? "revoked"

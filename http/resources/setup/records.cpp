@@ -272,7 +272,7 @@ const std::vector<Errc> decision_refusals{
     Errc::not_found,          Errc::already_resolved,   Errc::same_person,         Errc::digest_mismatch,
     Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists,    Errc::hub_mismatch,
     Errc::connector_in_use,   Errc::period_closed,      Errc::account_unavailable, Errc::blocked_party,
-    Errc::netting_infeasible, Errc::bank_suspended};
+    Errc::netting_infeasible, Errc::bank_suspended,     Errc::wrong_code,          Errc::account_exists};
 }  // namespace
 
 void answer_changed_record(PendingRequest& asker, const Records& records, std::string_view kind,

@@ -24,7 +24,8 @@ Response not_signed_in(const Request& request, Text why) {
                                     MoneyState::none));
 }
 
-void signed_in_shape(Shape out, const Client& client, Micros ends_at, const GateRules& gate) {
+void signed_in_shape(Shape out, const Client& client, Micros ends_at, const GateRules& gate,
+                     const std::string& passkey) {
   out.named("SignedIn");
   out.text("client", client.id, {.like = "awa"});
   out.flag("person", client.person);
@@ -37,11 +38,16 @@ void signed_in_shape(Shape out, const Client& client, Micros ends_at, const Gate
   out.flag("production", !gate.development, {"The rules of production hold, as they do in staging too."});
   out.text("environment", gate.environment, {.one_of = "development|staging|production"});
   out.time("ends_at", ends_at, {"Of a browser's session, or of a token. Null if the request has a key."});
+  out.text_or_null(
+      "passkey", passkey,
+      {"The credential's id, if the session is that of a passkey. Then each approval needs its signature."});
 }
 
 Response shown(const Client& client, Micros ends_at, const FrontStatus& status) {
   auto response = json_response(200);
-  response.body = shaped(signed_in_shape, client, ends_at, status.gate);
+  const auto key = status.keys.passkeys().find(client.acting.key);
+  response.body =
+      shaped(signed_in_shape, client, ends_at, status.gate, key ? key->passkey.value().credential : "");
   return response;
 }
 

@@ -1,4 +1,4 @@
-// What both ways to sign a browser in share.
+// What all ways to sign a browser in share.
 #pragma once
 #include "http/front/gate.hpp"
 

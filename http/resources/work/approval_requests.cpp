@@ -4,6 +4,7 @@
 #include "http/resources/bulk/bulk_json.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/work/work_json.hpp"
+#include "security/access_key.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/house/work.hpp"
 
@@ -126,6 +127,9 @@ OwnVerdict request_approval_body(Body& in) {
   own.verdict.allow_repeat =
       in.flag("allow_repeat", {"Of a payroll: what approved files pay, too, is due once more."});
   own.verdict.repeat_of = read_repeat_of(in);
+  if (const auto code =
+          in.line("code", false, 1, 32, {"Of a passkey: what the invited person reads out to you."}))
+    own.verdict.code = digest_of_spoken_code(*code);
   return own;
 }
 
@@ -164,12 +168,13 @@ Resource approval_request_resource() {
                .control = Control::two_people,
                .body = "RequestApproval",
                .answer = "RequestDecided",
-               .refusals = {Errc::not_found, Errc::already_resolved, Errc::same_person, Errc::digest_mismatch,
-                            Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists,
-                            Errc::hub_mismatch, Errc::connector_in_use, Errc::period_closed,
-                            Errc::account_unavailable, Errc::account_closed, Errc::blocked_party,
-                            Errc::netting_infeasible, Errc::bank_suspended, Errc::obligation_exists,
-                            Errc::risk_refused},
+               .refusals = {Errc::not_found,          Errc::already_resolved,    Errc::same_person,
+                            Errc::digest_mismatch,    Errc::illegal_transition,  Errc::insufficient_funds,
+                            Errc::reference_exists,   Errc::hub_mismatch,        Errc::connector_in_use,
+                            Errc::period_closed,      Errc::account_unavailable, Errc::account_closed,
+                            Errc::blocked_party,      Errc::netting_infeasible,  Errc::bank_suspended,
+                            Errc::obligation_exists,  Errc::risk_refused,        Errc::wrong_code,
+                            Errc::invitation_invalid, Errc::passkey_refused,     Errc::account_exists},
                .read = give_verdict<request_approval_body>,
                .by_person = true},
               {.method = "POST",

@@ -10,6 +10,8 @@ inline constexpr auto work_catalogue = std::to_array<Phrase>({
     {"title_of_participant", "Participant: {name}", "Participant : {name}"},
     {"title_of_client", "Person or system: {name}", "Personne ou système : {name}"},
     {"title_of_key", "New key for {name}", "Nouvelle clé pour {name}"},
+    {"title_of_invitation", "Passkey for {name}", "Clé d'accès pour {name}"},
+    {"title_of_new_merchant", "New merchant: {name}", "Nouveau marchand : {name}"},
     {"title_of_identity", "Sign-in with an identity provider for {name}",
      "Connexion par un fournisseur d'identité pour {name}"},
     {"title_of_mandate", "Daily limit of {name}", "Limite quotidienne de {name}"},
