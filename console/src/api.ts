@@ -2,6 +2,7 @@
 import { signal } from "@preact/signals";
 // `./dev lint` makes this file of /openapi.json. The build needs no types.
 import type { components } from "./openapi";
+import { signWithPasskey } from "./passkey";
 import { lang } from "./text";
 
 type Schemas = components["schemas"];
@@ -155,8 +156,16 @@ export const changes = signal(0);
 
 const bodyOf = async <T>(answer: Response): Promise<T> => (answer.status === 204 ? undefined : await answer.json().catch(cutOff)) as T;
 
+/** A person who has signed in with a passkey signs each approval with it. */
+async function signatureFor(path: string, body: unknown): Promise<Record<string, string>> {
+  const credential = session.value?.passkey;
+  if (!credential || !path.endsWith("/approve")) return {};
+  const { assertion } = await signWithPasskey((body as { digest: string }).digest, credential);
+  return { "Passkey-Assertion": assertion };
+}
+
 export async function call<T>(method: string, path: string, body?: unknown, headers?: Record<string, string>): Promise<T> {
-  const data = await bodyOf<T>(await request(method, path, body, headers));
+  const data = await bodyOf<T>(await request(method, path, body, { ...headers, ...(await signatureFor(path, body)) }));
   if (method !== "GET" && method + path !== "DELETE/api/v1/session") changes.value++;
   return data;
 }

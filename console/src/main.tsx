@@ -8,6 +8,7 @@ import { Keys } from "./frame/keys";
 import { Menu } from "./frame/menu";
 import { Strip, Top } from "./frame/top";
 import { myViews, viewHere } from "./frame/views";
+import { Invitation } from "./invitation";
 import { go, place, to } from "./route";
 import { arrive, SignIn } from "./sign_in";
 import { connect, live, may, now, troubled } from "./store";
@@ -87,11 +88,12 @@ effect(() => {
   const down = troubled.value.filter(isDown).map((bank) => bank.name);
   document.title = [down.length ? `■ ${down.join(", ")}` : "", view, "settled"].filter(Boolean).join(" · ");
 });
+const isInvited = place.value.view === "invitation";
 // First the session: the views and the shared worker need its cookie.
-void arrive().then(() => {
+void (isInvited ? Promise.resolve() : arrive()).then(() => {
   effect(() => {
     document.documentElement.lang = lang.value;
     if (client.value) connect(client.value);
   });
-  render(<App />, document.getElementById("page")!);
+  render(isInvited ? <Invitation /> : <App />, document.getElementById("page")!);
 });

@@ -1,8 +1,9 @@
-// Signing in: with a key, or through the house's identity provider.
+// Signing in: with a passkey, with a key, or through the institution's identity provider.
 import { signal } from "@preact/signals";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { call, get, post, type Refusal, type Session, type Shown, session, signedIn, signedOut, whoAmI } from "./api";
 import { Field } from "./kit/parts";
+import { passkeysWorkHere, signInWithPasskey } from "./passkey";
 import { go } from "./route";
 import { lookAgain } from "./store";
 import { t } from "./text";
@@ -88,6 +89,11 @@ export function SignIn() {
       lookAgain();
     });
   };
+  const enterWithPasskey = async () => {
+    await signInWithPasskey();
+    await whoAmI();
+    lookAgain();
+  };
   return (
     <dialog
       ref={dialog}
@@ -98,6 +104,15 @@ export function SignIn() {
     >
       <form onSubmit={enter}>
         <h2 id="sign-in">{t("sign_in")}</h2>
+        {passkeysWorkHere() ? (
+          <p>
+            <button type="button" class={issuer ? undefined : "primary"} onClick={() => void tried(enterWithPasskey)}>
+              {t("passkey_use")}
+            </button>
+          </p>
+        ) : (
+          <p class="hint">{t("passkeys_not_here")}</p>
+        )}
         {issuer && (
           <p>
             <button type="button" class="primary" onClick={() => void tried(toProvider)}>
@@ -106,12 +121,19 @@ export function SignIn() {
           </p>
         )}
         <p class="hint">{t("sign_in_hint")}</p>
-        <Field label={t("your_key")} type="password" autocomplete="current-password" value={key} change={setKey} focus />
+        <Field
+          label={t("your_key")}
+          type="password"
+          autocomplete="current-password"
+          value={key}
+          change={setKey}
+          focus={!passkeysWorkHere()}
+        />
         <p class="trouble" role="alert">
           {trouble.value}
         </p>
         <footer>
-          <button type="submit" class={issuer ? undefined : "primary"}>
+          <button type="submit" class={issuer || passkeysWorkHere() ? undefined : "primary"}>
             {t("sign_in")}
           </button>
         </footer>

@@ -19,6 +19,8 @@ const testedElsewhere = [
   "POST /api/v1/session/provider",
   "POST /api/v1/session/code",
 ];
+// They need a passkey: passkeys.test.mjs has one.
+testedElsewhere.push("POST /api/v1/session/registration", "POST /api/v1/session/passkey");
 // It needs a cluster: tests/install/deployment/cluster_test.sh has one.
 testedElsewhere.push("POST /api/v1/cluster/handover");
 
@@ -142,6 +144,8 @@ const values = {
   HELD_PAYOUT: () => idOf(payOut(suspect)),
   BANK_FILE: () => idOf(firstOf("bank-files")),
   BREAK: () => idOf(firstOf("breaks")),
+  INVITATION: () => idOf(firstOf("invitations")),
+  LINK_TOKEN: async () => (await post("invitations", { name: "Kofi Mensah", role: "viewer" })).link.split("#")[1],
   KEY_ID: () => idOf(post("keys", { client: "default" })),
   WEBHOOK: () => idOf(post("webhooks", { url: values.RECEIVER(), types: ["bulk.paused"] })),
   FILE: payroll,

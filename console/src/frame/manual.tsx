@@ -26,13 +26,15 @@ const pageOfView: Record<string, string> = {
   cover: "guides/treasury",
   hub: "guides/hub",
   webhooks: "guides/events",
+  people: "operate/passkeys",
+  team: "operate/passkeys",
   fees: "guides/fees",
   limits: "guides/fees",
   fraud: "guides/fees",
   windows: "guides/banks",
   holidays: "guides/banks",
 };
-const inFrench = /\/(concepts|payroll|payouts|reconciliation|treasury|accounting|compliance|merchant-settlements|hub|runbook)$/;
+const inFrench = /\/(concepts|payroll|payouts|reconciliation|treasury|accounting|compliance|merchant-settlements|hub|passkeys|runbook)$/;
 
 /** `page` is a path in the folder docs, without its ending. */
 function addressOf(page: string): string {

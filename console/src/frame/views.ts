@@ -29,6 +29,7 @@ import { Merchants } from "../views/merchants/merchants";
 import { Netting } from "../views/netting/netting";
 import { Payouts } from "../views/payouts/payouts";
 import { Holidays } from "../views/settings/holidays";
+import { Passkeys } from "../views/settings/passkeys";
 import { settingsPage } from "../views/settings/records";
 import { Team } from "../views/settings/team";
 import { Shift } from "../views/shift";
@@ -100,7 +101,7 @@ const views = {
   webhooks: { group: "developers", show: Webhooks, scope: "events:read" },
   audit: { group: "developers", show: Audit, scope: "events:read", house: true },
   participants: setting(settingsPage("participants", ["participant"])),
-  people: setting(settingsPage("people", ["client"])),
+  people: setting(settingsPage("people", ["client"], Passkeys)),
   fees: setting(settingsPage("fees", ["fee_schedule", "fee_tax", "connector_price"])),
   limits: setting(settingsPage("limits", ["wallet_limits", "bulk_limits", "rate_limit"])),
   fraud: setting(settingsPage("fraud", ["risk_rule"])),

@@ -6,6 +6,7 @@ import { connectorTexts } from "./connectors";
 import { controlTexts } from "./controls";
 import { clusterTexts } from "./cluster";
 import { officeTexts } from "./office";
+import { peopleTexts } from "./people";
 import { settingTexts } from "./settings";
 import { settlingTexts } from "./settling";
 import { payoutTexts } from "./payouts";
@@ -53,8 +54,8 @@ export const all = {
   continue_with: ["Continue with {provider}", "Continuer avec {provider}"],
   provider_refused: ["The identity provider has not signed you in.", "Le fournisseur d'identité a refusé la connexion."],
   sign_in_hint: [
-    "With your own key. It opens a session of 8 hours at most, in this browser only.",
-    "Avec votre propre clé. Elle ouvre une session de 8 heures au plus, dans ce navigateur seulement.",
+    "A key works too. A session lasts 8 hours at most, in this browser only.",
+    "Une clé fonctionne aussi. Une session dure 8 heures au plus, dans ce navigateur seulement.",
   ],
   manual: ["Manual", "Manuel"],
   sign_out: ["Sign out, let somebody else in", "Se déconnecter, laisser la place"],
@@ -1133,6 +1134,7 @@ export const all = {
   ...controlTexts,
   ...auditTexts,
   ...officeTexts,
+  ...peopleTexts,
   ...settingTexts,
   ...bookTexts,
   ...complianceTexts,

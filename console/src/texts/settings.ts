@@ -14,8 +14,8 @@ export const settingTexts = {
     "Marchands, banques et opérateurs. Un nouveau marchand a aussi besoin d'un portefeuille, d'une personne ou d'un système, et d'une clé.",
   ],
   about_people: [
-    "Who may use the console and the API. Their keys are under Developers.",
-    "Qui peut utiliser la console et l'API. Leurs clés sont sous Développeurs.",
+    "Who may use the console and the API. People get a passkey by invitation. The keys of systems are under Developers.",
+    "Qui peut utiliser la console et l'API. Une personne reçoit sa clé d'accès sur invitation. Les clés des systèmes sont sous Développeurs.",
   ],
   about_fees: [
     "One schedule for each currency and kind of payment. Without one, it is free. Each change needs dual approval.",

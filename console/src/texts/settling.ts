@@ -2,10 +2,7 @@
 export const settlingTexts = {
   view_merchants: ["Merchant settlements", "Reversements"],
   about_merchants: ["Their wallets, people, prices and settlements.", "Leurs portefeuilles, personnes, tarifs et reversements."],
-  merchants_none: [
-    "There is no merchant yet. Add one under Settings, Participants.",
-    "Aucun marchand. Ajoutez-en un dans Réglages, Participants.",
-  ],
+  merchants_none: ["There is no merchant yet.", "Il n'y a pas encore de marchand."],
   record_merchant_plan: ["Settlement plan", "Plan de reversement"],
   record_fee_tax: ["Tax on fees", "Taxe sur les frais"],
   record_netting_hold: ["Pause for lost nettings", "Blocage pour compensations perdues"],

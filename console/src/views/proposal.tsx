@@ -1,7 +1,7 @@
 // A change of a record that waits for a second person: a fee schedule, a rule against fraud, money that came in.
 import type { Account, RecordStory, TimelineEvent } from "../api";
 import { at, listed, shortId } from "../format";
-import { accountName } from "../kit/fields";
+import { accountName, type Values } from "../kit/fields";
 import { Facts, PaymentLink, Trouble, When } from "../kit/parts";
 import { Link, to } from "../route";
 import { useAsked } from "../store";
@@ -18,6 +18,9 @@ export const isRecordId = (id: string): boolean => /^\w+:/.test(id);
 const kindAndName = (id: string) => [id.slice(0, id.indexOf(":")), id.slice(id.indexOf(":") + 1)] as const;
 export function recordTitle(id: string, value?: Record<string, unknown> | null): string {
   const [kind, name] = kindAndName(id);
+  if (kind === "invitation" && value)
+    return t("passkey_for", { name: String((value.new_client as Values | undefined)?.name ?? value.client) });
+  if (kind === "new_merchant" && value) return t("record_title", { kind: t("record_new_merchant"), name: String(value.name) });
   if (kind === "break_closing" && value?.amount)
     return `${t("record_break_closing")} · ${listed([{ amount: String(value.amount), currency: String(value.currency) }])}`;
   if (
@@ -66,8 +69,8 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
   const newest = data?.history[0];
   const accountId = ["account_terms", "own_account", "merchant_plan"].includes(kind) ? name : kind === "funding" && newest?.value?.account;
   const account = useAsked<Account>(accountId ? `/api/v1/accounts/${accountId}` : null, 0).data;
-  // A key can be read only while it waits.
-  if (kind === "key" && refusal?.status === 404) return newest ? null : <p>{t("action_gone")}</p>;
+  // These can be read only while they wait.
+  if (["key", "invitation", "new_merchant"].includes(kind) && refusal?.status === 404) return newest ? null : <p>{t("action_gone")}</p>;
   if (!newest) return <Trouble refusal={refusal} />;
   const { proposal } = data;
   const booked = ["funding", "break_closing"].includes(kind) ? newest.value : null;
@@ -119,7 +122,8 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
         <Decide<RecordStory>
           key={proposal.digest}
           title={recordTitle(id, newest.value)}
-          path={path}
+          path={kind === "invitation" ? `/api/v1/approval-requests/${id}` : path}
+          spokenCode={kind === "invitation"}
           digest={proposal.digest}
           requester={newest.changed_by}
           sum={sum}

@@ -48,31 +48,35 @@ interface Props<T> {
   requester: string;
   /** The second person types it. Without a sum, that person types the code. */
   sum?: { amount: string; currency: string };
-
+  /** The approver types the code that an invited person reads out, and the server checks it. */
+  spokenCode?: boolean;
   /** With the server's answer, if the request was approved. */
   done: (approved?: T) => void;
 }
-export function Decide<T>({ title, path, digest, requester, sum, done }: Props<T>) {
+export function Decide<T>({ title, path, digest, requester, sum, spokenCode, done }: Props<T>) {
   const [typed, setTyped] = useState("");
   const [said, setSaid] = useState("");
   const [busy, setBusy] = useState(false);
 
   const own = requester === session.value?.client;
+  const touches = !!session.value?.passkey;
 
   const approve = async (event: Event) => {
     event.preventDefault();
     if (busy) return;
     const given = (sum ? ungrouped(withoutCurrency(typed)).replace(",", ".") : typed.toLowerCase()).replace(/\s/g, "");
-    if (given !== (sum?.amount ?? digest.slice(0, 8)))
+    if (!touches && !spokenCode && given !== (sum?.amount ?? digest.slice(0, 8)))
       return setSaid(t("amount_differs", { amount: sum ? grouped(sum.amount) : codeOf(digest) }));
     setBusy(true);
     try {
-      done(await post<T>(`${path}/approve`, { digest }));
+      done(await post<T>(`${path}/approve`, { digest, code: (spokenCode && given) || undefined }));
     } catch (error) {
       setSaid((error as Error).message || t("no_answer_to_change"));
     }
     setBusy(false);
   };
+  const toType = sum ? t("type_amount", { sum: listed([sum]) }) : t("type_code", { code: codeOf(digest) });
+  const label = spokenCode ? t("passkey_code") : toType;
   return (
     <>
       <form class="approve" onSubmit={(event) => void approve(event)}>
@@ -80,13 +84,9 @@ export function Decide<T>({ title, path, digest, requester, sum, done }: Props<T
           <p class="hint field">{own ? t("own_request") : t("may_not", { scope: "approve" })}</p>
         ) : (
           <>
-            <Field
-              label={sum ? t("type_amount", { sum: listed([sum]) }) : t("type_code", { code: codeOf(digest) })}
-              value={typed}
-              change={setTyped}
-            />
+            {(spokenCode || !touches) && <Field label={label} value={typed} change={setTyped} />}
             <button type="submit" class="primary" disabled={busy}>
-              {t("approve_verb")}
+              {t(touches ? "passkey_approve" : "approve_verb")}
             </button>
           </>
         )}

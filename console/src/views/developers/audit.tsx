@@ -12,6 +12,7 @@ import { recordId, recordTitle } from "../proposal";
 
 const topics = [
   "record",
+  "sign_in",
   "rules",
   "action",
   "account",
@@ -31,7 +32,13 @@ function about(event: TimelineEvent): string {
   const [topic = "", deed = ""] = event.kind.split(".");
   const { amount, currency, name, bank } = event.payload;
   const thing = topic === "record" ? recordTitle(recordId(event)) : known(`topic_${topic}`, topic);
-  const detail = topic !== "record" && (amount && currency ? money(String(amount), String(currency)) : event.about ? "" : (bank ?? name));
+  const detail =
+    topic !== "record" &&
+    (amount && currency
+      ? money(String(amount), String(currency))
+      : event.about
+        ? ""
+        : (bank ?? name ?? (topic === "sign_in" && event.payload.reason)));
   return [thing, event.about, known(`deed_${deed}`, deed), detail].filter(Boolean).join(" · ");
 }
 

@@ -31,21 +31,23 @@ export function ApiKeys() {
       {(close) => <RevokeStolen path={`${path}/${id}`} client={client} close={close} />}
     </Opens>
   );
-  const verbs = ({ id, client }: Key) => (
+  const verbs = ({ id, client, passkey }: Key) => (
     <div class="verbs">
-      <Opens label={t("rotate")} of={client} look="link">
-        {(close) => (
-          <FormPanel
-            single
-            title={`${t("rotate")} · ${client}`}
-            verb={t("rotate")}
-            specs={overlap}
-            start={{ overlap_hours: 24 }}
-            close={close}
-            act={(values) => post<Key>(`${path}/${id}/rotate`, bodyOf(overlap, values)).then(setMade)}
-          />
-        )}
-      </Opens>
+      {!passkey && (
+        <Opens label={t("rotate")} of={client} look="link">
+          {(close) => (
+            <FormPanel
+              single
+              title={`${t("rotate")} · ${client}`}
+              verb={t("rotate")}
+              specs={overlap}
+              start={{ overlap_hours: 24 }}
+              close={close}
+              act={(values) => post<Key>(`${path}/${id}/rotate`, bodyOf(overlap, values)).then(setMade)}
+            />
+          )}
+        </Opens>
+      )}
       <Opens label={t("revoke")} of={client} look="link">
         {(close) => <Revoke path={`${path}/${id}`} client={client} close={close} />}
       </Opens>
@@ -83,7 +85,7 @@ export function ApiKeys() {
                 <b>
                   <Named name={clients.find(([name]) => name === one.client)?.[1]} code={one.client} />
                 </b>,
-                <code>{one.begins_with}…</code>,
+                one.passkey ? t("passkey_word") : <code>{one.begins_with}…</code>,
                 <StateLabel tone={tones[one.state]}>{t(`key_is_${one.state}`)}</StateLabel>,
                 <When when={one.last_used_at} />,
                 <When when={one.expires_at} />,

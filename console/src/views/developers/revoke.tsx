@@ -13,10 +13,11 @@ interface Props {
   close: () => void;
 }
 
-const linesOfMade = ({ keys, webhooks, identities, proposals, actions, files }: Made): string[] => [
+const linesOfMade = ({ keys, webhooks, identities, invitations, proposals, actions, files }: Made): string[] => [
   ...keys.map(({ id, client }) => t("made_key", { key: id, client })),
   ...webhooks.map(({ origin }) => t("made_webhook", { origin })),
   ...identities.map((name) => t("made_identity", { name })),
+  ...invitations.map((id) => t("made_invitation", { id })),
   ...proposals.map((proposal) => t("made_proposal", proposal)),
   ...actions.map((id) => t("made_action", { id })),
   ...files.map((id) => t("made_file", { id })),

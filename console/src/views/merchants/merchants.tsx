@@ -1,14 +1,19 @@
 // A merchant's page. The house and the merchant see the same.
+import { Plus } from "lucide";
+import { useState } from "preact/hooks";
 import { post, query, session, type Shown } from "../../api";
 import { at, dayOf, grouped, money } from "../../format";
 import { inWords, type Spec, type Values } from "../../kit/fields";
 import { Grid } from "../../kit/grid";
-import { Card, Downloads, Empty, Filters, filtersHere, More, Opens, PageHead } from "../../kit/page";
+import { Card, Downloads, Empty, Filters, filtersHere, Icon, More, Opens, PageHead } from "../../kit/page";
 import { Dialog, Facts, StageWord, Trouble } from "../../kit/parts";
 import { Link, place, to } from "../../route";
 import { may, useAsked, useList } from "../../store";
 import { known, lang, t } from "../../text";
 import { kindsWith, nameInWords, useRecords } from "../settings/kinds";
+import { InvitationLink } from "../settings/passkeys";
+import { Proposed } from "../settings/records";
+import { type MerchantRequested, NewMerchant } from "./new_merchant";
 import { Wallet } from "./wallet";
 
 const rows_max = 100;
@@ -123,12 +128,24 @@ function OneMerchant({ id }: { id: string }) {
 
 function AllMerchants() {
   const { data, refusal } = useRecords("participant");
+  const [adding, setAdding] = useState(place.value.filters.has("add"));
+  const [requested, setRequested] = useState<MerchantRequested>();
   const text = filtersHere().text?.toLowerCase() ?? "";
   const found =
     data?.data.filter(({ name, value }) => value?.kind === "merchant" && `${name} ${value.name}`.toLowerCase().includes(text)) ?? [];
   return (
     <>
-      <PageHead title={t("view_merchants")} note={t("about_merchants")} />
+      <PageHead title={t("view_merchants")} note={t("about_merchants")}>
+        {may("clients:write") && (
+          <button type="button" class="primary" onClick={() => setAdding(true)}>
+            <Icon of={Plus} />
+            {t("merchant_add")}
+          </button>
+        )}
+      </PageHead>
+      {adding && <NewMerchant made={setRequested} close={() => setAdding(false)} />}
+      <InvitationLink link={requested?.link} hint="merchant_link_hint" />
+      <Proposed kinds={["new_merchant", "invitation"]} />
       <Filters specs={[{ name: "text", label: "f_name" }, ...days]} />
       <Trouble refusal={refusal} />
       {found.length ? (

@@ -19,8 +19,8 @@ interface Props {
   merchant: string;
   wallet: Shown<"Merchant">["wallets"][number];
 }
-const bankAccount = beneficiaryFields.filter(({ when }) => !when);
-const terms = (): Spec[] => [
+export const bankAccount = beneficiaryFields.filter(({ when }) => !when);
+export const terms = (): Spec[] => [
   { name: "at", label: "plan_at", kind: "time" },
   { name: "weekdays", label: "f_weekdays", kind: "many", options: weekdays() },
   { name: "delay_days", label: "plan_delay", kind: "number" },

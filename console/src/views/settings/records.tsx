@@ -1,6 +1,6 @@
 // A page of settings: the records of some kinds.
 import { Plus, Settings } from "lucide";
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, FunctionComponent } from "preact";
 import { call, session } from "../../api";
 import { inWords, linesOf } from "../../kit/fields";
 import { Lines } from "../../kit/form";
@@ -99,12 +99,14 @@ function Records({ kind }: { kind: KindName }) {
 }
 
 export const settingsPage =
-  (view: "participants" | "people" | "fees" | "limits" | "fraud" | "routing" | "windows", kinds: KindName[]) => () => (
+  (view: "participants" | "people" | "fees" | "limits" | "fraud" | "routing" | "windows", kinds: KindName[], Above?: FunctionComponent) =>
+  () => (
     <>
       <PageHead title={t(`view_${view}`)} note={t(`about_${view}`)}>
         {kinds.length === 1 && <AddRecord kind={kinds[0]!} />}
       </PageHead>
       <Proposed kinds={kinds} />
+      {Above && <Above />}
       {kinds.map((kind) =>
         kinds.length === 1 ? (
           <div key={kind} class="card">

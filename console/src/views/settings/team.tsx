@@ -12,6 +12,7 @@ import { known, t } from "../../text";
 import { recordPath, recordTitle } from "../proposal";
 import { Decide, InWords } from "../signing";
 import { useRecords } from "./kinds";
+import { Passkeys } from "./passkeys";
 import { followProposal } from "./record_form";
 import { Proposed } from "./records";
 
@@ -146,7 +147,8 @@ export function Team() {
     <>
       <PageHead title={t("view_team")} note={t("about_team")} />
       <WaitingPayments />
-      <Proposed kinds={["client", "key", "second_person"]} />
+      <Proposed kinds={["client", "key", "invitation", "second_person"]} />
+      <Passkeys />
       <Members participant={participant} />
       <DailySum participant={participant} />
     </>

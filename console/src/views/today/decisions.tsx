@@ -1,6 +1,6 @@
 // One decision about many items of the work queue, and one signature for many requests.
 import { useEffect, useState } from "preact/hooks";
-import { post, type Refusal, type Shown, tryOut } from "../../api";
+import { post, type Refusal, session, type Shown, tryOut } from "../../api";
 import { listed } from "../../format";
 import { reasonField, type Spec } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
@@ -84,12 +84,13 @@ export function ApproveItems({ items, done, close }: Props) {
     );
     return "stay";
   };
-  const isTyped = typed.toLowerCase().replace(/\s/g, "") === code.replace(" ", "");
+  const touches = !!session.value?.passkey;
+  const isTyped = touches || typed.toLowerCase().replace(/\s/g, "") === code.replace(" ", "");
   return (
     <Dialog
       panel
       title={[t("tasks_requests", { count: batch?.count ?? items.length }), listed(batch?.sums ?? [])].filter(Boolean).join(" · ")}
-      verb={t("approve_verb")}
+      verb={t(touches ? "passkey_approve" : "approve_verb")}
       missing={!batch?.count ? t("todo_none") : isTyped ? undefined : t("amount_differs", { amount: code })}
       act={approve}
       close={close}
@@ -105,7 +106,7 @@ export function ApproveItems({ items, done, close }: Props) {
             </section>
           ))}
           <SignedText {...batch} folded />
-          <Field label={t("type_code", { code })} value={typed} change={setTyped} />
+          {!touches && <Field label={t("type_code", { code })} value={typed} change={setTyped} />}
         </>
       )}
     </Dialog>
