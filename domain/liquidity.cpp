@@ -159,6 +159,15 @@ void plan_refill(LiquidityOutlook& outlook, std::span<const double> usual,
   outlook.refill = (need + step - 1) / step * step;
   outlook.refill_by = std::max(opens, last_chance_before(dry_at, sessions, now));
 }
+
+/// Recommends the top-up that is due now. If none is due yet, it recommends what the whole outlook lacks.
+void recommend(LiquidityOutlook& outlook) {
+  const bool is_due = outlook.refill > 0;
+  const std::int64_t need = is_due ? outlook.refill : outlook.to_add;
+  if (need <= outlook.incoming) return;
+  outlook.recommended = need - outlook.incoming;
+  outlook.recommended_by = is_due ? outlook.refill_by : outlook.add_by;
+}
 }  // namespace
 
 LiquidityOutlook foresee(const LiquidityFacts& facts, std::span<const WindowAnswer> sessions, Micros now) {
@@ -173,7 +182,8 @@ LiquidityOutlook foresee(const LiquidityFacts& facts, std::span<const WindowAnsw
   LiquidityOutlook outlook{.account = facts.account,
                            .queued = as_amount(all_due_until(now)),
                            .weeks = usual.weeks(),
-                           .next_cut_off = sessions.empty() ? 0 : cut_off_of(sessions.front())};
+                           .next_cut_off = sessions.empty() ? 0 : cut_off_of(sessions.front()),
+                           .incoming = facts.incoming};
   std::vector<LiquidityOutlook::Point> with_luck;
   std::vector<double> usual_changes;
   const auto expect = [&](Micros at) {
@@ -195,9 +205,11 @@ LiquidityOutlook foresee(const LiquidityFacts& facts, std::span<const WindowAnsw
       std::max<std::int64_t>(0, as_amount(all_due_until(outlook.expected.back().at)) - outlook.queued);
   outlook.runs_dry_at = first_moment_below_zero(outlook.expected);
   plan_refill(outlook, usual_changes, sessions, now);
-  if (outlook.runs_dry_at == 0) return outlook;
-  outlook.add_by = last_chance_before(outlook.runs_dry_at, sessions, now);
-  outlook.urgent = must_act_now(first_moment_below_zero(with_luck), sessions, now);
+  if (outlook.runs_dry_at != 0) {
+    outlook.add_by = last_chance_before(outlook.runs_dry_at, sessions, now);
+    outlook.urgent = must_act_now(first_moment_below_zero(with_luck), sessions, now);
+  }
+  recommend(outlook);
   return outlook;
 }
 }  // namespace settled

@@ -32,6 +32,8 @@ struct LiquidityFacts {
   // The same for merchants' settlements, which are a part of `hours` but not of `due`.
   std::map<Micros, Hour> hours_of_merchants = {};
   std::vector<Due> due_to_merchants = {};
+  /// Treasury transfers to the account that have not arrived, also those that wait for approval.
+  std::int64_t incoming = 0;
 };
 
 struct LiquidityOutlook {
@@ -52,6 +54,11 @@ struct LiquidityOutlook {
   /// The own transfer to make now, and its last moment. 0: none is needed yet.
   std::int64_t refill = 0;
   Micros refill_by = 0;
+  /// The one sum that people are advised to send, and its last moment. Only this figure counts `incoming`,
+  /// because no payment can use that money yet.
+  std::int64_t recommended = 0;
+  Micros recommended_by = 0;
+  std::int64_t incoming = 0;
 };
 
 /// Looks ahead to the last cut-off of the second business day, and at most a week. `sessions` are those of

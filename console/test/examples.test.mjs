@@ -116,7 +116,11 @@ const values = {
   MERCHANT_SETTLEMENT: () => idOf(firstOf("merchants/fournil/settlements")),
   CUSTOMER: () => idOf(firstOf("customers")),
   FREEZE: () => idOf(firstOf("freezes")),
-  OWN_TRANSFER: () => idOf(firstOf("own-transfers")),
+  OWN_TRANSFER: once(() => idOf(firstOf("own-transfers"))),
+  async HELD_OWN_TRANSFER() {
+    const way = { from: await values.NOSTRO(), to: await values.FLOAT(), outside: true, reference: "TRF-20482" };
+    return idOf(post("own-transfers", { ...way, amount: "15000.00", currency: "GHS" }));
+  },
   JOURNAL_ENTRY: once(async () => {
     const { id, proposal } = await firstOf("journal-entries");
     await door.ask(door.second, "POST", `records/journal_entry/${id}/approve`, { digest: proposal.digest });
@@ -231,7 +235,7 @@ const values = {
 
 before(async () => {
   await nats.start();
-  await door.start({ NATS_URL: nats.url, SETTLED_SUPERVISION_NATS_RESTARTS_MAX: "0" });
+  await door.start({ NATS_URL: nats.url, SETTLED_SUPERVISION_NATS_RESTARTS_MAX: "0", SETTLED_LIMITS_OWN_TRANSFER_MAX: "GHS=30000.00" });
   await door.settlectl("demo");
   await door.record("risk_rule/large", { check: "amount", currency: "XOF", above: "300000", action: "hold", text: "Large" });
   symlinkSync(join(source, "examples"), join(door.folder, "examples"));

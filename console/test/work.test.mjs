@@ -8,7 +8,7 @@ import { barriers, openPage } from "./people.mjs";
 const door = new Door(await freePort());
 const listed = "Uthman Exemplaire";
 const payer = "+221775550101";
-const roles = ["viewer", "operator", "approver", "admin", "payroll", "accounting", "compliance"];
+const roles = ["viewer", "operator", "approver", "admin", "payroll", "accounting", "compliance", "treasurer"];
 const keys = {};
 let browser;
 let wallets = 0;

@@ -85,7 +85,7 @@ std::optional<Refusal> repeats_one_of(const Settlement& fresh, std::span<const O
 const RecordType own_arrival_type{.name = "own_arrival",
                                   .purpose = "the arrival of a treasury transfer, if it may close a break",
                                   .check = [](const RecordCheck&) {},
-                                  .changed_with = Scope::operations_write,
+                                  .changed_with = Scope::treasury_write,
                                   .two_people = true,
                                   .at_once = true,
                                   .changed_at = "POST /api/v1/own-transfers/{id}/arrival"};

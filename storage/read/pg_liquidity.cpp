@@ -1,5 +1,6 @@
 // The facts from which domain/liquidity.hpp foresees.
 #include "domain/bank.hpp"
+#include "storage/books/pg_own_transfers.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/read/pg_office.hpp"
 #include "storage/rows/pg_period.hpp"
@@ -70,6 +71,9 @@ LiquidityFound read_liquidity(pqxx::transaction_base& tx, const ReadLiquidity& q
                q.now, [](LiquidityFacts& facts, Micros at, const pqxx::row& row) {
                  facts.due_to_merchants.push_back({at, row[3].as<std::int64_t>()});
                });
+  for (const OwnTransfer& transfer : read_own_transfers(tx, SettlementId{}))
+    if (const auto facts = by_id.find(to_string(transfer.to().uuid)); facts != by_id.end())
+      facts->second.incoming = std::min(largest_balance, facts->second.incoming + transfer.committed());
   LiquidityFound found;
   for (auto& [id, facts] : by_id) found.accounts.push_back(std::move(facts));
   return found;

@@ -189,8 +189,8 @@ class WorkReading {
       if (!row[8].as<bool>()) continue;
       item.title = say_work("work_own_transfer", row[4].c_str());
       item.page = "treasury";
-      item.owner = Role::operating;
-      item.needs = Scope::operations_write;
+      item.owner = Role::treasurer;
+      item.needs = Scope::treasury_write;
       item.decisions = {};
     }
   }

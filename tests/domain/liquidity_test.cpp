@@ -135,6 +135,34 @@ BOOST_AUTO_TEST_CASE(a_float_that_runs_dry_on_sunday_must_be_filled_by_fridays_c
   BOOST_TEST(outlook.urgent);
 }
 
+BOOST_AUTO_TEST_CASE(the_recommended_sum_counts_what_is_on_its_way_and_the_alert_does_not) {
+  const Micros now = first_monday + 4 * one_week + 4 * one_day + 14 * one_hour;
+  auto facts = steady_float(4'000, now);
+  const auto alone = foresee(facts, sessions_after(now), now);
+  BOOST_TEST(alone.refill > 1'000);
+  BOOST_TEST(alone.recommended == alone.refill);
+  BOOST_TEST(alone.recommended_by == alone.refill_by);
+
+  facts.incoming = 1'000;
+  BOOST_TEST(foresee(facts, sessions_after(now), now).recommended == alone.refill - 1'000);
+
+  facts.incoming = alone.refill + 1;
+  const auto covered = foresee(facts, sessions_after(now), now);
+  BOOST_TEST(covered.recommended == 0);
+  BOOST_TEST(covered.recommended_by == 0);
+  BOOST_TEST(covered.urgent);
+}
+
+BOOST_AUTO_TEST_CASE(before_a_top_up_is_due_the_whole_shortfall_is_recommended_with_its_later_deadline) {
+  const Micros now = first_monday + 9 * one_hour, due = now + one_day + 5 * one_hour;
+  const LiquidityFacts facts{
+      .account = {.balance = 1'000}, .known_from = now, .due = {{due, 1'900}}, .incoming = 200};
+  const auto outlook = foresee(facts, sessions_after(now), now);
+  BOOST_TEST(outlook.refill == 0);
+  BOOST_TEST(outlook.recommended == 700);
+  BOOST_TEST(outlook.recommended_by > now + one_day);
+}
+
 BOOST_AUTO_TEST_CASE(a_bank_pays_nothing_on_closed_days) {
   const Micros now = first_monday + 4 * one_week + 4 * one_day + 14 * one_hour;
   auto facts = steady_float(4'000, now);

@@ -47,7 +47,7 @@ inline constexpr auto office_catalogue = std::to_array<Phrase>({
     {"outlook_queued", "Queued", "En attente"},
     {"outlook_scheduled", "Scheduled", "Programmé"},
     {"outlook_dry", "Runs dry", "À sec le"},
-    {"outlook_add", "Add", "À ajouter"},
+    {"outlook_incoming", "On its way", "En route"},
     {"outlook_by", "By", "Avant le"},
     {"preview_route", "Route", "Acheminement"},
 

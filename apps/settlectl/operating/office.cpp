@@ -83,10 +83,11 @@ int show_liquidity(const Context& context, Parameters&) {
        {right(say_office("outlook_queued")), "queued", figure},
        {right(say_office("outlook_scheduled")), "scheduled", figure},
        {say_office("outlook_dry"), "runs_dry_at", moment},
-       {right(say_office("outlook_add")), "to_add", figure},
-       {right(say_books("col_refill")), "refill", figure},
+       {right(say_office("outlook_incoming")), "incoming", figure},
+       {right(say_books("col_refill")), "recommended", figure},
        {say_office("outlook_by"), [](const json& one) {
-          return coloured(moment(one, "add_by"), one.at("state") == "urgent" ? Colour::red : Colour::plain);
+          return coloured(moment(one, "recommended_by"),
+                          one.at("state") == "urgent" ? Colour::red : Colour::plain);
         }}});
   return !all.empty() && all.front().at("state") == "urgent" ? exit_failed : exit_ok;
 }

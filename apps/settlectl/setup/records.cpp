@@ -199,9 +199,9 @@ void add_client(CLI::App& app, Line& line) {
   set->add_option("NAME", o->name, "The client's name")->required();
   set->add_option("--participant", o->participant, "A name of settlectl participant list, or house")
       ->required();
-  set->add_option(
-         "--role", o->role,
-         "viewer, operator, approver or admin; in the institution also payroll, accounting or compliance")
+  set->add_option("--role", o->role,
+                  "viewer, operator, approver or admin; in the institution also payroll, accounting, "
+                  "compliance or treasurer")
       ->required();
   set->add_option("--scope", o->scopes,
                   "Only this scope of the role, such as settlements:read; once for each")

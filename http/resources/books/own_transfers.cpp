@@ -1,13 +1,16 @@
 // Transfers between the house's own accounts (docs/guides/treasury.md).
 #include "api/own_transfers.hpp"
 
+#include "api/access/admission.hpp"
 #include "api/compare_again.hpp"
 #include "domain/rules/funding.hpp"
+#include "domain/settlements/reasons.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/books/book_rows.hpp"
+#include "http/resources/operating/actions.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/records.hpp"
 #include "http/tasks.hpp"
@@ -137,6 +140,25 @@ Task show_own_transfer(Call& call) {
   return own_transfer_of(id_in_path<SettlementId>(call).value_or(SettlementId{}));
 }
 
+/// A match with a sanctions list stays the decision of compliance.
+Task decide_own_transfer(Call& call) {
+  const auto id = id_in_path<SettlementId>(call);
+  const auto in = read_body<proposal_body<ActionKind::decide>>(call);
+  if (!id || !in) return {};
+  const ProposeAction request{call.acting(), ActionKind::decide, *id, in->verdict, in->reason, ""};
+  return [request, client = call.client()](FrontContext context, const PendingPtr& asker) {
+    find_own_transfer(context, asker, request.settlement, [=](const OwnTransfer& transfer) {
+      if (find_reason(transfer.settlement->reasons, ReasonKind::sanctions_match) &&
+          !client.scopes.has(Scope::compliance_write))
+        return asker->decline(without_scope(client, Scope::compliance_write));
+      context.ask<ActionAnswered>(&FrontActors::ledger, request, asker,
+                                  [](PendingRequest& t, const ActionAnswered& answered) {
+                                    if (!refused(t, answered.refusal)) answer_action(t, 201, answered.action);
+                                  });
+    });
+  };
+}
+
 Task confirm_arrival(Call& call) {
   const auto id = id_in_path<SettlementId>(call);
   const auto reason = read_body<reason_body>(call);
@@ -188,6 +210,18 @@ Resource own_transfer_resource() {
            .answer = "OwnTransfer",
            .refusals = {Errc::not_found},
            .read = show_own_transfer},
+          {.method = "POST",
+           .pattern = "/api/v1/own-transfers/{id}/decide",
+           .summary =
+               "Ask for a treasury transfer that waits to be released or rejected; another person approves",
+           .needs = Scope::treasury_write,
+           .control = Control::two_people,
+           .body = "Decision",
+           .status = 201,
+           .answer = "Action",
+           .refusals = {Errc::not_found, Errc::already_resolved, Errc::illegal_transition},
+           .read = decide_own_transfer,
+           .by_person = true},
           {.method = "POST",
            .pattern = "/api/v1/own-transfers/{id}/arrival",
            .summary = "Confirm that it has arrived, before a statement shows it",

@@ -32,6 +32,12 @@ void outlook_shape(Shape out, const LiquidityOutlook& outlook) {
   out.amount("refill", outlook.refill, currency,
              {"The treasury transfer to make now, with a margin for a busy day. 0: none is needed yet."});
   out.time("refill_by", outlook.refill_by, {"Its last moment."});
+  out.amount(
+      "incoming", outlook.incoming, currency,
+      {"Treasury transfers to this account that have not arrived, also those that wait for approval."});
+  out.amount("recommended", outlook.recommended, currency,
+             {"The sum to send: refill, or to_add if no refill is needed yet, less incoming."});
+  out.time("recommended_by", outlook.recommended_by, {"Its last moment."});
   out.list("expected", outlook.expected,
            [&](const auto& point) {
              out.named("BalanceAt");

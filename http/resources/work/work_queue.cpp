@@ -34,8 +34,8 @@ WorkFilter work_filter(Call& call, const Query& query) {
   for (const WorkKindRow& row : work_kinds()) kinds.append(kinds.empty() ? "" : ", ").append(row.name);
   if (!kind.empty() && !filter.kind) call.errors.push_back(not_allowed("kind", kind, verbatim(kinds)));
   if (!owner.empty() && !filter.owner)
-    call.errors.push_back(
-        not_allowed("owner", owner, verbatim("operator, approver, payroll, accounting, compliance")));
+    call.errors.push_back(not_allowed(
+        "owner", owner, verbatim("operator, approver, payroll, accounting, compliance, treasurer")));
   if (!mine.empty() && mine != "true" && mine != "false")
     call.errors.push_back(not_allowed("mine", mine, verbatim("true, false")));
   return filter;
@@ -240,7 +240,7 @@ Task decide_work(Call& call) {
 Resource work_queue_resource() {
   return {.schemas = R"json({
 "WorkKind": {"enum": ["alert", "approval", "review", "doubt", "match", "break", "statement", "payout", "payroll", "notice"]},
-"WorkOwner": {"enum": ["operator", "approver", "payroll", "accounting", "compliance"], "description": "The role whose work it is."}
+"WorkOwner": {"enum": ["operator", "approver", "payroll", "accounting", "compliance", "treasurer"], "description": "The role whose work it is."}
 })json",
           .shapes = {described<work_item_shape>, described<queue_shape>, described<decision_on_many_body>,
                      described<item_result_shape>, described<item_results_shape>},

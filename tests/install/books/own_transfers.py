@@ -14,6 +14,7 @@ class OwnTransfers(BooksCase):
     def setUpClass(cls):
         super().setUpClass()
         cls.house.add_file_bank(1_000_000)
+        cls.treasurer = cls.house.enrol("mariam", "treasurer", person=True)
 
     def setUp(self):
         self.source, self.target = self.bank_account(100_000), self.bank_account()
@@ -58,6 +59,11 @@ class OwnTransfers(BooksCase):
         transfer = self.order(self.source, self.target, 5, purpose="for Uthman Exemplaire").ok()
         (review,) = (one for one in self.house.held() if one["settlement"] == transfer["id"])
         self.assertEqual((review["reasons"][0]["kind"], review["action"]), ("sanctions_match", None))
+        self.refused(self.treasurer.post(f"own-transfers/{transfer['id']}/decide", verdict="release", reason="ours"), 403, "compliance:write")
+
+    def test_a_treasurer_decides_no_payment_of_a_customer(self):
+        payment = self.awa.transfer(self.house.wallet(5_000), self.house.wallet(0), 5_000).ok(201)
+        self.refused(self.treasurer.post(f"own-transfers/{payment['id']}/decide", verdict="release", reason="ours"), 404, "not_found")
 
     def test_the_same_transfer_twice_and_a_second_refill_are_refused(self):
         first = self.move(self.source, self.target, 5_000, type="refill")
@@ -179,7 +185,10 @@ class OwnTransfers(BooksCase):
         (refill,) = self.awa.get("own-transfers?account=" + self.target["id"])["data"]
         self.assertEqual((refill["type"], refill["state"], refill["amount"]), ("refill", "awaits_approval", "900"))
         self.assertIsNotNone(refill["needed_by"])
-        self.house.release(refill["id"])
+        (outlook,) = (one for one in self.treasurer.get("liquidity?limit=200")["data"] if one["account"]["id"] == self.target["id"])
+        self.assertEqual((outlook["refill"], outlook["incoming"], outlook["recommended"]), ("900", "900", "0"))
+        self.assertIn(refill["id"], [one["id"] for one in self.treasurer.get("work?mine=true&owner=treasurer")["data"]])
+        self.sign(refill | {"action": self.treasurer.post(f"own-transfers/{refill['id']}/decide", verdict="release", reason="due").ok(201)})
         eventually(lambda: self.state(refill) == "in_transit")
 
 

@@ -112,8 +112,9 @@ class ByEffect(Case):
 
     def test_each_role_of_the_trade_changes_only_its_own(self):
         routes = {"payroll": "bulk/blk_01m7z0ved7fa29z9vrpd70s9f6/pause", "accounting": "reconciliations",
-                  "compliance": "settlements/set_01m7z0ved7fa29z9vrpd70s9f6/decide", "operator": "transfers"}
-        for role in ("payroll", "accounting", "compliance"):
+                  "compliance": "settlements/set_01m7z0ved7fa29z9vrpd70s9f6/decide", "operator": "transfers",
+                  "treasurer": "own-transfers"}
+        for role in ("payroll", "accounting", "compliance", "treasurer"):
             person = self.house.enrol(role, role, person=True)
             self.assertEqual([owner for owner, path in routes.items() if person.post(path).status != 403], [role])
 
