@@ -1,9 +1,10 @@
 // The frame around the views, and its keys.
-import { computed, effect } from "@preact/signals";
+import { computed, effect, untracked } from "@preact/signals";
 import { render } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { isDown, session, signedOut } from "./api";
 import { longDay } from "./format";
+import { beginAtHome } from "./frame/home";
 import { Keys } from "./frame/keys";
 import { Menu } from "./frame/menu";
 import { Strip, Top } from "./frame/top";
@@ -95,5 +96,6 @@ void (isInvited ? Promise.resolve() : arrive()).then(() => {
     document.documentElement.lang = lang.value;
     if (client.value) connect(client.value);
   });
+  effect(() => void (client.value && untracked(beginAtHome)));
   render(isInvited ? <Invitation /> : <App />, document.getElementById("page")!);
 });

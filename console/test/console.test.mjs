@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { Night, until } from "./night.mjs";
-import { barriers, foreign, heading, openPage, tabTo } from "./people.mjs";
+import { barriers, foreign, heading, openPage, tabTo, verdict } from "./people.mjs";
 import { views } from "./views.mjs";
 
 let night;
@@ -24,7 +24,7 @@ after(() => night?.end());
 
 test("the first view says once which bank is silent", async () => {
   await page.goto(night.url);
-  await heading(page, "Banque de Dakar (DAKAR) has not answered since");
+  await verdict(page, "Banque de Dakar (DAKAR) has not answered since");
   assert.equal(await page.getByText(/(silent|answered|answer from the bank) since/).count(), 1);
   await page.getByText(/Next check (now|in \d+\ss)\./).waitFor();
 });
@@ -67,7 +67,7 @@ test("what was not paid during an outage is shown by payer", async () => {
   await night.payAndCancel(61_000, "LOMETGTG");
   await page.keyboard.press("7");
   await page.getByLabel("During the outage").selectOption((await night.bank("DAKAR")).incident);
-  await heading(page, "1 payment of this outage of DAKAR is still unpaid");
+  await verdict(page, "1 payment of this outage of DAKAR is still unpaid");
   await page.getByRole("row", { name: /Caisse du Golfe.*1 payment.*61\s000/ }).waitFor();
 });
 
@@ -102,7 +102,7 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
   await second.keyboard.press("Control+A");
   await second.keyboard.type("1 250 041 XOF");
   await second.keyboard.press("Enter");
-  await heading(second, "No decision waits for a signature");
+  await verdict(second, "No decision waits for a signature");
   const paid = (await night.ask("GET", "/api/v1/settlements?amount=1250041")).data;
   assert.deepEqual(
     paid.map((payment) => payment.status),
@@ -170,9 +170,9 @@ test("the shift says what is open, and takes a note about the outage", async () 
 
 test("an amount is found with commas between its thousands", async () => {
   await page.goto(`${night.url}/console/find?text=1,250,041`);
-  await heading(page, "1 thing matches");
+  await verdict(page, "1 thing matches");
   await page.goto(`${night.url}/console/find?text=1\u00a0250\u00a0041`); // as it is copied from a page
-  await heading(page, "1 thing matches");
+  await verdict(page, "1 thing matches");
 });
 
 test("by keyboard alone, the bank is released when it answers again", async () => {
@@ -255,7 +255,7 @@ test("money that was given back does not show as paid, and its statement names t
   await page.goto(`${night.url}/console/shift?since=2020-01-01T00:00:00Z`);
   await page.getByText(/Given back to payers.*1\s250\s041/).waitFor();
   await page.getByRole("link", { name: "1 still unpaid" }).click();
-  await heading(page, "1 payment of the last 12 hours is still unpaid");
+  await verdict(page, "1 payment of the last 12 hours is still unpaid");
   await page.getByRole("row", { name: /Banque Lagune.*1\s250\s041/ }).waitFor();
   const account = (await night.ask("GET", "/api/v1/accounts")).data.find(({ bank }) => bank === "ABIDCIAB");
   const { entries } = await night.ask("GET", `/api/v1/accounts/${account.id}/statement?date=${new Date().toISOString().slice(0, 10)}`);
@@ -294,7 +294,7 @@ test("by keyboard alone, a payment over two operators shows its way and the reas
   await page.goto(`${night.url}/console`);
   await page.locator("h1").waitFor();
   await page.keyboard.press("w");
-  await heading(page, "GHS collected");
+  await verdict(page, "GHS collected");
   await page.keyboard.press("l");
   await page
     .getByRole("row", { name: /\+233201234567/ })
@@ -329,12 +329,12 @@ test("a file shows its errors and the account that pays, and is paid after its a
   await page.locator("li", { hasText: /Row 3 · Moussa Ba Column "Téléphone".*Needed: a number with its country code/ }).waitFor();
   await page.locator("dd", { hasText: /^Salaire$/ }).waitFor();
   await page.getByRole("button", { name: "Submit for approval" }).press("Enter");
-  await heading(page, /to approve$/);
+  await verdict(page, /to approve$/);
   await page.reload(); // as the colleague who gets its address
   await page.getByRole("button", { name: /^Pay / }).press("Enter");
   await page.getByText("The money leaves the account Caisse du Golfe").waitFor();
   await page.locator("dialog").getByRole("button", { name: /^Pay / }).press("Enter");
-  await heading(page, "Done: 1 paid, 1 not paid");
+  await verdict(page, "Done: 1 paid, 1 not paid");
 });
 
 test("the hub shows who is missing, and a break shows who looks after it", async () => {
@@ -361,9 +361,10 @@ test("a statement is dropped, a suggestion is accepted by keyboard, and a charge
   const own = await person();
   await own.goto(`${night.url}/console/statements`);
   await own.getByLabel("The bank's file").setInputFiles({ name: "bamako.sta", mimeType: "text/plain", buffer: Buffer.from(file) });
-  await heading(own, "bamako.sta: not accepted yet");
+  await heading(own, "bamako.sta");
+  await verdict(own, "not accepted yet");
   await own.getByRole("link", { name: "ML77" }).click();
-  await heading(own, /the bank has 35\sXOF less than our books/);
+  await verdict(own, /the bank has 35\sXOF less than our books/);
   await own.getByText("<b>Frais</b>").waitFor();
   await own.locator(".bars div", { hasText: /under a day\s*1 · 35\sXOF/ }).waitFor();
   await own.getByText("1 of 4").waitFor();
@@ -572,7 +573,7 @@ test("a dead letter is corrected, and its file shows the bank's answer", async (
   await night.ask("POST", "/api/v1/payouts", { account: payer.id, amount: "75000", currency: "XOF", beneficiary }, { Prefer: "wait=30" });
   const own = await person();
   await own.goto(`${night.url}/console/payouts?show=dead`);
-  await heading(own, "1 payment has failed");
+  await verdict(own, "1 payment has failed");
   await own.getByRole("row", { name: /Awa Diop.*AC04/ }).click();
   await own.getByRole("button", { name: "Correct and send again…" }).press("Enter");
   await own.getByLabel("IBAN or account number").fill("SN09SN0100152000048500003035");

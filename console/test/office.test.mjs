@@ -6,7 +6,7 @@ import { createServer } from "node:http";
 import { after, before, test } from "node:test";
 import { Door, freePort } from "./door.mjs";
 import { launchBrowser, until } from "./night.mjs";
-import { barriers, foreign, heading, openPage, reach, tabTo } from "./people.mjs";
+import { barriers, foreign, heading, openPage, reach, tabTo, verdict } from "./people.mjs";
 import { cutOff } from "./pictures.mjs";
 import { rowsIn, workbookOf } from "./workbook.mjs";
 
@@ -119,7 +119,7 @@ test("an admin sets up a second person, a merchant and fees", async () => {
 
   second = await person(door.second);
   await follow(second, "To do", "Fee schedule: XOF-collect");
-  await second.getByRole("row", { name: "Bands – Percent: 1.5" }).waitFor();
+  await second.getByRole("row", { name: /^Bands – The fee is 1\.5\s%\.$/ }).waitFor();
   await tabTo(second, "type the code");
   await second.keyboard.type(`${await second.locator(".seal b").textContent()}\n`);
   await sees(second, "Approved by");
@@ -153,7 +153,7 @@ test("a clerk corrects a faulty French workbook in place, and files its result",
   await press(second, /^Pay /);
   await sees(second, "2 rows were corrected or left out");
   await finish(second, /^Pay /);
-  await heading(second, "Done: 2 paid, 0 not paid");
+  await verdict(second, "Done: 2 paid, 0 not paid");
   assert.match(String(await downloaded(clerk, /résultat/i, "link")), /225 0555500102;90000;XOF;;Équipe B;payé/);
 });
 

@@ -47,6 +47,8 @@ export async function reach(control) {
 }
 
 export const heading = (own, text) => own.locator("h1", { hasText: text }).waitFor();
+/** The sentence below a page's title. */
+export const verdict = (own, text) => own.locator(".verdict", { hasText: text }).waitFor();
 
 /** What axe-core finds serious. */
 export async function barriers(own, rules = {}) {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, before, test } from "node:test";
 import { Door, freePort } from "./door.mjs";
-import { launchBrowser } from "./night.mjs";
+import { launchBrowser, until } from "./night.mjs";
 import { barriers, handsOn, openPage } from "./people.mjs";
 
 const door = new Door(await freePort());
@@ -106,6 +106,7 @@ test("the house gives a merchant a plan and settles it, and the merchant reads t
   page = await openPage(browser, door.url, (await post("keys", { client: "till" })).key);
   await visit("merchants");
   await sees(/750.XOF/);
+  await sees(/paid out every day at 06:00 UTC, to Librairie, account SN08.*A reserve of 150.XOF stays in the wallet\./);
   assert.deepEqual(await barriers(page), []);
   await visit("files");
   await sees("Drop a file of salaries here");
@@ -118,8 +119,8 @@ test("a merchant sees its next settlement, corrects its payroll, and then submit
   await page.locator(".figures > *", { hasText: "Next settlement" }).getByText(/500/).waitFor();
   assert.deepEqual(await barriers(page), []);
 
-  await visit("files");
-  await page.getByLabel("Paid from").selectOption(wallet.id);
+  await page.getByRole("link", { name: "Pay salaries" }).click();
+  await until("its only wallet is chosen", async () => (await page.getByLabel("Paid from").inputValue()) === wallet.id);
   await page
     .locator("[type=file]")
     .setInputFiles({ name: "pay.csv", mimeType: "text/csv", buffer: Buffer.from("msisdn,amount\n+221775550202,1k\n") });

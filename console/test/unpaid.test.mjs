@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Door, freePort } from "./door.mjs";
 import { launchBrowser, until } from "./night.mjs";
-import { barriers, heading, openPage } from "./people.mjs";
+import { barriers, heading, openPage, verdict } from "./people.mjs";
 
 const door = new Door(await freePort());
 const iban = "SN08SN0100152000048500003035";
@@ -77,7 +77,7 @@ test("a dead letter is dismissed with a reason, and cannot be sent again afterwa
 test("a payout that came back is a task until it is sent again, and then names who was paid", async () => {
   await bankReturns(await payOut("Moussa Ba", "64000"), "64000");
   await visit("payouts");
-  await heading(page, /^1 payment was returned$/);
+  await verdict(page, /^1 payment was returned$/);
   await visit("failed");
   await page.locator("section", { hasText: /Payouts that came back.*Moussa Ba/ }).waitFor();
   await visit("todo");

@@ -5,6 +5,7 @@ import { Link, to } from "../route";
 import { banks } from "../store";
 import { t } from "../text";
 import { tasks, useTasks } from "../views/today/tasks";
+import { homeView } from "./home";
 import { type Group, groups, myViews, viewHere } from "./views";
 
 export function Menu() {
@@ -24,7 +25,8 @@ export function Menu() {
     <>
       <nav class="menu" aria-label={t("menu")}>
         {(Object.keys(groups) as Group[]).map((group) => {
-          const first = mine.find((view) => view.group === group);
+          const ofGroup = mine.filter((view) => view.group === group);
+          const first = ofGroup.find(({ name }) => name === homeView()) ?? ofGroup[0];
           return (
             first && (
               <Link key={group} href={to(first.name)} aria-current={here?.group === group ? "true" : undefined}>

@@ -10,6 +10,7 @@ import { Link, place, to } from "../route";
 import { signOut } from "../sign_in";
 import { banks, live, may, now, troubled } from "../store";
 import { lang, speak, t } from "../text";
+import { homeView } from "./home";
 import { ManualLink } from "./manual";
 import { viewHere } from "./views";
 
@@ -60,7 +61,7 @@ export function Top({ help }: { help: () => void }) {
   const who = session.value;
   return (
     <header class="top">
-      <Link class="name" href={to("today")}>
+      <Link class="name" href={to(homeView())}>
         settled
       </Link>
       {who && <span class={`place ${who.production ? "production" : ""}`}>{t(who.production ? "production" : "development")}</span>}

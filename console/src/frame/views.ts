@@ -21,6 +21,7 @@ import { Failed } from "../views/failed";
 import { Files } from "../views/files";
 import { Find } from "../views/find";
 import { Accounting } from "../views/house/accounting";
+import { Closing } from "../views/house/closing";
 import { Cover } from "../views/house/cover";
 import { Entries } from "../views/house/entries";
 import { Treasury } from "../views/house/treasury";
@@ -88,6 +89,7 @@ const views = {
   breaks: { group: "reconciliation", show: Breaks, scope: operations, key: "8" },
   treasury: { group: "books", show: Treasury, scope: operations },
   cover: { group: "books", show: Cover, scope: operations },
+  closing: { group: "books", show: Closing, scope: operations },
   accounting: { group: "books", show: Accounting, scope: operations },
   entries: { group: "books", show: Entries, scope: operations },
   screening: { group: "compliance", show: Screening, scope: operations },

@@ -18,6 +18,8 @@ export interface Spec {
   needed?: boolean;
   hint?: TextId;
   when?: (values: Values) => boolean;
+  /** What the field means, in sentences. It gets the whole record. */
+  say?: (record: Values) => string[];
   /** A control of its own, which may fill other fields. */
   control?: ComponentType<{ values: Values; change: (values: Values) => void }>;
 }
@@ -94,16 +96,17 @@ export const withChanges = (specs: Spec[], before: Values, values: Values): Valu
 export function linesOf(spec: Spec, value: unknown): string[] {
   if (spec.kind === "flag") return [t(value ? "yes" : "no")];
   if (value === undefined || value === null) return [];
-  if (spec.kind === "rows") return (value as Values[]).map((row) => inWords(spec.of!, row));
+  if (spec.kind === "rows") return spec.say?.({ [spec.name]: value }) ?? (value as Values[]).map((row) => inWords(spec.of!, row));
   const word = (one: unknown) =>
     spec.options?.find(([option]) => option === one)?.[1] ?? (spec.kind === "amount" ? grouped(String(one)) : String(one));
   return [[value].flat().map(word).join(", ")];
 }
-export const inWords = (specs: Spec[], values: Values): string =>
-  applying(specs, values)
-    .filter((spec) => values[spec.name])
-    .map((spec) => t("labelled", { label: t(spec.label), value: linesOf(spec, values[spec.name]).join("; ") }))
-    .join(" · ");
+/** A record in sentences if its fields have them, and otherwise as a list of its values. */
+export function inWords(specs: Spec[], values: Values): string {
+  const given = applying(specs, values).filter((spec) => values[spec.name]);
+  if (specs.some(({ say }) => say)) return given.flatMap(({ say }) => say?.(values) ?? []).join(" ");
+  return given.map((spec) => t("labelled", { label: t(spec.label), value: linesOf(spec, values[spec.name]).join("; ") })).join(" · ");
+}
 
 interface ControlProps {
   spec: Spec;

@@ -3,9 +3,9 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Account, Page, Connector, Refusal, Settlement, Sums } from "../api";
 import { at, grouped, lasting } from "../format";
-import { Link, to } from "../route";
+import { Link, place, to } from "../route";
 import { type Asked, now, useAsked } from "../store";
-import { lang, t } from "../text";
+import { known, lang, t } from "../text";
 
 /** A state is a shape, a colour and a word. */
 export type Tone = "good" | "act" | "doubt" | "wait" | "held" | "quiet";
@@ -79,10 +79,30 @@ export function Total({ sums }: { sums: Pick<Sums, "amounts" | "more"> }) {
   );
 }
 
-export function Parties({ from, to: payee }: { from: string; to: string }) {
+interface Sides {
+  from_bank: string;
+  to_bank: string;
+  debit_account?: string | null;
+  credit_account?: string | null;
+}
+/** Returns the names of the payer and the payee. A side without a bank is a customer, and has the name of its wallet. */
+export function useParties(payment: Sides | undefined): { from: string; to: string } {
+  const useName = (bank: string | undefined, id: string | null | undefined): string => {
+    const { data, refusal } = useAsked<Account>(!bank && id ? `/api/v1/accounts/${id}` : null, 0);
+    if (bank) return bank;
+    if (id && !data && !refusal) return "…";
+    return (data?.kind === "wallet" && (data.name || data.msisdn)) || t("our_ledger");
+  };
+  return { from: useName(payment?.from_bank, payment?.debit_account), to: useName(payment?.to_bank, payment?.credit_account) };
+}
+/** A row that does not name its accounts names its `settlement`, which does. */
+export function Parties({ of }: { of: Sides & { settlement?: string } }) {
+  const lacksAccounts = !(of.from_bank && of.to_bank) && !of.debit_account && of.settlement;
+  const whole = useAsked<Settlement>(lacksAccounts ? `/api/v1/settlements/${of.settlement}` : null, 0).data;
+  const { from, to: payee } = useParties(whole ?? of);
   return (
     <span class="parties">
-      {from || t("our_ledger")} <span aria-label={t("pays")}>→</span> {payee || t("our_ledger")}
+      {from} <span aria-label={t("pays")}>→</span> {payee}
     </span>
   );
 }
@@ -135,23 +155,29 @@ function Counted({ asked }: { asked: Asked<unknown> }) {
   );
 }
 
-/** A view begins with its answer. */
+/**
+ * A view begins with its title, and then with its answer, which are the children. Without `title`, a list has the name of its
+ * view, and the page of one thing has the children as its title.
+ */
 export function Answer({
+  title = place.value.id ? "" : known(`view_${place.value.view}`, ""),
   children,
   note,
   tone,
   counted,
 }: {
+  title?: string;
   children: ComponentChildren;
   note?: ComponentChildren;
   tone?: Tone;
   counted?: Asked<unknown>;
 }) {
   return (
-    <header class={`answer ${tone ?? ""}`}>
-      <h1 tabIndex={-1}>{children}</h1>
+    <header class="answer">
+      <h1 tabIndex={-1}>{title || children}</h1>
+      {title && children !== title && <p class={`verdict ${tone ?? ""}`}>{children}</p>}
       {(note || counted) && (
-        <p>
+        <p class={title ? undefined : tone}>
           {note}
           {counted && <Counted asked={counted} />}
         </p>

@@ -5,6 +5,7 @@ import { complianceTexts } from "./compliance";
 import { connectorTexts } from "./connectors";
 import { controlTexts } from "./controls";
 import { clusterTexts } from "./cluster";
+import { homeTexts } from "./homes";
 import { officeTexts } from "./office";
 import { peopleTexts } from "./people";
 import { settingTexts } from "./settings";
@@ -1137,6 +1138,7 @@ export const all = {
   ...peopleTexts,
   ...settingTexts,
   ...bookTexts,
+  ...homeTexts,
   ...complianceTexts,
   ...settlingTexts,
 } satisfies Record<string, Pair>;

@@ -1,6 +1,6 @@
 // The texts of the house's own books.
 export const bookTexts = {
-  group_books: ["Own books", "Livres de la maison"],
+  group_books: ["Own books", "Nos livres"],
   view_treasury: ["Treasury", "Trésorerie"],
   view_cover: ["Safeguarding", "Cantonnement"],
   view_accounting: ["Accounting", "Comptabilité"],
@@ -52,7 +52,6 @@ export const bookTexts = {
     "Where a bank pays money for it. For a float, that is the operator's bank account.",
     "Là où une banque verse les fonds. Pour un compte chez un opérateur, c'est le compte bancaire de celui-ci.",
   ],
-  own_transfers: ["Treasury transfers", "Virements de trésorerie"],
   own_transfers_empty: ["No money has been moved between our accounts yet.", "Aucun virement entre nos comptes pour l'instant."],
   new_own_transfer: ["New treasury transfer", "Nouveau virement de trésorerie"],
   own_verb: ["Transfer", "Virer"],
@@ -160,7 +159,6 @@ export const bookTexts = {
     "Les chiffres de la période et des précédentes sont figés définitivement. Aucun paiement n'est arrêté.",
   ],
   closed_by_two: ["Closed by {first} and {second}, {at}.", "Clôturée par {first} et {second}, {at}."],
-  not_finished: ["Open points, which do not prevent a closing:", "Points ouverts, qui n'empêchent pas la clôture :"],
   all_finished: ["No open points.", "Aucun point ouvert."],
   entries_by_two: [
     "An entry is booked when a second person has approved it.",

@@ -311,8 +311,6 @@ export const officeTexts = {
   outlook_short: ["Runs short", "Va manquer"],
   outlook_urgent: ["Add funds now", "À approvisionner"],
   outlook_lasts: ["Lasts beyond {until}.", "Suffit au-delà du {until}."],
-  outlook_add_now: ["Runs dry: {dry}. Add {sum} now.", "À sec : {dry}. Ajoutez {sum} dès maintenant."],
-  outlook_add_by: ["Runs dry: {dry}. Add {sum} by {by}.", "À sec : {dry}. Ajoutez {sum}, au plus tard : {by}."],
   outlook_expected: ["Expected", "Prévu"],
   outlook_queued: ["Queued", "En attente"],
   outlook_scheduled: ["Scheduled", "Programmé"],

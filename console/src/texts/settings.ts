@@ -79,8 +79,8 @@ export const settingTexts = {
   f_works_for: ["Works for", "Travaille pour"],
   f_role: ["Role", "Rôle"],
   f_role_hint: [
-    "A viewer reads, an operator pays, an approver signs, an admin also changes settings. Payroll, accounting and compliance are only for your own staff.",
-    "Un lecteur consulte, un opérateur paie, un approbateur signe, un administrateur change aussi les réglages. Paie, comptabilité et conformité sont pour la maison.",
+    "A viewer reads, an operator pays, an approver signs, an admin also changes settings. Payroll, accounting, compliance and treasurer are only for your own staff.",
+    "Un lecteur consulte, un opérateur paie, un approbateur signe, un administrateur change aussi les réglages. Paie, comptabilité, conformité et trésorier sont pour la maison.",
   ],
   role_viewer: ["Viewer", "Lecteur"],
   role_operator: ["Operator", "Opérateur"],

@@ -23,7 +23,6 @@ export const settlingTexts = {
   f_tax_included: ["The fees include it", "Comprise dans les frais"],
   f_own_price: ["Only for", "Seulement pour"],
   f_resolves_gridlock: ["Net the orders that wait for funds, each minute", "Compenser chaque minute les ordres en attente de fonds"],
-  plan_account: ["Bank account", "Compte bancaire"],
   plan_at: ["Time (UTC)", "Heure (UTC)"],
   plan_delay: ["Delay in days", "Délai en jours"],
   plan_minimum: ["Smallest payout", "Reversement minimal"],

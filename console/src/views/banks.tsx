@@ -7,7 +7,7 @@ import { Answer, Dialog, Facts, Field, Mark, Section, Since, toneOfBank, Total, 
 import { go, Link, place, to } from "../route";
 import { banks, banksOffered, lookAgain, may, now, recentSamples, useAsked } from "../store";
 import { t } from "../text";
-import { bankTitle } from "../bank_names";
+import { bankTitle, connectorState } from "../bank_names";
 
 export function Banks() {
   if (!banksOffered.value) return <Answer note={t("not_offered")}>{t("banks")}</Answer>;
@@ -74,6 +74,7 @@ export function Situation({ all, shown = all }: { all: Connector[]; shown?: Conn
   return (
     <>
       <Answer
+        title={t("view_banks")}
         tone={all.some(isDown) ? "act" : undefined}
         note={doubt + waiting ? t("situation_note", { doubt, waiting }) : t("nothing_in_doubt")}
       >
@@ -174,9 +175,9 @@ function Bank({ bank }: { bank: Connector }) {
   const allowed = may("operations:write");
   return (
     <>
-      <Answer tone={isDown(bank) ? "act" : undefined} note={bankInWords(bank) || withoutTrouble(bank)}>
-        <Mark tone={toneOfBank[bank.state]} /> {bankTitle(bank)}
-        {bank.state !== "working" && <> {stateInWords(bank)}</>}
+      <Answer title={bankTitle(bank)} tone={isDown(bank) ? "act" : undefined} note={bankInWords(bank) || withoutTrouble(bank)}>
+        <Mark tone={toneOfBank[bank.state]} />{" "}
+        {bank.state === "working" ? connectorState(bank) : `${bankTitle(bank)} ${stateInWords(bank)}`}
       </Answer>
       <div class="actions">
         <button type="button" disabled={!allowed} onClick={() => void check()}>

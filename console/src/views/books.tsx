@@ -32,6 +32,7 @@ export function Books() {
   return (
     <>
       <Answer
+        title={t("view_books")}
         tone={check?.ok === false ? "act" : undefined}
         note={health.data && (health.data.ready ? t("takes_orders", { count: health.data.in_flight }) : t("takes_no_orders"))}
       >

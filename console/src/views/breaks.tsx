@@ -50,7 +50,11 @@ export function Breaks() {
   const advice = one && !one.closed_at && known(`advice_${one.kind}`, "");
   return (
     <>
-      <Answer tone={state === "open" && urgent ? "act" : undefined} note={state === "open" ? note.filter(Boolean).join(" ") : undefined}>
+      <Answer
+        title={t("view_breaks")}
+        tone={state === "open" && urgent ? "act" : undefined}
+        note={state === "open" ? note.filter(Boolean).join(" ") : undefined}
+      >
         {state !== "open"
           ? t("breaks_closed")
           : !list.loaded

@@ -91,7 +91,7 @@ export function Doubt() {
             head: t("payer_payee"),
             width: "minmax(12rem, 1fr)",
             phone: "c",
-            cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
+            cell: (row) => <Parties of={row} />,
           },
           { head: t("payer_name"), width: "minmax(6rem, 1.5fr)", cell: (row) => nameOf(row.from_bank) },
           { head: t("view_signatures"), width: "minmax(6rem, 10rem)", cell: (row) => unsigned.has(row.settlement) && t("doubt_asked_for") },

@@ -70,7 +70,7 @@ export function Failed() {
                 <Link href={to("activity", each.id)}>
                   <Money {...each} />
                 </Link>{" "}
-                <Parties from={each.from_bank} to={each.to_bank} /> {each.obligation_id} <StageWord stage={each.stage} />
+                <Parties of={each} /> {each.obligation_id} <StageWord stage={each.stage} />
               </li>
             ))}
           </ul>
@@ -128,7 +128,7 @@ export function Failed() {
             head: t("payer_payee"),
             width: "minmax(12.5rem, 1fr)",
             phone: "c",
-            cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
+            cell: (row) => <Parties of={row} />,
           },
           {
             head: t("why"),

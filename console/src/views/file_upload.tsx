@@ -1,7 +1,7 @@
 // A file of salaries is dropped, or chosen. It is a draft until its uploader submits it.
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
-import { type Account, call, formOf, type Refusal } from "../api";
+import { useEffect, useState } from "preact/hooks";
+import { type Account, call, formOf, type Page, type Refusal } from "../api";
 import { Control } from "../kit/fields";
 import { go, to } from "../route";
 import { may, ofTheHouse, useAsked } from "../store";
@@ -77,6 +77,17 @@ export function Upload({ draft }: { draft?: Draft }) {
     setSaid((before) => ({ ...before, [name]: value }));
     if (!draft && remembered.includes(name)) localStorage.setItem(`paying_${name}`, value);
   };
+  const payFrom = (account: Account | undefined) => {
+    choose(account);
+    say("account", account?.id ?? "");
+    if (!said.country || said.country === countryOf(payer)) say("country", countryOf(account));
+  };
+  // A merchant with one wallet has nothing to choose.
+  const wallets = useAsked<Page<Account>>(ofTheHouse() || draft ? null : "/api/v1/accounts?kind=wallet&limit=2", 0).data?.data;
+  const only = wallets?.length === 1 ? wallets[0] : undefined;
+  useEffect(() => {
+    if (only && said.account !== only.id) payFrom(only);
+  }, [only?.id]);
   const [busy, setBusy] = useState(false);
   const [refused, setRefused] = useState<{ file: File; words: string; asks?: string } | null>(null);
   const field = (name: string) => ({
@@ -105,12 +116,7 @@ export function Upload({ draft }: { draft?: Draft }) {
           <Control
             spec={{ name: "account", label: "file_account", kind: "account" }}
             value={payer}
-            change={(value) => {
-              const account = value as Account | undefined;
-              choose(account);
-              say("account", account?.id ?? "");
-              if (!said.country || said.country === countryOf(payer)) say("country", countryOf(account));
-            }}
+            change={(value) => payFrom(value as Account | undefined)}
           />
         )}
         <label class="field">

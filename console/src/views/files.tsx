@@ -100,7 +100,7 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
   const values = { count: job.payments, sum: money(job.needed, job.currency), paid: job.paid, failed: job.failed + job.wrong };
   return (
     <>
-      <Answer tone={job.state === "PAUSED" ? "act" : undefined} note={job.note ?? undefined}>
+      <Answer title={job.file_name || t("view_files")} tone={job.state === "PAUSED" ? "act" : undefined} note={job.note ?? undefined}>
         {job.state === "APPROVED" && job.pay_at
           ? t("file_scheduled", { ...values, at: at(job.pay_at) })
           : t(job.replaced_by ? "file_answer_replaced" : `file_answer_${job.state}`, values)}

@@ -92,7 +92,7 @@ export function Hub() {
   const missing = list.rows.reduce((sum, one) => sum + missingOf(one).length, 0);
   return (
     <>
-      <Answer tone={missing ? "wait" : undefined} note={t("hub_note")}>
+      <Answer title={t("view_hub")} tone={missing ? "wait" : undefined} note={t("hub_note")}>
         {!list.loaded ? t("view_hub") : missing ? t("hub_answer", { count: missing }) : t("hub_none_missing")}
       </Answer>
       <Trouble refusal={list.refusal} />

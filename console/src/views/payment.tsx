@@ -8,13 +8,14 @@ import {
   type Connector,
   isDispute,
   type Page,
+  type Payout,
   paymentsOf,
   post,
   type Settlement,
   type Timeline,
 } from "../api";
 import { at, listed, money, shortId, sums } from "../format";
-import { Answer, Copied, Dialog, Facts, Field, Section, StageWord, Trouble } from "../kit/parts";
+import { Answer, Copied, Dialog, Facts, Field, Section, StageWord, Trouble, useParties } from "../kit/parts";
 import { go, Link, to } from "../route";
 import { banks, lookAgain, may, useAsked } from "../store";
 import { known, t } from "../text";
@@ -36,13 +37,14 @@ export function Payment({ id, asLeg = false }: { id: string; asLeg?: boolean }) 
   const past = useAsked<Page<Action>>(asked.data?.status === "COMPLETED" ? "/api/v1/actions?state=all&limit=200" : null, 0, ["action."]);
   const [open, setOpen] = useState<Asking | "resolve" | "cancel" | "retry" | null>(null);
   const payment = asked.data;
+  const parties = useParties(asLeg ? undefined : payment);
+  const payout = useAsked<Payout>(!asLeg && payment?.payout && may("transfers:read") ? `/api/v1/payouts/${payment.payout}` : null, 0).data;
   const breaks = useAsked<Page<Break>>(`/api/v1/breaks?state=all&settlement=${id}`, 60, ["break."]).data?.data;
   const disputes = breaks?.filter(({ kind }) => isDispute(kind));
   const dispute = breaks?.find(({ kind, closed_at }) => !closed_at && known(`advice_${kind}`, ""));
   if (!payment && asLeg) return null;
   if (!payment) return <Answer note={<Trouble refusal={asked.refusal} />}>{asked.refusal ? t("no_such_payment") : t("asking")}</Answer>;
   const sum = money(payment.amount, payment.currency);
-  const named = { ...payment, from_bank: payment.from_bank || t("our_ledger"), to_bank: payment.to_bank || t("our_ledger") };
   const later = payment.replaced_by;
   const allows = (action: Settlement["actions"][number]) => payment.actions.includes(action);
   const row = { settlement: payment.id, amount: payment.amount, currency: payment.currency };
@@ -151,7 +153,7 @@ export function Payment({ id, asLeg = false }: { id: string; asLeg?: boolean }) 
   return (
     <>
       <Answer tone={dispute ? "act" : payment.unknown ? "doubt" : undefined} note={note}>
-        {t("payment_title", { sum, from: named.from_bank, to: named.to_bank })}
+        {t("payment_title", { sum, from: parties.from, to: payout?.beneficiary.name ?? parties.to })}
       </Answer>
       <div class="actions">
         <StageWord stage={payment.stage} />

@@ -173,6 +173,25 @@ function told(event: TimelineEvent): string {
   return known(id, "") ? t(id as "log_incident_opened", values) : [kind, values.name, values.text, values.by].filter(Boolean).join(" · ");
 }
 
+/** The ledger records a routine arrival and a journal entry with the same event as a difference. Its cause tells them apart. */
+function Adjustment({ event }: { event: TimelineEvent }) {
+  const { amount, currency, booking } = event.payload;
+  const cause = String(event.payload.for);
+  const transfer = /(set_\w+) arriving$/.exec(cause)?.[1];
+  if (!transfer && !cause.startsWith("ent_"))
+    return (
+      <span>
+        {told(event)} <small>{String(booking)}</small>
+      </span>
+    );
+  return (
+    <span>
+      <Link href={transfer ? to("activity", transfer) : to("entries")}>{t(transfer ? "log_transfer_arrived" : "log_entry_booked")}</Link>{" "}
+      <b>{money(String(amount), String(currency))}</b>
+    </span>
+  );
+}
+
 function Line({ event, actions, breaks }: { event: TimelineEvent; actions: Action[]; breaks: Break[] }) {
   const about = breaks.find(({ id }) => id === event.payload.break);
   if (about)
@@ -195,12 +214,7 @@ function Line({ event, actions, breaks }: { event: TimelineEvent; actions: Actio
         <Link href={to("files", String(job))}>{told(event)}</Link> <b>{money(String(amount), String(currency))}</b>
       </span>
     );
-  if (event.kind === "account.adjusted")
-    return (
-      <span>
-        {told(event)} <small>{String(event.payload.booking)}</small>
-      </span>
-    );
+  if (event.kind === "account.adjusted") return <Adjustment event={event} />;
   return event.kind === "record.proposed" ? (
     <Link href={to("signatures", recordId(event))}>{told(event)}</Link>
   ) : (

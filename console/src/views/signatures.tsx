@@ -43,6 +43,7 @@ export function Signatures() {
   return (
     <>
       <Answer
+        title={t("view_signatures")}
         note={
           waiting.length ? t("signatures_note", { count: may("approve") ? waiting.length - mine : 0, mine }) : t("signatures_none_note")
         }

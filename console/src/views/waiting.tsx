@@ -114,7 +114,7 @@ export function Waiting() {
             head: t("payer_payee"),
             width: "minmax(12.5rem, 1fr)",
             phone: "c",
-            cell: (row) => <Parties from={row.from_bank} to={row.to_bank} />,
+            cell: (row) => <Parties of={row} />,
           },
           { head: t("why"), width: "minmax(10rem, 1.6fr)", cell: (row) => <small class="why">{why(row)}</small> },
           {

@@ -17,13 +17,32 @@ export const OutlookLabel = ({ outlook }: { outlook: Outlook }) => (
   <StateLabel tone={tones[outlook.state]}>{t(`outlook_${outlook.state}`)}</StateLabel>
 );
 
-export function advice({ runs_dry_at, add_by, to_add, account, expected }: Outlook): string {
-  if (!runs_dry_at) return t("outlook_lasts", { until: at(expected.at(-1)?.at) });
-  return t(add_by === expected[0]?.at ? "outlook_add_now" : "outlook_add_by", {
-    dry: at(runs_dry_at),
-    sum: money(to_add, account.currency),
-    by: at(add_by),
+/** The account runs short, or would on a busy day. */
+export const needsMoney = ({ runs_dry_at, refill }: Outlook): boolean => !!runs_dry_at || !isZero(refill);
+
+export function advice(outlook: Outlook): string {
+  const { runs_dry_at, recommended, recommended_by, incoming, account, expected } = outlook;
+  if (!needsMoney(outlook)) return t("outlook_lasts", { until: at(expected.at(-1)?.at) });
+  const why = runs_dry_at ? t("advice_dry", { dry: at(runs_dry_at) }) : t("advice_busy_day");
+  const coming = { sum: money(incoming, account.currency) };
+  if (isZero(recommended)) return `${why} ${t("advice_incoming_is_enough", coming)}`;
+  const send = t(recommended_by === expected[0]?.at ? "advice_send_now" : "advice_send_by", {
+    sum: money(recommended, account.currency),
+    by: at(recommended_by),
   });
+  return [why, send, !isZero(incoming) && t("advice_counts_incoming", coming)].filter(Boolean).join(" ");
+}
+
+export function TopUp({ outlook: { account, recommended, incoming }, from }: { outlook: Outlook; from?: unknown }) {
+  if (isZero(recommended) || !may("treasury:write")) return null;
+  // An account has one refill under way at most, so a further sum is an ordinary transfer.
+  const start = { type: isZero(incoming) ? "refill" : "transfer", from, to: account.id, amount: recommended };
+  const label = t("refill_with", { sum: money(recommended, account.currency) });
+  return (
+    <Opens label={label} of={accountName(account)}>
+      {(close) => <NewTransfer start={start} close={close} />}
+    </Opens>
+  );
 }
 
 function OneOutlook({ outlook }: { outlook: Outlook }) {
@@ -39,11 +58,7 @@ function OneOutlook({ outlook }: { outlook: Outlook }) {
       aside={<OutlookLabel outlook={outlook} />}
     >
       <p class="advice">{advice(outlook)}</p>
-      {!isZero(outlook.refill) && may("operations:write") && (
-        <Opens label={t("refill_with", { sum: sum(outlook.refill) })} of={accountName(account)} look="link">
-          {(close) => <NewTransfer start={{ type: "refill", to: account.id, amount: outlook.refill }} close={close} />}
-        </Opens>
-      )}
+      <TopUp outlook={outlook} />
       <Times
         label={accountName(account)}
         course="from zero"
@@ -63,6 +78,7 @@ function OneOutlook({ outlook }: { outlook: Outlook }) {
       <dl class="pairs">
         {[
           [t("figure_available"), sum(account.available)],
+          [t("outlook_incoming"), sum(outlook.incoming)],
           [t("outlook_queued"), sum(outlook.queued)],
           [t("outlook_scheduled"), sum(outlook.scheduled)],
           [t("f_cut_off"), at(outlook.next_cut_off)],

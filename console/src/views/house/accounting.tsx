@@ -1,76 +1,26 @@
-// The trial balance of a month or a day, its closing, and its files.
+// The trial balance of a month or a day, and its files.
 import { Download } from "lucide";
-import { download, post, query, type Shown } from "../../api";
-import { at, dayOf, grouped, isZero } from "../../format";
-import { type Option, optionsOf, reasonField, type Spec, type Values } from "../../kit/fields";
+import { download, query, type Shown } from "../../api";
+import { dayOf, grouped, isZero } from "../../format";
+import { optionsOf, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
-import { Card, Downloads, Empty, Filters, filtersHere, Opens, PageHead, StateLabel } from "../../kit/page";
+import { Card, Downloads, Empty, Filters, filtersHere, Opens, PageHead } from "../../kit/page";
 import { Trouble } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { lang, t } from "../../text";
-import { followProposal } from "../settings/record_form";
 import { ChartForm } from "./chart";
 
 type Balance = Shown<"TrialBalance">;
-const tones = { open: "wait", proposed: "held", closed: "good" } as const;
-const viewOfOpen: Record<string, string> = {
-  suspense: "entries",
-  fundings: "cover",
-  short_days: "cover",
-  unproved_days: "cover",
-  own_transfers: "treasury",
-};
 
-/** This month is the empty choice. */
-function months(): Option[] {
+/** This month and the 35 before it, such as "2027-03". */
+export function monthsBack(): string[] {
   const now = new Date();
-  return Array.from({ length: 36 }, (_, back) => {
-    const first = Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - back);
-    return [
-      back ? dayOf(first).slice(0, 7) : "",
-      new Date(first).toLocaleDateString(lang.value, { month: "long", year: "numeric", timeZone: "UTC" }),
-    ];
-  });
+  return Array.from({ length: 36 }, (_, back) => dayOf(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() - back)).slice(0, 7));
 }
-
-function Closing({ period }: { period: string }) {
-  const path = `/api/v1/closings/${encodeURIComponent(period)}`;
-  const { data, refusal } = useAsked<Shown<"Closing">>(path, 0, ["record."]);
-  if (!data) return <Trouble refusal={refusal} />;
-  const { state, open, requested_by, approved_by, closed_at } = data;
-  const title = t("close_period", { period });
-  return (
-    <Card title={t("record_closing")} aside={<StateLabel tone={tones[state]}>{t(`period_is_${state}`)}</StateLabel>}>
-      {state === "closed" && <p>{t("closed_by_two", { first: requested_by ?? "", second: approved_by ?? "", at: at(closed_at) })}</p>}
-      <p>{t(open.length ? "not_finished" : "all_finished")}</p>
-      <ul class="lines">
-        {open.map(({ kind, sentence }) => (
-          <li key={kind}>
-            <Link href={to(viewOfOpen[kind] ?? kind)}>{sentence}</Link>
-          </li>
-        ))}
-      </ul>
-      {state === "proposed" && <Link href={to("signatures", `closing:${period}`)}>{t("waits_for_signature")}</Link>}
-      {state === "open" && may("reconciliation:write") && (
-        <Opens label={title}>
-          {(close) => (
-            <FormPanel
-              title={title}
-              verb={t("ask_second_person")}
-              specs={[reasonField]}
-              act={(values) => post(path, values).then(followProposal)}
-              close={close}
-            >
-              <p>{t("closing_effect")}</p>
-            </FormPanel>
-          )}
-        </Opens>
-      )}
-    </Card>
-  );
-}
+export const monthName = (month: string): string =>
+  new Date(month).toLocaleDateString(lang.value, { month: "long", year: "numeric", timeZone: "UTC" });
 
 function Export({ from, to: last, close }: { from: string; to: string; close: () => void }) {
   const specs: Spec[] = [
@@ -147,7 +97,7 @@ export function Accounting() {
       </PageHead>
       <Filters
         specs={[
-          { name: "month", label: "f_month", options: months() },
+          { name: "month", label: "f_month", options: monthsBack().map((month, back) => [back ? month : "", monthName(month)]) },
           { name: "day", label: "or_one_day", kind: "date" },
         ]}
       />
@@ -155,10 +105,12 @@ export function Accounting() {
         <Downloads path={`/api/v1/income-statement${query(toPrint)}`}>{t("income_statement")}</Downloads>
         <Downloads path={`/api/v1/margins${query(toPrint)}`}>{t("margin_by_operator")}</Downloads>
         <Downloads path={`/api/v1/margins${query({ ...toPrint, by: "merchant" })}`}>{t("margin_by_merchant")}</Downloads>
+        {data && data.to < today && (
+          <Link href={to("closing", "", filtersHere())}>{t(data.closed ? "period_is_closed" : "view_closing")}</Link>
+        )}
       </div>
       <Trouble refusal={refusal} />
       {!!data?.chart_gaps.length && <p class="trouble">{t("chart_gaps", { accounts: data.chart_gaps.join(", ") })}</p>}
-      {data && data.to < today && <Closing period={period} />}
       {data?.totals.length === 0 && (
         <div class="card">
           <Empty>{t("no_entries_yet")}</Empty>

@@ -69,7 +69,7 @@ function Unbacked({ cover: { unbacked_fundings: fundings, currency } }: { cover:
 function CoverCard({ cover }: { cover: OneCover }) {
   const { currency, state, surplus, owed_in, fees_not_swept: fees } = cover;
   const sum = (amount: string) => <Money amount={amount} currency={currency} />;
-  const sweep = may("operations:write") && !isZero(fees) && !fees.startsWith("-") && (
+  const sweep = may("treasury:write") && !isZero(fees) && !fees.startsWith("-") && (
     <Opens label={t("sweep_verb")} of={currency} look="link">
       {(close) => <NewTransfer start={{ type: "sweep", amount: fees }} close={close} />}
     </Opens>

@@ -59,24 +59,29 @@ function Terms({ account, terms, own, close }: { account: Account; terms: Values
   );
 }
 
-export function OwnAccountsCard({ own }: { own: OwnAccounts }) {
+/** Returns a function that gives the record `own_account` of an account, once these are known. */
+export function useOwnTerms(): ((account: string) => Values) | undefined {
   const records = useAsked<Page<Shown<"Record">>>("/api/v1/records/own_account", 60, ["record."]).data?.data;
-  if (!records) return null;
+  return records && ((account) => records.find(({ name }) => name === account)?.value ?? {});
+}
+
+export function OwnAccountsCard({ own, termsOf }: { own: OwnAccounts; termsOf: (account: string) => Values }) {
+  const edits = may("operations:write");
   return (
-    <Card title={t("own_accounts")}>
+    <Card title={t("own_accounts")} aside={<Link href={to("cover")}>{t("view_cover")}</Link>}>
       <Grid
         label={t("own_accounts")}
-        heads={[t("account"), t("safeguarding"), t("refilled_from"), t("available"), t("edit")]}
+        heads={[t("account"), t("safeguarding"), t("refilled_from"), t("available"), ...(edits ? [t("edit")] : [])]}
         numbersFrom={3}
         rows={own.open.map((account) => {
-          const terms = records.find(({ name }) => name === account.id)?.value ?? {};
+          const terms = termsOf(account.id);
           return [
             account.id,
             <Link href={to("accounts", account.id)}>{accountName(account)}</Link>,
             t(terms.safeguarding ? "yes" : "no"),
             terms.refill_from ? own.nameOf(String(terms.refill_from)) : "–",
             <Money amount={account.available ?? account.balance} currency={account.currency} />,
-            may("operations:write") && (
+            edits && (
               <Opens label={t("edit")} of={`${accountName(account)} ${account.currency}`} look="link">
                 {(close) => <Terms account={account} terms={terms} own={own} close={close} />}
               </Opens>

@@ -1,7 +1,7 @@
 // A merchant's wallet, with its volume and the plan by which it is paid out.
 import { call, type RecordStory, type Shown } from "../../api";
 import { at, count, money } from "../../format";
-import { bodyOf, linesOf, reasonField, type Spec, type Values } from "../../kit/fields";
+import { bodyOf, reasonField, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Card, Opens } from "../../kit/page";
 import { Dialog, Facts, Trouble } from "../../kit/parts";
@@ -13,6 +13,7 @@ import { recordPath } from "../proposal";
 import { weekdays } from "../settings/kinds";
 import { followProposal } from "../settings/record_form";
 import { Replaces } from "../settings/records";
+import { sayPlan } from "../settings/sentences";
 import { useRef } from "preact/hooks";
 
 interface Props {
@@ -88,13 +89,9 @@ export function Wallet({ merchant, wallet }: Props) {
           wallet.debt_since && [t("merchant_debt", { at: at(wallet.debt_since) }), money(wallet.debt, currency)],
           next && [t("next_settlement"), `${money(next.amount, currency)} · ${next.at ? at(next.at) : t("next_waits")}`],
           [t("takings_since", { at: at(wallet.volume_since) }), `${money(volume.gross, currency)} (${count(volume.collections)})`],
-          [t("plan_account"), plan ? `${plan.holder} · ${plan.account_number} · ${plan.bank}` : t("plan_none")],
-          ...(plan ? terms() : []).map((spec): [string, string] => [
-            t(spec.label),
-            linesOf(spec, (plan as Values)[spec.name]).join() || t("all"),
-          ]),
         ]}
       />
+      <p class="plan">{plan ? sayPlan(plan, currency).join(" ") : t("plan_none")}</p>
     </Card>
   );
 }

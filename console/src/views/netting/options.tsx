@@ -93,7 +93,7 @@ export function LeftOver({ of: { left_over, currency } }: { of: Outlook }) {
           .map((one) => [
             one.obligation_id,
             one.obligation_id,
-            <Parties from={one.from_bank} to={one.to_bank} />,
+            <Parties of={one} />,
             one.held_up_by ?? "–",
             <Since when={one.owed_since} />,
             money(one.amount, currency),

@@ -3,6 +3,7 @@ import { type Page, type Shown, wayTerms } from "../../api";
 import { amountField, currencyField, type Option, optionsOf, orAll, type Spec, type Values } from "../../kit/fields";
 import { may, ofTheHouse, useAsked } from "../../store";
 import { lang, t } from "../../text";
+import { sayBands, sayConnectorPrices, sayLimit, sayRate, sayTax, sayWhoPays } from "./sentences";
 
 export type Setting = Shown<"Record">;
 export const useRecords = (kind: string) =>
@@ -59,15 +60,15 @@ const feeSchedule = (participants: Option[]): Kind => ({
     { name: "owner", label: "f_own_price", options: orAll(participants.filter(([one]) => one !== "house")) },
   ],
   fields: [
-    { name: "paid_by", label: "f_paid_by", options: optionsOf("paid_by", ["sender", "receiver"]) },
     {
       name: "bands",
       label: "f_bands",
       kind: "rows",
       of: (["up_to", "percent", "flat", "min", "max"] as const).map((part) => ({ name: part, label: `f_${part}`, kind: "amount" })),
+      say: sayBands,
     },
+    { name: "paid_by", label: "f_paid_by", options: optionsOf("paid_by", ["sender", "receiver"]), say: sayWhoPays },
   ],
-  columns: ["paid_by", "bands"],
   start: { charged: "collect", paid_by: "receiver", bands: [{}] },
   dated: true,
 });
@@ -89,9 +90,9 @@ const connectorPrice: Kind = {
           kind: "amount" as const,
         })),
       ],
+      say: sayConnectorPrices,
     },
   ],
-  columns: ["prices"],
   start: { prices: [{ currency: "XOF" }] },
   dated: true,
 };
@@ -205,7 +206,7 @@ export const kindsWith = (participants: Option[] = []) =>
           label: "f_role",
           needed: true,
           hint: "f_role_hint",
-          options: optionsOf("role", ["viewer", "operator", "approver", "admin", "payroll", "accounting", "compliance"]),
+          options: optionsOf("role", ["viewer", "operator", "approver", "admin", "payroll", "accounting", "compliance", "treasurer"]),
         },
         { name: "person", label: "f_person", kind: "flag" },
         { name: "email", label: "f_email", hint: "f_email_hint" },
@@ -220,27 +221,28 @@ export const kindsWith = (participants: Option[] = []) =>
     fee_tax: {
       naming: [currencyField],
       fields: [
-        { name: "percent", label: "f_percent", kind: "amount", needed: true },
+        { name: "percent", label: "f_percent", kind: "amount", needed: true, say: sayTax },
         { name: "included", label: "f_tax_included", kind: "flag" },
       ],
       dated: true,
     },
     wallet_limits: {
       naming: [currencyField, { ...tier, needed: true }],
-      fields: [
-        { name: "transfer_max", label: "f_transfer_max", kind: "amount" },
-        { name: "balance_max", label: "f_balance_max", kind: "amount" },
-        { name: "day_max", label: "f_day_max", kind: "amount" },
-        { name: "month_max", label: "f_month_max", kind: "amount" },
-        { name: "month_in_max", label: "f_month_in_max", kind: "amount" },
-      ],
+      fields: (["transfer_max", "balance_max", "day_max", "month_max", "month_in_max"] as const).map(
+        (limit): Spec => ({ name: limit, label: `f_${limit}`, kind: "amount", say: sayLimit(limit, `say_${limit}`) }),
+      ),
       dated: true,
     },
-    bulk_limits: { naming: [currencyField], fields: [{ ...amountField, name: "one_person_max", label: "f_one_person_max" }] },
+    bulk_limits: {
+      naming: [currencyField],
+      fields: [
+        { ...amountField, name: "one_person_max", label: "f_one_person_max", say: sayLimit("one_person_max", "say_one_person_max") },
+      ],
+    },
     rate_limit: {
       naming: [{ ...title, label: "f_client" }],
       fields: [
-        { name: "requests", label: "f_requests", kind: "number", needed: true },
+        { name: "requests", label: "f_requests", kind: "number", needed: true, say: sayRate },
         { name: "seconds", label: "f_seconds", kind: "number", needed: true },
       ],
     },

@@ -71,7 +71,9 @@ function Records({ kind }: { kind: KindName }) {
   );
   const row = (record: Setting): [string, ...ComponentChildren[]] => {
     const value = record.value ?? {};
-    const cells = columns ? shown.map((spec) => <Lines lines={linesOf(spec, value[spec.name])} />) : [inWords(fields, value)];
+    const cells = columns
+      ? shown.map((spec) => <Lines lines={linesOf(spec, value[spec.name])} />)
+      : [inWords(fields, { currency: /^[A-Z]{3}\b/.exec(record.name)?.[0], ...value })];
     return [
       record.name,
       <b>

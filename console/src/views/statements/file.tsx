@@ -1,13 +1,13 @@
 // A file of a bank: how it comes in, what it holds, and whether it counts as the bank's word.
 import { useState } from "preact/hooks";
-import { type Account, type Page, post, type StatementFile } from "../../api";
+import { post, type StatementFile } from "../../api";
 import { count, grouped } from "../../format";
 import { Grid } from "../../kit/grid";
 import { Answer, Dialog, Facts, Field, Section, type Tone, Trouble, When } from "../../kit/parts";
 import { go, Link, place, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";
-import { accountName } from "../../kit/fields";
+import type { Option } from "../../kit/fields";
 import { Drop } from "../file_upload";
 import { changes } from "./proof";
 import { SheetReading } from "./reading";
@@ -23,8 +23,7 @@ export const toneOfFile: Record<StatementFile["standing"], Tone> = {
   withdrawn: "quiet",
 };
 
-export function StatementDrop() {
-  const nostros = useAsked<Page<Account>>("/api/v1/accounts?kind=nostro&limit=200", 0).data?.data ?? [];
+export function StatementDrop({ accounts }: { accounts: Option[] }) {
   const [said, setSaid] = useState<Said>({});
   const { busy, refused, send: sendWith } = useImport();
   const send = (file: File | undefined) => {
@@ -40,9 +39,9 @@ export function StatementDrop() {
           <span>{t("account")}</span>
           <select value={said.account ?? ""} onChange={(event) => setSaid({ ...said, account: event.currentTarget.value })}>
             <option value="">{t("statement_names_account")}</option>
-            {nostros.map((one) => (
-              <option key={one.id} value={one.id}>
-                {accountName(one)} · {one.currency}
+            {accounts.map(([id, name]) => (
+              <option key={id} value={id}>
+                {name}
               </option>
             ))}
           </select>
@@ -121,10 +120,11 @@ export function FileOfBank({ id }: { id: string }) {
   return (
     <>
       <Answer
+        title={file.file_name || id}
         tone={file.standing === "faulty" || partlyFaulty ? "act" : undefined}
         note={`${place.value.filters.has("known") ? t("statement_known") : ""} ${t(`standing_means_${file.standing}`)} ${partlyFaulty ? t("standing_means_faulty") : ""}`}
       >
-        {file.file_name || id}: {t(`standing_${file.standing}`)}
+        {t("statement_stands", { standing: t(`standing_${file.standing}`) })}
       </Answer>
       <Facts
         rows={[

@@ -194,7 +194,7 @@ export function AccountProof({ account }: { account: string }) {
   ];
   return (
     <>
-      <Answer tone={holds ? undefined : "act"} note={note.filter(Boolean).join(" ")}>
+      <Answer title={t("group_reconciliation")} tone={holds ? undefined : "act"} note={note.filter(Boolean).join(" ")}>
         {!gap
           ? t("proof_no_balance", { name })
           : t(isZero(gap) ? "proof_same" : gap.startsWith("-") ? "proof_less" : "proof_more", {

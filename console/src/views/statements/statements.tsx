@@ -5,10 +5,11 @@ import { count, isZero, listed } from "../../format";
 import { accountName } from "../../kit/fields";
 import { Named } from "../../kit/page";
 import { Answer, Mark, Money, Section, type Tone, Trouble, When } from "../../kit/parts";
-import { place, to } from "../../route";
+import { Link, place, to } from "../../route";
 import { may, useAsked, useList } from "../../store";
 import { Table } from "../../kit/table";
 import { t } from "../../text";
+import { useOwnAccounts } from "../house/own_accounts";
 import { BreaksByAge } from "./ages";
 import { FileOfBank, StatementDrop, toneOfFile } from "./file";
 import { AccountProof, changes } from "./proof";
@@ -40,30 +41,49 @@ function CompareNow({ done }: { done: () => void }) {
   );
 }
 
-function NamedAccount({ account, bank, external_id }: Comparison) {
-  const { data } = useAsked<Account>(may("accounts:read") ? `/api/v1/accounts/${account}` : null, 0);
-  return <Named name={data ? accountName(data) : bank} code={external_id} />;
+function NeverCompared({ accounts }: { accounts: Account[] }) {
+  return (
+    <Section title={t("never_compared")}>
+      <p class="hint">{t("never_compared_note")}</p>
+      <ul class="lines">
+        {accounts.map((one) => (
+          <li key={one.id}>
+            <div>
+              <Mark tone="wait" /> <Link href={to("accounts", one.id)}>{accountName(one)}</Link>
+            </div>
+            <Money amount={one.balance} currency={one.currency} />
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
 }
 
 function Overview() {
   const accounts = useList<Comparison>("/api/v1/reconciliations", 15, changes);
   const files = useList<StatementFile>("/api/v1/bank-statements", 60, changes);
+  const own = useOwnAccounts();
+  const never = accounts.loaded && !accounts.more ? own.open.filter(({ id }) => !accounts.rows.some(({ account }) => account === id)) : [];
   const troubled = accounts.rows.filter((row) => toneOfAccount(row) !== "good").length;
   const concerns = useAsked<Shown<"Concerns">>(may("operations:read") ? "/api/v1/concerns" : null, 15, changes).data?.data;
-  const open = concerns?.filter(({ kind }) => kind === "no_statement" || kind === "suspense") ?? [];
+  const isNew = (account: string | null) => never.some(({ id }) => id === account);
+  const open = concerns?.filter(({ kind, subject }) => (kind === "no_statement" && !isNew(subject)) || kind === "suspense") ?? [];
   const missing = open.filter(({ kind }) => kind === "no_statement").length;
   const toneOfRow = (row: Comparison) =>
     toneOfAccount(row) === "good" && open.some(({ subject }) => subject === row.account) ? "wait" : toneOfAccount(row);
   const headline = () => {
     if (accounts.loaded && !accounts.rows.length) return t("statements_none");
-    if (troubled) return t("statements_differ", { count: troubled });
-    if (missing) return t("statements_missing", { count: missing });
+    const findings = [
+      troubled ? t("statements_differ", { count: troubled }) : missing && t("statements_missing", { count: missing }),
+      never.length && t("statements_never", { count: never.length }),
+    ].filter(Boolean);
+    if (findings.length) return findings.join(". ");
     return accounts.loaded && concerns ? (open[0]?.title ?? t("statements_agree")) : t("view_statements");
   };
   const sum = (amount: string | null, { currency }: Comparison) => (amount === null ? "–" : <Money amount={amount} currency={currency} />);
   return (
     <>
-      <Answer tone={troubled ? "act" : open.length ? "wait" : undefined}>{headline()}</Answer>
+      <Answer tone={troubled ? "act" : open.length || never.length ? "wait" : undefined}>{headline()}</Answer>
       {open.map(({ kind, subject, title, cause, sums }) => (
         <p key={kind + subject}>
           <Mark tone="wait" /> {[title, cause, listed(sums)].filter(Boolean).join(" · ")}
@@ -85,7 +105,8 @@ function Overview() {
                 phone: "a",
                 cell: (row) => (
                   <>
-                    <Mark tone={toneOfRow(row)} /> <NamedAccount {...row} />
+                    <Mark tone={toneOfRow(row)} />{" "}
+                    <Named name={own.find(row.account) ? own.nameOf(row.account) : row.bank} code={row.external_id} />
                   </>
                 ),
               },
@@ -103,11 +124,12 @@ function Overview() {
             ]}
           />
           <CompareNow done={accounts.again} />
-          <BreaksByAge />
         </>
       )}
+      {never.length > 0 && <NeverCompared accounts={never} />}
+      {accounts.rows.length > 0 && <BreaksByAge />}
       <Section title={t("statement_files")}>
-        {may("reconciliation:write") && <StatementDrop />}
+        {may("reconciliation:write") && <StatementDrop accounts={own.options} />}
         <Table
           label={t("statement_files")}
           list={files}
