@@ -1,8 +1,10 @@
 #include "ledger/ledger_book.hpp"
 
 #include "domain/merchants/new_merchant.hpp"
+#include "domain/rails/connector_record.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/rule_records.hpp"
+#include "ledger/operations/connector_accounts.hpp"
 
 namespace settled {
 namespace {
@@ -76,6 +78,13 @@ RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch&
     if (request.kind == account_terms_type.name) return accounts.approve_terms(request, proposal, batch);
     if (request.kind == invitation_type.name) return enrolments.approve_passkey(request, proposal, batch);
     if (request.kind == new_merchant_type.name) return enrolments.approve_merchant(request, proposal, batch);
+    if (request.kind == connector_record_type.name) {
+      if (auto refusal = check_connector_accounts(proposal.value, core_)) return {{}, {std::move(*refusal)}};
+      auto decided = rule_operations.decide_record(request, batch);
+      if (decided.refusals.empty())
+        ConnectorAccountOpening{settings_, core_, records_, accounts}.open(proposal, request, batch);
+      return decided;
+    }
     if (request.kind == break_closing_type.name)
       return break_operations.approve_closing(request, proposal, std::move(known), batch);
   }

@@ -30,6 +30,17 @@ struct ManagerAnswer {
   std::vector<Refusal> refusals;  // empty: it was done
 };
 
+/// Checks a new connector, and logs in at its bank without moving money.
+struct TestConnector {
+  std::string name, value;
+};
+struct ConnectorTested {
+  enum class Outcome : std::uint8_t { works, fails, untested };
+  Outcome outcome = Outcome::untested;
+  Text text = {};
+  std::vector<Refusal> refusals = {};  // of its settings
+};
+
 struct ReadConnectorTypes {};
 /// A document that the API shows as it is.
 struct ConnectorDocument {
@@ -39,6 +50,7 @@ struct ConnectorDocument {
 
 /// runtime/rails/connector_manager: starts, replaces and drains the rails.
 using ConnectorManagerActor = caf::typed_actor<caf::replies_to<CheckConnectorChange>::with<ManagerAnswer>,
+                                               caf::replies_to<TestConnector>::with<ConnectorTested>,
                                                caf::replies_to<FollowRecords>::with<ManagerAnswer>,
                                                caf::replies_to<ResetCircuit>::with<ManagerAnswer>,
                                                caf::replies_to<ReadConnectorTypes>::with<ConnectorDocument>>;

@@ -170,7 +170,7 @@ set_tests_properties(install_archive install_evidence install_vault install_clus
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).
 if(NOT SETTLED_SANITIZE STREQUAL "thread")
   add_custom_target(console_tests DEPENDS settled settled-sandbox settlectl)
-  set(console_tests console tokens passkeys browsers webhooks nats one_api examples office office_api unpaid team books compliance settling manual work mail)
+  set(console_tests console tokens passkeys browsers webhooks nats one_api examples office office_api unpaid team books compliance settling setup manual work mail)
   foreach(name ${console_tests})
     add_test(NAME ${name} COMMAND ${CMAKE_SOURCE_DIR}/console/test/console_tests ${name})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${time_limit} LABELS "e2e" ENVIRONMENT "${test_environment}")

@@ -2,6 +2,8 @@
 
 #include "actors/blocking_asker.hpp"
 #include "actors/work/work_queue.hpp"
+#include "connectors/connector_words.hpp"
+#include "domain/rails/connector_record.hpp"
 #include "domain/records/words.hpp"
 #include "domain/work/approval_id.hpp"
 #include "text/catalogue/house/work.hpp"
@@ -34,6 +36,7 @@ class ApprovalReading {
     if (!proposal) return {};  // It was decided just now, so its digest approves nothing.
     if (is_of_compliance(id.kind))
       return asker_.ask<InWords>(sources_.ledger, DescribeForCompliance{*proposal});
+    if (id.kind == connector_record_type.name && !proposal->removed()) return connector_in_words(*proposal);
     if (is_about_the_books(*proposal))
       return asker_.ask<InWords>(sources_.statements, DescribeProposal{*proposal});
     return setting_in_words(*proposal, *records);

@@ -93,8 +93,8 @@ ConnectorConfig connector_from(const std::string& name, const std::string& value
   }
   auto c = record_defaults(*type);
   c.name = name;
-  const JsonValue* given =
-      JsonFields(record, "", {"type", "settings"}, problems).find("settings", true, JsonKind::object);
+  const JsonValue* given = JsonFields(record, "", {"type", "settings", "accounts"}, problems)
+                               .find("settings", true, JsonKind::object);
   if (!given) return c;
   const auto keys = record_settings(types, *type);
   std::vector<std::string_view> names;

@@ -14,6 +14,7 @@ import { go, place, to } from "./route";
 import { arrive, SignIn } from "./sign_in";
 import { connect, live, may, now, troubled } from "./store";
 import { lang, t } from "./text";
+import { useLeadToSetup } from "./views/setup/setup";
 
 /** Apart from the frame, which is not drawn again each second. */
 const PrintedDay = () => <p class="printed">{longDay(now.value)}</p>;
@@ -22,6 +23,7 @@ function Console() {
   const [help, setHelp] = useState(false);
   const head = useRef<HTMLDivElement>(null);
   const View = viewHere()?.show;
+  const isUndecided = useLeadToSetup();
   useEffect(() => {
     const watch = new ResizeObserver(() => document.documentElement.style.setProperty("--top", `${head.current?.offsetHeight ?? 0}px`));
     watch.observe(head.current!);
@@ -60,7 +62,7 @@ function Console() {
       <div class={`frame${live.value.live ? "" : " stale"}`}>
         <Menu />
         <main id="view" tabIndex={-1}>
-          {View ? <View /> : <h1>{t("no_such_view")}</h1>}
+          {View ? !isUndecided && <View /> : <h1>{t("no_such_view")}</h1>}
         </main>
       </div>
 

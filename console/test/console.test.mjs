@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { answer, askForApproval } from "./first_day.mjs";
 import { Night, until } from "./night.mjs";
 import { barriers, foreign, heading, openPage, tabTo, verdict } from "./people.mjs";
 import { views } from "./views.mjs";
@@ -515,39 +516,48 @@ test("two people add a connector with before and after, and it passes its certif
   const [first, second] = [await person(), await person(night.keys.second)];
   const { url, key_id, secret } = (await night.bank("DAKAR")).settings;
   const press = (own, name) => own.getByRole("button", { name, exact: true }).press("Enter");
-  const sign = async (row) => {
+  const sign = async (shown) => {
     await first.waitForURL("**/signatures/*");
     await second.goto(first.url());
-    await second.getByRole("row", { name: row }).waitFor();
-    const { digest } = (await night.ask("GET", "/api/v1/records/connector/thies")).proposal;
+    await shown.waitFor();
+    const { digest } = (await night.ask("GET", "/api/v1/records/connector/thies-test")).proposal;
     await second.locator(".approve input").fill(digest.slice(0, 8));
     await Promise.all([second.waitForResponse("**/approve"), second.keyboard.press("Enter")]);
   };
   await night.answer();
   await first.goto(`${night.url}/console/connectors`);
-  await press(first, "Add a connector…");
-  for (const [label, text] of Object.entries({ Name: "thies", url, key_id, secret: "in plain text", banks: "THIESNDA" }))
-    await first
-      .locator("dialog")
-      .getByLabel(new RegExp(`^${label}`))
-      .fill(text);
-  await first.getByLabel(/^status/).selectOption("testing");
-  await press(first, "Ask for approval");
+  await press(first, "Connect a bank…");
+  await answer(first, {
+    "want to connect": "A bank with a payment API",
+    "its name": "Thiès",
+    "its BIC": "THIESNDA",
+    "live system": "Test: we certify it first",
+    "address of its API": url,
+    "know our key": key_id,
+    "“not found” final": "30",
+    "can it pay": "Only those of its own customers",
+    "stored in another place": true,
+    "share with the bank": "in plain text",
+  });
+  await press(first, "Test the connection");
   await first
     .getByRole("alert")
-    .getByText(/settings\/secret.*a secret in plain text/)
+    .getByText(/share with the bank.*a secret in plain text/)
     .waitFor();
-  await first.getByLabel(/^secret/).fill(secret);
-  await press(first, "Ask for approval");
-  await sign("banks – THIESNDA");
+  await answer(first, { "share with the bank": secret });
+  await press(first, "Test the connection");
+  await first.getByText("can be tested only after the approval").waitFor();
+  await askForApproval(first);
+  await first.getByRole("link", { name: "thies-test waits for approval" }).click();
+  await sign(second.getByText("It carries payments to THIESNDA."));
 
-  await first.goto(`${night.url}/console/connectors/thies`);
+  await first.goto(`${night.url}/console/connectors/thies-test`);
   await press(first, "Change…");
   await first.getByLabel(/^banks/).fill("THIESNDA, MBOUSNDA");
   await press(first, "Ask for approval");
-  await sign("banks THIESNDA THIESNDA, MBOUSNDA");
+  await sign(second.getByRole("row", { name: "banks THIESNDA THIESNDA, MBOUSNDA" }));
 
-  await first.goto(`${night.url}/console/connectors/thies`);
+  await first.goto(`${night.url}/console/connectors/thies-test`);
   await press(first, "Certify…");
   await press(first, "Certify");
   await first.getByText(`Passed at ${url}`).waitFor();

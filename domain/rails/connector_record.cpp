@@ -1,15 +1,17 @@
 #include "domain/rails/connector_record.hpp"
 
 #include "domain/rails/connector_setup.hpp"
+#include "domain/rails/new_connector.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/reference.hpp"
 
 namespace settled {
 namespace {
 void check_connector_record(const RecordCheck& check) {
-  JsonFields fields(check.value, "", {"type", "settings"}, check.problems);
+  JsonFields fields(check.value, "", {"type", "settings", "accounts"}, check.problems);
   fields.text("type", true);
   fields.find("settings", true, JsonValue::Kind::object);
+  if (check.problems.empty()) read_connector_accounts(check.value, check.problems);
 }
 }  // namespace
 

@@ -87,6 +87,10 @@ inline constexpr Field cover_rule[] = {
      "The business days for which money may be in transit: 3 by default, and at most 10."},
 };
 
+inline constexpr Field setup_step[] = {
+    {"skipped", flag, optional, "If true, the set-up checklist no longer asks for this step."},
+};
+
 inline constexpr Field fee_schedule[] = {
     {"paid_by", text, optional, "Who pays the fee. The default is the sender.", "sender|receiver"},
     {"bands",

@@ -26,6 +26,7 @@
 #include "domain/rules/risk.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "domain/rules/wallet_limits.hpp"
+#include "domain/setup/checklist.hpp"
 #include "domain/wallets/fees.hpp"
 #include "domain/wallets/operators.hpp"
 #include "domain/wallets/payment_route.hpp"
@@ -88,7 +89,8 @@ std::span<const RecordType> record_types() {
                               recovery_decision_type,
                               connector_price_type,
                               invitation_type,
-                              new_merchant_type};
+                              new_merchant_type,
+                              setup_step_type};
   return all;
 }
 

@@ -27,6 +27,7 @@ Resource bank_resource();
 Resource connector_resource();
 Resource connector_change_resource();
 Resource exchange_resource();
+Resource checklist_resource();
 Resource bank_profile_resource();
 Resource bank_directory_resource();
 Resource incident_resource();
@@ -109,6 +110,7 @@ inline constexpr std::array resource_files{order_resource,
                                            connector_resource,
                                            connector_change_resource,
                                            exchange_resource,
+                                           checklist_resource,
                                            bank_profile_resource,
                                            bank_directory_resource,
                                            incident_resource,

@@ -9,6 +9,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "ledger/checks/account_checks.hpp"
 #include "ledger/checks/merchant_check.hpp"
+#include "ledger/operations/connector_accounts.hpp"
 #include "ledger/recovery/recovery.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/banks/connectors.hpp"
@@ -143,6 +144,8 @@ RecordsFound RuleOperations::change_record(const ChangeRecord& request, LedgerBa
     return change_record(marked, batch);
   }
   if (auto refusal = check_own_account(request, core_)) return {{}, {std::move(*refusal)}};
+  if (request.kind == connector_record_type.name)
+    if (auto refusal = check_connector_accounts(request.value, core_)) return {{}, {std::move(*refusal)}};
   if (auto refusal = check_connector_price(request, settings_, records_.records()))
     return {{}, {std::move(*refusal)}};
   if (auto refusals = check_open_payments(request, open_); !refusals.empty())

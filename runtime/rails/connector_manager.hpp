@@ -50,6 +50,9 @@ class ConnectorManager {
   /// With `at_once`, what has failed is tried without its pause.
   void look(bool at_once);
   std::vector<Refusal> check(const CheckConnectorChange& change);
+  /// Returns null if the connector must not log in before its approval.
+  /// REQUIRES: `check` has no objection to it.
+  std::shared_ptr<Connector> connector_to_test(const TestConnector& test) const;
   caf::expected<ManagerAnswer> reset(const ResetCircuit& request);
   /// Stops all rails. Later calls do nothing.
   void close();

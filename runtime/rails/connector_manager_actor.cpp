@@ -2,12 +2,15 @@
 #include "config/connectors/connector_json.hpp"
 #include "config/setting.hpp"
 #include "connectors/registry.hpp"
+#include "domain/rails/new_connector.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "runtime/rails/connection_tester.hpp"
 #include "runtime/rails/connector_manager.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/decisions.hpp"
+#include "text/catalogue/house/setup.hpp"
 #include "text/encoding/utf8.hpp"
 #include "text/json/json_text.hpp"
 
@@ -70,6 +73,13 @@ ConnectorManagerWithTimer::behavior_type connector_manager(ConnectorManagerWithT
         return ManagerAnswer{};
       },
       [=](const CheckConnectorChange& change) { return ManagerAnswer{manager->check(change)}; },
+      [=](const TestConnector& test) -> caf::result<ConnectorTested> {
+        auto refusals = manager->check({CheckConnectorChange::Kind::add, test.name, test.value});
+        if (!refusals.empty()) return ConnectorTested{.refusals = std::move(refusals)};
+        auto connector = manager->connector_to_test(test);
+        if (!connector) return ConnectorTested{.text = say_setup("test_after_approval")};
+        return self->delegate(spawn_connection_tester(self->system(), std::move(connector)), test);
+      },
       [=](const ResetCircuit& request) -> caf::result<ManagerAnswer> { return manager->reset(request); },
       [](const ReadConnectorTypes&) { return ConnectorDocument{connector_types_json(connector_schemas())}; },
   };
@@ -115,6 +125,14 @@ std::vector<Refusal> ConnectorManager::check(const CheckConnectorChange& change)
              say_connector("a_new_connector")}};
   if (exists && only_drains(*rail, made)) return {};
   return std::move(made.problems);
+}
+
+std::shared_ptr<Connector> ConnectorManager::connector_to_test(const TestConnector& test) const {
+  if (!is_testable_alone(test.value, settings_.factory.config.security.connector_secrets)) return nullptr;
+  // The log of exchanges and the metrics know only approved connectors.
+  ConnectorFactory unlogged = settings_.factory;
+  unlogged.on_call = [](const CallRecord&, const ConnectorFactory::Secrets&) {};
+  return unlogged.of_record({test.name, 0, test.value}).rail.connector;
 }
 
 caf::expected<ManagerAnswer> ConnectorManager::reset(const ResetCircuit& request) {

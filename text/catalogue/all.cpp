@@ -6,6 +6,7 @@
 #include "text/catalogue/banks/bank_files.hpp"
 #include "text/catalogue/banks/bank_reasons.hpp"
 #include "text/catalogue/banks/channels.hpp"
+#include "text/catalogue/banks/connector_words.hpp"
 #include "text/catalogue/banks/connectors.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/catalogue/banks/proof.hpp"
@@ -29,6 +30,7 @@
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/house/people.hpp"
 #include "text/catalogue/house/recovery.hpp"
+#include "text/catalogue/house/setup.hpp"
 #include "text/catalogue/house/work.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/jobs.hpp"
@@ -63,7 +65,8 @@ std::span<const std::span<const Phrase>> catalogues() {
        sheet_catalogue,    approval_catalogue,  level_catalogue,       concern_catalogue,
        job_catalogue,      story_catalogue,     books_catalogue,       compliance_catalogue,
        channel_catalogue,  incoming_catalogue,  netting_catalogue,     merchant_catalogue,
-       recovery_catalogue, work_catalogue,      people_catalogue});
+       recovery_catalogue, work_catalogue,      people_catalogue,      setup_catalogue,
+       setting_catalogue});
   return all;
 }
 

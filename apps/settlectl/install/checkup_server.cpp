@@ -4,6 +4,7 @@
 #include "apps/settlectl/terminal.hpp"
 #include "domain/bank.hpp"
 #include "text/catalogue/concerns.hpp"
+#include "text/catalogue/house/setup.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/levels.hpp"
 
@@ -108,6 +109,20 @@ void examine_controls(ApiClient& client, Checkup& found) {
   for (const json& one : controls.at("findings")) found.warn(check, verbatim(text(one, "detail")));
 }
 
+/// A step that an alert has reported is not repeated.
+void examine_setup(ApiClient& client, Checkup& found) {
+  const auto setup = ask_if_there(client, "/api/v1/setup");
+  if (!setup.is_object() || text(setup, "environment") == "development") return;
+  for (const json& step : setup.at("steps"))
+    if (const auto state = text(step, "state");
+        (state == "open" || state == "waiting") && text(step, "alert").empty())
+      found.warn("set-up", verbatim(text(step, "title") + ". " + text(step, "text")));
+  if (setup.value("done", false))
+    found.ok("set-up", say_setup("setup_is_done"));
+  else
+    found.warn("set-up", say_setup("setup_in_console", client.url()));
+}
+
 std::vector<json> open_accounts(ApiClient& client, const std::string& kind, std::size_t most) {
   auto all = all_pages(client, "/api/v1/accounts?limit=200&kind=" + kind, most);
   std::erase_if(all, [](const json& one) { return text(one, "status") == "closed"; });
@@ -130,6 +145,7 @@ void examine_server(const Context& context, Checkup& found) {
     examine_accounts(connectors, nostros, payers, found);
     examine_windows(client, nostros, found);
     examine_controls(client, found);
+    examine_setup(client, found);
   } catch (const Stop& why) {
     found.fail("server", say_install("server_unchecked", why.what()));
   }

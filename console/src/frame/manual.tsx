@@ -15,6 +15,7 @@ const pageOfGroup: Record<Group, string> = {
   settings: "reference/records",
 };
 const pageOfView: Record<string, string> = {
+  setup: "start/set-up",
   files: "guides/payroll",
   wallets: "guides/wallets",
   payouts: "guides/payouts",
@@ -34,7 +35,8 @@ const pageOfView: Record<string, string> = {
   windows: "guides/banks",
   holidays: "guides/banks",
 };
-const inFrench = /\/(concepts|payroll|payouts|reconciliation|treasury|accounting|compliance|merchant-settlements|hub|passkeys|runbook)$/;
+const inFrench =
+  /\/(concepts|set-up|payroll|payouts|reconciliation|treasury|accounting|compliance|merchant-settlements|hub|passkeys|runbook)$/;
 
 /** `page` is a path in the folder docs, without its ending. */
 function addressOf(page: string): string {

@@ -33,6 +33,7 @@ import { Holidays } from "../views/settings/holidays";
 import { Passkeys } from "../views/settings/passkeys";
 import { settingsPage } from "../views/settings/records";
 import { Team } from "../views/settings/team";
+import { Setup } from "../views/setup/setup";
 import { Shift } from "../views/shift";
 import { Signatures } from "../views/signatures";
 import { Statements } from "../views/statements/statements";
@@ -71,6 +72,7 @@ const setting = (show: FunctionComponent): View => ({ group: "settings", show, s
 const views = {
   today: { group: "today", show: Today, scope: "", key: "t" },
   shift: { group: "today", show: Shift, scope: operations, key: "0" },
+  setup: { group: "today", show: Setup, scope: "settings:write", house: true },
   activity: { group: "payments", show: Activity, scope: "transfers:read", also: () => may("settlements:read"), key: "l" },
   files: { group: "payments", show: Files, scope: "transfers:read", key: "f" },
   payouts: { group: "payments", show: Payouts, scope: "transfers:read", key: "p", house: true },

@@ -66,13 +66,14 @@ interface FormProps {
   start?: Values;
   /** A first step. What it returns is shown, until a field changes. Only then does the button act. */
   review?: (values: Values) => Promise<ComponentChildren>;
+  reviewVerb?: string;
   /** `once` has an Idempotency-Key, which stays the same until the server has clearly refused. */
   act: (values: Values, once: Record<string, string>) => Promise<unknown>;
   close: () => void;
   children?: ComponentChildren;
 }
 
-export function FormPanel({ title, verb, specs, start = {}, keyed = "", single, review, act, close, children }: FormProps) {
+export function FormPanel({ title, verb, specs, start = {}, keyed = "", single, review, reviewVerb, act, close, children }: FormProps) {
   const [unanswered] = useState(inDoubt.get(keyed));
   const [values, setValues] = useState(unanswered?.values ?? start);
   const [reviewed, setReviewed] = useState<{ values: Values; shown: ComponentChildren; at: number }>();
@@ -117,7 +118,7 @@ export function FormPanel({ title, verb, specs, start = {}, keyed = "", single, 
     <Dialog
       panel
       title={title}
-      verb={shown || !review ? verb : t("review_first")}
+      verb={shown || !review ? verb : (reviewVerb ?? t("review_first"))}
       close={close}
       act={submit}
       missing={missing.length ? t("fill_in", { fields: missing.map((spec) => t(spec.label)).join(", ") }) : undefined}

@@ -10,6 +10,7 @@ import { officeTexts } from "./office";
 import { peopleTexts } from "./people";
 import { settingTexts } from "./settings";
 import { settlingTexts } from "./settling";
+import { setupTexts } from "./setup";
 import { payoutTexts } from "./payouts";
 import { statementTexts } from "./statements";
 
@@ -1130,6 +1131,7 @@ export const all = {
   row_FAILED: ["Failed", "Échoué"],
   ...statementTexts,
   ...connectorTexts,
+  ...setupTexts,
   ...payoutTexts,
   ...clusterTexts,
   ...controlTexts,

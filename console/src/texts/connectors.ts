@@ -4,7 +4,6 @@ export const connectorTexts = {
   record_connector: ["Connector", "Connecteur"],
   excluded_standby: ["stands by for another connector", "est en réserve d'un autre connecteur"],
   connectors_active: ["{count} {count|connector is|connectors are} active", "{count} {count|connecteur est actif|connecteurs sont actifs}"],
-  connector_add: ["Add a connector", "Ajouter un connecteur"],
   connector_change: ["Change", "Modifier"],
   connector_change_title: ["Change {name}", "Modifier {name}"],
   connector_remove: ["Remove", "Supprimer"],

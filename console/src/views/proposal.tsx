@@ -81,7 +81,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
     <article class="letter" aria-label={recordTitle(id, newest.value)}>
       <h2>{recordTitle(id, newest.value)}</h2>
       <p class="sum">{sum && <b>{listed([sum])}</b>}</p>
-      {(!described || ["funding", "account_terms"].includes(kind)) && kind !== "connector" && <InWords words={proposal?.words} />}
+      {(!described || ["funding", "account_terms"].includes(kind)) && <InWords words={proposal?.words} />}
       <Facts
         rows={[
           [
@@ -116,7 +116,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
       <Planned story={data} />
       {proposal && !newest.value && <p class="trouble">{t("proposes_removal")}</p>}
       {proposal && described && <Change specs={described.fields} {...beforeAndAfter(kind, data)} />}
-      {proposal && <SignedText {...proposal} folded={!!described || (kind !== "connector" && !!proposal.words)} />}
+      {proposal && <SignedText {...proposal} folded={!!described || !!proposal.words} />}
       {proposal && (
         // The key: what was typed for one proposal does not approve a newer one.
         <Decide<RecordStory>

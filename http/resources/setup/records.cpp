@@ -3,6 +3,8 @@
 
 #include "api/approvals.hpp"
 #include "domain/access/team.hpp"
+#include "domain/rails/connector_record.hpp"
+#include "domain/work/approval_id.hpp"
 #include "http/call.hpp"
 #include "http/json/body.hpp"
 #include "http/json/json_in_operating.hpp"
@@ -150,6 +152,15 @@ Task show_record(Call& call) {
           if (is_about_the_books(*proposal))
             return context.ask_besides<InWords>(&FrontActors::statements, DescribeProposal{*proposal}, asker,
                                                 show);
+          // Only the approval desk knows the defaults of a connector's settings.
+          if (kind == connector_record_type.name)
+            return context.ask<WorkFound>(
+                &FrontActors::approvals, ReadApprovals{"", {approval_of_record(kind, name)}, true}, asker,
+                [show](PendingRequest& last, const WorkFound& desk) {
+                  const InWords words{desk.items.empty() ? std::vector<Text>()
+                                                         : desk.items.front().request.words};
+                  show(last, &words);
+                });
           const InWords words = setting_in_words(*proposal, *records);
           show(t, &words);
         });

@@ -22,7 +22,7 @@ const toSignature = (kind: string) => (answer: unknown) => {
   if (record) go(to("signatures", `${kind}:${record}`));
 };
 
-export function OpenAccount({ close }: { close: () => void }) {
+export function OpenAccount({ kind = "wallet", close }: { kind?: string; close: () => void }) {
   const specs: Spec[] = [
     { name: "kind", label: "f_type", needed: true, options: optionsOf("open", ["wallet", "vostro", "nostro", "treasury"]) },
     { name: "name", label: "f_name", needed: true },
@@ -35,20 +35,14 @@ export function OpenAccount({ close }: { close: () => void }) {
       options: useParticipants().map(([name, words]) => [name === "house" ? "" : name, words]),
       when: isWallet,
     },
-    { name: "external_id", label: "f_external_id", when: ({ kind }) => kind === "nostro" || kind === "treasury" },
+    { name: "external_id", label: "f_external_id", when: (values) => values.kind === "nostro" },
+    // No payout leaves a treasury account that has no number.
+    { name: "external_id", label: "f_external_id", needed: true, when: (values) => values.kind === "treasury" },
   ];
   const open = async (values: Values, once: Record<string, string>) =>
     go(to("accounts", (await post<Account>(path, bodyOf(specs, values), once)).id));
   return (
-    <FormPanel
-      keyed="account"
-      title={t("open_account")}
-      verb={t("open_account")}
-      specs={specs}
-      start={{ kind: "wallet" }}
-      act={open}
-      close={close}
-    />
+    <FormPanel keyed="account" title={t("open_account")} verb={t("open_account")} specs={specs} start={{ kind }} act={open} close={close} />
   );
 }
 

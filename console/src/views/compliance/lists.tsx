@@ -42,6 +42,10 @@ function load(values: Values): Promise<List> {
   return post<List>(`/api/v1/screening-lists/${encodeURIComponent(String(values.name).trim().toLowerCase())}`, form);
 }
 
+export const LoadList = ({ done, close }: { done?: (list: List) => void; close: () => void }) => (
+  <FormPanel title={t("list_load")} verb={t("list_load")} specs={upload} act={(values) => load(values).then(done)} close={close} />
+);
+
 function ListCard({ list: { name, current, proposed } }: { list: List }) {
   return (
     <Card title={name} aside={proposed && <Link href={to("signatures", `screening_list:${name}`)}>{t("change_waits_here")}</Link>}>
@@ -90,15 +94,7 @@ export function Screening() {
       <PageHead title={t("view_screening")} note={t("lists_note")}>
         {may("compliance:write") && (
           <Opens label={t("list_load")} look="primary">
-            {(close) => (
-              <FormPanel
-                title={t("list_load")}
-                verb={t("list_load")}
-                specs={upload}
-                act={(values) => load(values).then(setLoaded)}
-                close={close}
-              />
-            )}
+            {(close) => <LoadList done={setLoaded} close={close} />}
           </Opens>
         )}
       </PageHead>

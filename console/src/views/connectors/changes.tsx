@@ -26,8 +26,9 @@ export function BeforeAndAfter({ before, after }: { before: Settings; after: Set
   );
 }
 
-/** A connector of the configuration file has settings, and no record yet. */
+/** A connector of the configuration file has settings, and no record yet. A new one has only the server's sentences. */
 export function ProposedSettings({ name, story }: { name: string; story: RecordStory }) {
   const before = story.current?.value?.settings ?? banks.value?.find((one) => one.name === name)?.settings;
-  return <BeforeAndAfter before={(before ?? {}) as Settings} after={(story.history[0]?.value?.settings ?? {}) as Settings} />;
+  if (!before) return null;
+  return <BeforeAndAfter before={before as Settings} after={(story.history[0]?.value?.settings ?? {}) as Settings} />;
 }

@@ -9,6 +9,7 @@ import { known, t } from "../../text";
 import { useProposals } from "../proposal";
 import { CertificationOf } from "./certification";
 import { written } from "./changes";
+import { Connect } from "./connect";
 import { Exchanges } from "./exchanges";
 import { ConnectorForm } from "./form";
 import { Grid } from "../../kit/grid";
@@ -68,10 +69,10 @@ function AllConnectors() {
       </div>
       <div class="actions">
         <button type="button" class="primary" disabled={!may("settings:write")} onClick={() => setAdding(true)}>
-          {t("connector_add")}…
+          {t("connect_bank")}…
         </button>
       </div>
-      {adding && <ConnectorForm close={() => setAdding(false)} />}
+      {adding && <Connect offer="all" close={() => setAdding(false)} />}
     </>
   );
 }

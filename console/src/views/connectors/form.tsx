@@ -1,4 +1,4 @@
-// Adds or changes a connector. The server's table of settings draws the form.
+// Changes a connector. The server's table of settings draws the form.
 import { useState } from "preact/hooks";
 import { type Connector, type ConnectorSetting, call, type Shown } from "../../api";
 import { Dialog, Field, Trouble } from "../../kit/parts";
@@ -43,8 +43,9 @@ function Choice({
 function SettingField({ setting, value, change }: { setting: ConnectorSetting; value: string; change: (value: string) => void }) {
   const { name, kind, choices } = setting;
   const usual = written(setting.default);
-  // The server has the meanings in English only.
-  const meaning = lang.value === "en" ? setting.meaning.replace(/`/g, "") : "";
+  // The server has the meanings in English only. The setting that can pay twice needs its warning in each language.
+  const english = lang.value === "en" ? setting.meaning.replace(/`/g, "") : "";
+  const meaning = name === "not_found_final_after_ms" ? t("ask_not_found_hint") : english;
   const options = kind === "on_off" ? ["true", "false"] : kind === "text" ? choices : [];
   if (options.length) return <Choice label={name} value={value || usual} options={options} change={change} hint={meaning} />;
   const form = name === "signing_key" ? "hsm:LABEL" : kind === "secret" ? t("setting_is_secret") : kind === "list" && t("setting_is_list");
@@ -54,11 +55,10 @@ function SettingField({ setting, value, change }: { setting: ConnectorSetting; v
   );
 }
 
-export function ConnectorForm({ connector, close }: { connector?: Connector; close: () => void }) {
+export function ConnectorForm({ connector, close }: { connector: Connector; close: () => void }) {
   const types = useAsked<Shown<"ConnectorTypes">>("/api/v1/connector-types", 0);
-  const before: Settings = connector?.settings ?? {};
-  const [name, setName] = useState(connector?.name ?? "");
-  const [type, setType] = useState(connector?.type ?? "rest_bank");
+  const before: Settings = connector.settings;
+  const { name, type } = connector;
   const [reason, setReason] = useState("");
   const [edits, setEdits] = useState<Record<string, string>>({});
   const table = types.data?.data.find((one) => one.type === type)?.settings ?? [];
@@ -69,7 +69,7 @@ export function ConnectorForm({ connector, close }: { connector?: Connector; clo
   }
   const fields = (first: boolean) =>
     table
-      .filter((one) => (!one.common || ["banks", "status", "priority"].includes(one.name)) === first)
+      .filter((one) => (!one.common || ["banks", "status", "priority", "not_found_final_after_ms"].includes(one.name)) === first)
       .map((one) => (
         <SettingField
           key={one.name}
@@ -79,13 +79,12 @@ export function ConnectorForm({ connector, close }: { connector?: Connector; clo
         />
       ));
   const propose = async () => {
-    const body = { name: name.trim(), type, settings, reason: reason.trim() || undefined };
-    await (connector ? call("PUT", `/api/v1/connectors/${encodeURIComponent(name)}`, body) : call("POST", "/api/v1/connectors", body));
-    go(to("signatures", `connector:${body.name}`));
+    await call("PUT", `/api/v1/connectors/${encodeURIComponent(name)}`, { type, settings, reason: reason.trim() || undefined });
+    go(to("signatures", `connector:${name}`));
   };
   return (
     <Dialog
-      title={connector ? t("connector_change_title", { name }) : t("connector_add")}
+      title={t("connector_change_title", { name })}
       effects={[t("connector_second_person")]}
       verb={t("connector_propose")}
       missing={changedSettings(before, settings).length ? undefined : t("connector_same")}
@@ -93,12 +92,6 @@ export function ConnectorForm({ connector, close }: { connector?: Connector; clo
       close={close}
     >
       <Trouble refusal={types.refusal} />
-      {!connector && (
-        <>
-          <Field label={t("connector_name")} value={name} change={setName} focus />
-          <Choice label={t("connector_type")} value={type} options={types.data?.data.map((one) => one.type) ?? []} change={setType} />
-        </>
-      )}
       {fields(true)}
       <details class="more-settings">
         <summary>{t("connector_more_settings")}</summary>
