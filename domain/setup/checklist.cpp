@@ -4,6 +4,7 @@
 #include "domain/books/own_account.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
+#include "domain/merchants/new_merchant.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/rails/new_connector.hpp"
 #include "domain/records/decisions.hpp"
@@ -52,7 +53,8 @@ bool proposes_an_operator(const Record& proposal) {
 StepFinding check_people(const Facts& facts) {
   if (facts.has_two_people) return step_is_done(say_setup("setup_two_people"), StepAction::invite);
   if (facts.in_development) return step_is_done(say_setup("setup_not_in_development"), StepAction::invite);
-  return {.text = say_setup("setup_one_person"), .action = StepAction::invite};
+  return awaited_approval(facts, invitation_type)
+      .value_or(StepFinding{.text = say_setup("setup_one_person"), .action = StepAction::invite});
 }
 
 StepFinding check_second_copy(const Facts& facts) {
@@ -114,7 +116,8 @@ StepFinding check_sanctions(const Facts& facts) {
 
 StepFinding check_merchant(const Facts& facts) {
   if (facts.merchant) return step_is_done(say_setup("setup_merchant", facts.merchant->name));
-  return awaited_approval(facts, merchant_plan_type)
+  return awaited_approval(facts, new_merchant_type)
+      .or_else([&] { return awaited_approval(facts, merchant_plan_type); })
       .value_or(StepFinding{.text = say_setup("setup_no_merchant"), .action = StepAction::add_merchant});
 }
 
