@@ -201,7 +201,10 @@ TokenSettings MtnMomo::tokens_of(std::string_view product, const MomoProduct& ke
 }
 
 MtnMomo::Product MtnMomo::product_for(const Settlement& settlement) const {
-  if (collects(settlement.order)) return {settings_.collection, "/collection/v1_0/requesttopay", collection_};
+  // A health check asks about no payment, so it takes a product whose keys we have.
+  const bool checks_collection = !settlement.id && !settings_.disbursement.given();
+  if (collects(settlement.order) || checks_collection)
+    return {settings_.collection, "/collection/v1_0/requesttopay", collection_};
   return {settings_.disbursement, "/disbursement/v1_0/transfer", disbursement_};
 }
 
