@@ -86,7 +86,7 @@ const kinds = {
   telecel_cash: {
     over: "api",
     markets: [["TELECEL-GH", "GHS"]],
-    asks: [needed("service_provider_code", "ask_short_code"), { name: "public_key", label: "ask_public_key" }],
+    asks: [needed("service_provider_code", "ask_short_code"), needed("public_key", "ask_public_key")],
     secrets: () => ["api_key"],
   },
   pi_spi: {
