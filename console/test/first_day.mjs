@@ -139,12 +139,12 @@ export async function describeBank(day) {
     "address of its API": day.sandbox,
     "know our key": "settled",
     "can it pay": "Accounts at any bank",
+    ...atTheSandbox(day),
     "which currency": "XOF",
     "number of our account": "SBX-DAKRSNDA-XOF",
     "How much": "500 000",
     "Which statement": "2027-001",
     "safeguarding account": true,
-    ...atTheSandbox(day),
   });
 }
 
@@ -171,7 +171,7 @@ export async function requestConnection(day) {
   const { awa } = day;
   await placeSecrets(awa, day.secret);
   await submit(awa, "Test the connection");
-  await awa.getByText("The connection works").waitFor();
+  assert.match(await awa.locator("dialog[open] :is(.test-result, [role=alert])").innerText(), /The connection works/);
   assert.deepEqual(await barriers(awa), []);
   await askForApproval(awa);
 }
