@@ -45,6 +45,12 @@ bool has_effect(const std::string& setting, const ConnectorType& type) {
   return !is_about_calls || (type.make && !type.capability.takes_files);
 }
 
+bool can_pay_twice(std::string_view setting) {
+  constexpr auto all = std::to_array<std::string_view>(
+      {"not_found_final_after_ms", "keeps_payments", "refuses_duplicates", "waits_for_acceptance", "codes"});
+  return std::ranges::contains(all, setting);
+}
+
 void add_account_words(const ConnectorAccount& one, std::vector<Text>& all) {
   const Account& account = one.account;
   const auto currency = account.currency.code();
@@ -65,21 +71,26 @@ InWords connector_in_words(const Record& proposal) {
   const auto table = json_value_from(connector_types_json({type.schema})).value();
 
   InWords words{.sentences = {say_setting("connector_is", proposal.name, type.schema.type)}};
-  std::vector<Text> others;
+  std::vector<Text> chosen, defaults;
   for (const JsonValue& setting : table.member("data")->below.front().member("settings")->below) {
     const auto name = text_of(setting, "name");
     const JsonValue* own = given.member(name);
     if (own && own->kind == JsonKind::null) own = nullptr;
     const auto text = setting_as_text(own ? *own : *setting.member("default"));
-    if (Text sentence = has_effect(name, type) ? setting_as_sentence(name, text) : Text(); !sentence.empty())
-      words.sentences.push_back(own ? std::move(sentence) : say_setting("by_default", std::move(sentence)));
-    else if (own && !text.empty())
-      others.push_back(text_of(setting, "kind") == "secret" ? say_setting("secret_is_at", text)
-                                                            : say_setting("other_setting", name, text));
+    Text sentence = has_effect(name, type) ? setting_as_sentence(name, text) : Text();
+    if (sentence.empty()) {
+      if (own && !text.empty())
+        chosen.push_back(text_of(setting, "kind") == "secret" ? say_setting("secret_is_at", text)
+                                                              : say_setting("other_setting", name, text));
+      continue;
+    }
+    if (!own) sentence = say_setting("by_default", std::move(sentence));
+    (can_pay_twice(name) ? words.sentences : own ? chosen : defaults).push_back(std::move(sentence));
   }
   for (const ConnectorAccount& one : connector_accounts(proposal.value))
     add_account_words(one, words.sentences);
-  std::ranges::move(others, std::back_inserter(words.sentences));
+  words.sentences.append_range(chosen);
+  words.sentences.append_range(defaults);
   return words;
 }
 

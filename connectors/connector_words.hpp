@@ -4,8 +4,8 @@
 
 namespace settled {
 
-/// Returns a sentence for each setting that can cost money, also if it has its default. The accounts that the
-/// approval opens follow, and then the other settings that the proposal names.
+/// Returns a sentence for each setting that the proposal names, and for each default that can cost money. The
+/// settings that can pay twice come first, and then the accounts that the approval opens.
 /// REQUIRES: the proposal is no removal.
 InWords connector_in_words(const Record& proposal);
 

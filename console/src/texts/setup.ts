@@ -126,7 +126,7 @@ export const setupTexts = {
   ],
   ask_opens_account: ["Add our account there to the books", "Ajouter à nos livres notre compte chez eux"],
   ask_account_use: ["What do we pay from this account?", "Que payons-nous depuis ce compte ?"],
-  answer_payouts: ["Payouts and merchants' settlements", "Les virements et les reversements aux marchands"],
+  answer_payouts: ["Payouts and merchants' settlements", "Virements et reversements aux marchands"],
   answer_between_banks: ["Settlements between banks", "Les règlements entre banques"],
   ask_currency: ["In which currency is it?", "Dans quelle devise est-il tenu ?"],
   ask_currency_hint: ["Three letters, such as XOF", "Trois lettres, par exemple XOF"],

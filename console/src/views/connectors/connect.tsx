@@ -41,7 +41,9 @@ function inTermsOf(asked: Spec[], values: Values, error: unknown): unknown {
   const lines = fields.map(({ pointer, words }) => {
     const secret = secretsOf(values).find((one) => one === pointer);
     const label = asked.find(({ name }) => name === pointer)?.label ?? (secret && (`secret_${secret}` as const));
-    return label ? `${t(label)} — ${words}` : words;
+    // The forms of a reference are of no use to a person who has not typed one.
+    const said = secret && !values.elsewhere ? words.replace(/ → .*/, ".") : words;
+    return label ? `${t(label)} — ${said}` : said;
   });
   return new Refusal(error.status, error.code, lines.join("\n"), "", "", fields);
 }
