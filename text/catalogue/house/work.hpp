@@ -39,6 +39,7 @@ inline constexpr auto work_catalogue = std::to_array<Phrase>({
      "Décision sur la compensation du {name}"},
     {"title_of_connector_hold", "Pause of the connector: {name}", "Pause du connecteur : {name}"},
     {"title_of_connector_price", "Price of the connector: {name}", "Tarif du connecteur : {name}"},
+    {"title_of_setup_step", "Step of the set-up: {name}", "Étape de la mise en route : {name}"},
     {"title_of_connector", "Connector: {name}", "Connecteur : {name}"},
     {"title_of_reconciliation_rule", "Reconciliation rule of {name}", "Règle de rapprochement de {name}"},
     {"title_of_hand_match", "Match by hand on {name}", "Rapprochement manuel sur {name}"},
