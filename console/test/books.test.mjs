@@ -39,7 +39,6 @@ before(async () => {
     "900000",
   );
   wallet = (await post("accounts", { kind: "wallet", msisdn: "+221775550101", currency: "XOF", name: "Kiosque" })).id;
-  await post("accounts", { kind: "nostro", bank: "MTN-CI", currency: "XOF", name: "MoMo" });
   for (const amount of ["900000", "45000"])
     await door.sandbox("/sandbox/statement-lines", { id: amount, account: "SBX-DAKRSNDA-XOF", amount });
   await post("bank-statements/fetch", { account: bank, date: today });
@@ -97,7 +96,7 @@ test("an open point of the closing list leads to its page, where a treasury acco
   const buffer = Buffer.from(`Date;Reference;Debit;Credit;Balance\n${today};IN-70;;70.00;70.00\n`);
   await page.getByLabel("The bank's file").setInputFiles({ name: "littoral.csv", mimeType: "text/csv", buffer });
   await heading(page, "littoral.csv");
-  assert.equal((await get(`bank-statements/${page.url().split("/").at(-1)}`)).statements[0].account, account);
+  assert.equal((await get(`bank-statements/${page.url().split("/").at(-1)}`)).statements[0].our_account, account);
 });
 
 test("an accountant books a cost, and a chart with a gap says which account it lacks", async () => {
@@ -121,7 +120,7 @@ test("an accountant books a cost, and a chart with a gap says which account it l
   await sees(/until the chart has a number for:.*tax/);
 });
 
-test("in French, an admin marks an account, and a treasurer refills a float with the recommended sum", async () => {
+test("in French, an admin marks an account, and a treasurer tops one up with the recommended sum", async () => {
   page = await openPage(browser, door.url, door.first, "fr-FR");
   await visit("treasury");
   await press("Modifier Teranga");
@@ -132,18 +131,19 @@ test("in French, an admin marks an account, and a treasurer refills a float with
   await page.locator(".card", { hasText: "XOF" }).getByText("Couvert", { exact: true }).waitFor();
   assert.deepEqual(await barriers(page), []);
 
-  await post(`accounts/${wallet}/fund`, { amount: "400000", currency: "XOF", reference: "IN-400" });
-  const wages = { type: "disburse", account: wallet, payee_msisdn: "+2250555501234", amount: "400000", currency: "XOF" };
-  await post("payments/initiate", { ...wages, insufficient_funds: "queue" });
+  const empty = await post("accounts", { kind: "nostro", bank: "BAMKMLBA", currency: "XOF", name: "Djoliba" });
+  await door.openAccount({ kind: "vostro", bank: "ABIDCIAB", currency: "XOF" }, "400000");
+  const order = { obligation_id: "OB-1", from_bank: "ABIDCIAB", to_bank: "BAMKMLBA", amount: "400000", currency: "XOF" };
+  await post("settlements", { ...order, insufficient_funds: "queue" });
   page = await openPage(browser, door.url, await door.enrol("mariam", { role: "treasurer" }), "fr-FR");
   await visit("");
   await heading(page, "Trésorerie");
-  await press(/^Recharger de 400\s000\sXOF MoMo/);
+  await press(/^Recharger de 400\s000\sXOF Djoliba/);
   await field("Depuis le compte").selectOption(bank);
   await field("Montant").fill("300 000");
   await page.getByLabel("Il a été fait à la banque").check();
   await field("Référence").fill("VIR-20481");
-  await reviewAndSend("ont quitté Teranga pour MoMo");
+  await reviewAndSend("ont quitté Teranga pour Djoliba");
   const { id, digest } = await until("it waits", async () => (await get("actions")).data[0]);
   await door.ask(door.second, "POST", `actions/${id}/approve`, { digest });
   await page.getByRole("link", { name: "settled", exact: true }).click();
@@ -153,7 +153,7 @@ test("in French, an admin marks an account, and a treasurer refills a float with
   await field("Motif").fill("Vu sur le portail");
   await press("Confirmer l'arrivée");
   await sees("arrivée confirmée");
-  assert.equal((await get("accounts?bank=MTN-CI")).data[0].balance, "300000");
+  assert.equal((await get(`accounts/${empty.id}`)).balance, "300000");
   await visit("shift");
   await sees("Un virement de trésorerie est arrivé.");
 });
