@@ -3,6 +3,7 @@
 #include "domain/records/json_fields.hpp"
 #include "security/digest.hpp"
 #include "security/openssl_owner.hpp"
+#include "security/unsigned_bytes.hpp"
 #include "text/catalogue/house/people.hpp"
 #include "text/encoding/base64.hpp"
 #include "text/encoding/utf8.hpp"
@@ -29,10 +30,6 @@ DeviceAnswer device_answer_from(std::string_view text) {
     parts.push_back(bytes_from_base64url(std::string_view(part)).value_or(""));
   parts.resize(3);
   return {parts[0], parts[1], parts[2]};
-}
-
-const unsigned char* unsigned_bytes(std::string_view bytes) {
-  return reinterpret_cast<const unsigned char*>(bytes.data());
 }
 
 /// Returns null unless it is a key for ES256, EdDSA or RS256.

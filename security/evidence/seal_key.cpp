@@ -3,6 +3,7 @@
 #include "domain/refusal.hpp"
 #include "security/hmac.hpp"
 #include "security/pem.hpp"
+#include "security/unsigned_bytes.hpp"
 #include "text/encoding/hex.hpp"
 
 #include <openssl/evp.h>
@@ -14,10 +15,6 @@ namespace {
 using SigningContext = OpensslOwner<EVP_MD_CTX, EVP_MD_CTX_free>;
 using PublicBytes = std::array<std::uint8_t, 32>;
 using SignatureBytes = std::array<std::uint8_t, 64>;
-
-const unsigned char* unsigned_bytes(std::string_view text) {
-  return reinterpret_cast<const unsigned char*>(text.data());
-}
 }  // namespace
 
 SealKey::SealKey(std::string_view secret_key, std::string_view former) {

@@ -2,6 +2,7 @@
 
 #include "domain/records/json_fields.hpp"
 #include "security/openssl_owner.hpp"
+#include "security/unsigned_bytes.hpp"
 #include "text/encoding/base64.hpp"
 
 #include <openssl/core_names.h>
@@ -19,16 +20,12 @@ using PublishedKey = OpensslOwner<EVP_PKEY, EVP_PKEY_free>;
 using KeyParts = OpensslOwner<OSSL_PARAM_BLD, OSSL_PARAM_BLD_free>;
 using BigNumber = OpensslOwner<BIGNUM, BN_free>;
 
-const unsigned char* octets(std::string_view bytes) {
-  return reinterpret_cast<const unsigned char*>(bytes.data());
-}
-
 std::string key_part(const JsonValue& key, std::string_view name) {
   return bytes_from_base64url(text_of(key, name)).value_or("");
 }
 
 BigNumber big_number(std::string_view bytes) {
-  return BigNumber(BN_bin2bn(octets(bytes), static_cast<int>(bytes.size()), nullptr));
+  return BigNumber(BN_bin2bn(unsigned_bytes(bytes), static_cast<int>(bytes.size()), nullptr));
 }
 
 PublishedKey key_of_parts(const char* type, const KeyParts& parts) {
@@ -65,7 +62,8 @@ PublishedKey p256_key(const JsonValue& published) {
 
 PublishedKey ed25519_key(const JsonValue& published) {
   const auto point = key_part(published, "x");
-  return PublishedKey(EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, octets(point), point.size()));
+  return PublishedKey(
+      EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, unsigned_bytes(point), point.size()));
 }
 
 struct KeyType {
@@ -95,8 +93,8 @@ bool has_signed(EVP_PKEY* key, const Jwt& token) {
   const EVP_MD* digest = token.algorithm == "EdDSA" ? nullptr : EVP_sha256();
   const OpensslOwner<EVP_MD_CTX, EVP_MD_CTX_free> context(EVP_MD_CTX_new());
   const bool good = context && EVP_DigestVerifyInit(context.get(), nullptr, digest, nullptr, key) == 1 &&
-                    EVP_DigestVerify(context.get(), octets(signature), signature.size(),
-                                     octets(token.signed_part), token.signed_part.size()) == 1;
+                    EVP_DigestVerify(context.get(), unsigned_bytes(signature), signature.size(),
+                                     unsigned_bytes(token.signed_part), token.signed_part.size()) == 1;
   ERR_clear_error();  // TLS on this thread would take them for its own
   return good;
 }
