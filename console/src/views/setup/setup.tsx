@@ -65,7 +65,7 @@ export function Setup() {
                 <div>
                   <h2>{step.title}</h2>
                   {step.state !== "open" && <StateLabel tone={tones[step.state]}>{t(`setup_${step.state}_step`)}</StateLabel>}
-                  <p>{step.text}</p>
+                  <p class="step-text">{step.text}</p>
                 </div>
                 <div class="step-buttons">
                   {step.state !== "skipped" && <StepButton step={step} isNext={step === next} />}
