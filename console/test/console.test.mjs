@@ -91,7 +91,7 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
 
   const second = await person(night.keys.second);
   await second.goto(`${night.url}/console`);
-  await heading(second, "(DAKAR)");
+  await verdict(second, "(DAKAR)");
   await second.keyboard.press("6");
   await second.getByText("Fatou Ndiaye of their treasury, by phone").first().waitFor();
   assert.equal(await second.locator(".seal b").textContent(), code);

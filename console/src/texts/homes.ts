@@ -22,6 +22,7 @@ export const homeTexts = {
     "{sum} is on its way or waits for approval, and is enough for now.",
     "{sum} sont en route ou en attente d'approbation, et suffisent pour l'instant.",
   ],
+  own_has_arrived: ["Arrived", "Arrivé"],
   reject_transfer: ["Reject", "Rejeter"],
   log_transfer_arrived: ["A treasury transfer has arrived.", "Un virement de trésorerie est arrivé."],
   log_entry_booked: ["A journal entry was booked.", "Une écriture a été comptabilisée."],

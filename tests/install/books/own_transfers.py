@@ -62,7 +62,7 @@ class OwnTransfers(BooksCase):
         self.refused(self.treasurer.post(f"own-transfers/{transfer['id']}/decide", verdict="release", reason="ours"), 403, "compliance:write")
 
     def test_a_treasurer_decides_no_payment_of_a_customer(self):
-        payment = self.awa.transfer(self.house.wallet(5_000), self.house.wallet(0), 5_000).ok(201)
+        payment = self.awa.transfer(self.house.wallet(5_000), self.house.wallet(0), 5_000).ok(202)  # it is in review
         self.refused(self.treasurer.post(f"own-transfers/{payment['id']}/decide", verdict="release", reason="ours"), 404, "not_found")
 
     def test_the_same_transfer_twice_and_a_second_refill_are_refused(self):

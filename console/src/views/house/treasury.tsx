@@ -35,6 +35,12 @@ function progressOf({ state, detail, needed_by, arrived_at, debit_shown_on, cred
   ].join(" · ");
 }
 
+/** The API calls a transfer `in_transit` until both statements show it, also when its money can be used already. */
+function TransferState({ transfer: { state, arrived_at } }: { transfer: OwnTransfer }) {
+  if (state === "in_transit" && arrived_at) return <StateLabel tone="good">{t("own_has_arrived")}</StateLabel>;
+  return <StateLabel tone={tones[state]}>{t(`own_is_${state}`)}</StateLabel>;
+}
+
 function NextStep({ transfer, way, signed }: { transfer: OwnTransfer; way: string; signed?: Action }) {
   if (signed) return <Link href={to("signatures", signed.id)}>{t("review_one_of_two")}</Link>;
   if (!may("treasury:write")) return null;
@@ -77,7 +83,7 @@ function Transfers({ label, some, own, actions }: { label: string; some: OwnTran
           <Link href={to("activity", one.id)}>{t(`own_type_${one.type}`)}</Link>,
           way,
           <>
-            <StateLabel tone={tones[one.state]}>{t(`own_is_${one.state}`)}</StateLabel> <small>{progressOf(one)}</small>
+            <TransferState transfer={one} /> <small>{progressOf(one)}</small>
           </>,
           <Money {...one} />,
           actions && <NextStep transfer={one} way={way} signed={actions.find(({ settlement }) => settlement === one.id)} />,
