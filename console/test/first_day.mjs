@@ -9,6 +9,7 @@ import { chromium } from "playwright-core";
 import { freePort, newSecret } from "./door.mjs";
 import { until } from "./night.mjs";
 import { barriers, openPage } from "./people.mjs";
+import { pressApprove, shownLink } from "./with_passkeys.mjs";
 
 export class FirstDay {
   folder = mkdtempSync(join(tmpdir(), "settled-first-day-"));
@@ -110,15 +111,14 @@ export async function placeSecrets(page, secret) {
   }
 }
 
-/** Kofi follows the step to its request, and approves it with its code. Returns the sentences that he has read. */
+/** Kofi follows the step to its request, and approves it with his passkey. Returns the sentences that he has read. */
 export async function approveStep(day, title) {
   const { kofi } = day;
   await kofi.goto(`${day.url}/console/setup`);
   await stepOf(kofi, title).getByRole("link", { name: "Read the request" }).click();
   const words = await kofi.locator(".in-words").innerText();
   assert.deepEqual(await barriers(kofi), []);
-  await kofi.locator(".approve input").fill(await kofi.locator(".seal b").innerText());
-  const [decided] = await Promise.all([kofi.waitForResponse("**/approve"), kofi.keyboard.press("Enter")]);
+  const decided = await pressApprove(kofi);
   assert.ok(decided.ok(), await decided.text());
   return words;
 }
@@ -183,6 +183,25 @@ export async function loadSanctionsList(day) {
   await awa.locator("dialog[open] input[type=file]").setInputFiles(join(process.env.SETTLED_SOURCE, "examples/sanctions.csv"));
   await submit(awa, "Load a list");
   await isDone(awa, "Load a sanctions list");
+}
+
+/** Returns the link for its first admin. Its plan pays sales on the day on which they are made. */
+export async function requestMerchant(day) {
+  const { awa } = day;
+  await beginStep(day, awa, "Add a merchant");
+  await answer(awa, {
+    "merchant's name": "Librairie du Plateau",
+    "number of its wallet": "+225 05 05 00 71 01",
+    Percent: "1,5",
+    Beneficiary: "Librairie du Plateau",
+    IBAN: "SN08 SN01 0015 2000 0485 0000 3035",
+    BIC: "DAKRSNDA",
+    Delay: "0",
+    "person's name": "Fatou Sow",
+  });
+  assert.deepEqual(await barriers(awa), []);
+  await askForApproval(awa);
+  return shownLink(awa);
 }
 
 export async function collect(day, amount) {

@@ -1,5 +1,5 @@
 // Invitations and passkeys at the API, under the rules of production. The tests build on each other.
-// first_day.test.mjs has them in a browser.
+// setup.test.mjs has them in a browser.
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Device } from "./device.mjs";

@@ -6,6 +6,7 @@ import { after, before, test } from "node:test";
 import {
   answer,
   approveStep,
+  beginStep,
   collect,
   describeBank,
   describeOperator,
@@ -14,11 +15,13 @@ import {
   loadSanctionsList,
   placeSecrets,
   requestConnection,
+  requestMerchant,
   settle,
   stepOf,
   submit,
 } from "./first_day.mjs";
 import { barriers, heading } from "./people.mjs";
+import { acceptInvitation, enterCode, giveDevice, shownLink, signInAfterInvitation } from "./with_passkeys.mjs";
 
 const day = new FirstDay();
 before(() => day.begin());
@@ -28,10 +31,8 @@ const get = (path) => day.ask(day.awa, "GET", path);
 const alert = (text) => day.awa.getByRole("alert").getByText(text).waitFor();
 const bankLog = () => readFileSync(join(day.folder, "bank/bank.jsonl"), "utf8").split("\n").filter(Boolean).map(JSON.parse);
 
-async function record(path, value) {
-  const { proposal } = await day.ask(day.awa, "PUT", `records/${path}`, { value });
-  if (proposal) await day.ask(day.kofi, "POST", `records/${path}/approve`, { digest: proposal.digest });
-}
+let linkOfMerchant;
+let signaturesOfKofi;
 
 test("the first page of an admin is the checklist, which names no command and no id", async () => {
   const { awa } = day;
@@ -41,6 +42,23 @@ test("the first page of an admin is the checklist, which names no command and no
   await awa.getByText("8 steps are left").waitFor();
   assert.doesNotMatch(await awa.locator("main").innerText(), /settlectl|[a-z]_[a-z]|[{}]/);
   assert.deepEqual(await barriers(awa), []);
+});
+
+test("each admin gets a passkey with one form and one approval, and signs in with it", async () => {
+  for (const [own, other, name] of [
+    [day.awa, day.kofi, "Awa Diop"],
+    [day.kofi, day.awa, "Kofi Mensah"],
+  ]) {
+    signaturesOfKofi = await giveDevice(own);
+    await beginStep(day, own, "Invite your colleagues");
+    await answer(own, { "Who is invited": name });
+    assert.deepEqual(await barriers(own), []);
+    await submit(own, "Make the link");
+    const code = await acceptInvitation(own, await shownLink(own));
+    assert.ok((await enterCode(other, day.url, name, code)).ok());
+    await signInAfterInvitation(own);
+    assert.ok((await day.ask(own, "GET", "session")).passkey);
+  }
 });
 
 test("a bank needs its time for “not found”, and its test finds a wrong secret without moving money", async () => {
@@ -93,14 +111,40 @@ test("the checklist leads to a merchant's first collection and to its settlement
   await approveStep(day, "Connect a mobile money operator");
   await loadSanctionsList(day);
 
-  await record("participant/shop", { kind: "merchant", name: "Librairie" });
-  const wallet = await day.ask(day.awa, "POST", "accounts", { kind: "wallet", msisdn: "+2250505007101", currency: "XOF", owner: "shop" });
-  const bank_account = { name: "Librairie", account_number: "SN08SN0100152000048500003035", bank: "DAKRSNDA" };
-  await record(`merchant_plan/${wallet.id}`, { merchant: "shop", currency: "XOF", delay_days: 0, bank_account });
+  linkOfMerchant = await requestMerchant(day);
+  const signatures = await signaturesOfKofi();
+  const words = await approveStep(day, "Add a merchant");
+  assert.equal(await signaturesOfKofi(), signatures + 1);
+  for (const fact of [/1.5 % plus/, /SN08SN0100152000048500003035/, /Fatou Sow is invited/]) assert.match(words, fact);
 
   await collect(day, "2 000");
   await settle(day);
-  assert.equal((await get("accounts?kind=treasury")).data[0].balance, "498000");
+  assert.equal((await get("accounts?kind=treasury")).data[0].balance, "498030");
+});
+
+test("the merchant's admin accepts her invitation in French on a phone, and finds her settlement", async () => {
+  const fatou = await day.openPage(undefined, "fr-FR");
+  await fatou.setViewportSize({ width: 390, height: 844 });
+  await giveDevice(fatou);
+  const code = await acceptInvitation(fatou, linkOfMerchant);
+  await fatou.reload();
+  await fatou.getByText(code).waitFor();
+  await fatou.getByRole("button", { name: "Se connecter" }).click();
+  await fatou.getByRole("alert").getByText("aucun droit").waitFor();
+  assert.equal((await enterCode(day.kofi, day.url, "Fatou Sow", "0000 0000")).status(), 422);
+  await day.kofi.getByRole("alert").getByText("Attempts that are left: 4").waitFor();
+  assert.ok((await enterCode(day.kofi, day.url, "Fatou Sow", code)).ok());
+  await signInAfterInvitation(fatou);
+  await fatou.getByText("Prochain reversement").first().waitFor();
+
+  await day.ask(fatou, "GET", "merchants/librairie-du-plateau");
+  await day.awa.goto(`${day.url}/console/people`);
+  await day.awa.getByRole("button", { name: "Revoke Fatou Sow" }).click();
+  await submit(day.awa, "Revoke");
+  await fatou.getByRole("button", { name: "Utiliser une clé d'accès" }).click();
+  await fatou.getByRole("alert").getByText("révoquée").waitFor();
+  assert.deepEqual(await barriers(fatou), []);
+  await day.awa.goto(`${day.url}/console/setup`);
 });
 
 test("when the last step is skipped, each admin's first page is Today", async () => {

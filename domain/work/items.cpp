@@ -38,6 +38,14 @@ const Phrase* title_phrase(std::string_view topic) {
 
 JsonValue value_in(const Record& version) { return json_value_from(version.value).value_or(JsonValue{}); }
 
+std::string name_of_invited(const JsonValue& invitation, const Records& records, Micros at) {
+  if (const JsonValue* new_client = invitation.member("new_client")) return text_of(*new_client, "name");
+  const auto id = text_of(invitation, "client");
+  const Record* client = records.in_force(client_type.name, id, at);
+  const auto name = client ? text_of(value_in(*client), "name") : "";
+  return name.empty() ? id : name;
+}
+
 /// The names of many records are ids, so their titles take the name from the value.
 Text what_it_is_about(const Record& version, const JsonValue& value, const Records& records,
                       const NameOfId& name_of) {
@@ -47,7 +55,7 @@ Text what_it_is_about(const Record& version, const JsonValue& value, const Recor
                     text_of(value, "listed_name"));
   if (kind == break_closing_type.name) return title_of_break(text_of(value, "kind"));
   if (kind == journal_entry_type.name) return verbatim(version.reason);
-  if (const JsonValue* invited = value.member("new_client")) return verbatim(text_of(*invited, "name"));
+  if (kind == invitation_type.name) return verbatim(name_of_invited(value, records, version.at));
   if (const auto run = kind == netting_decision_type.name ? JournalId::from(version.name) : std::nullopt)
     return verbatim(rfc3339(time_of_id(run->uuid)).substr(0, 10));
   if (kind == freeze_type.name) {
@@ -61,7 +69,6 @@ Text what_it_is_about(const Record& version, const JsonValue& value, const Recor
       {statement_retraction_type.name, "file_name"},
       {key_type.name, "client"},
       {identity_type.name, "client"},
-      {invitation_type.name, "client"},
       {new_merchant_type.name, "name"},
       {funding_type.name, "account"},
       {hand_match_type.name, "account"},

@@ -105,7 +105,7 @@ function OneMerchant({ id }: { id: string }) {
           <Facts
             rows={merchant.prices.map(({ kind, name, value }) => [
               kind === "fee_tax" ? `${name} · ${t("record_fee_tax")}` : nameInWords(kind, name),
-              inWords(kindsWith()[kind].fields, value as Values),
+              inWords(kindsWith()[kind].fields, { currency: name.slice(0, 3), ...(value as Values) }),
             ])}
           />
           {!merchant.prices.length && <Empty>{t("nothing_set")}</Empty>}

@@ -15,7 +15,11 @@ function nested(flat: Values): Values {
   const body: Values = {};
   for (const [place, value] of Object.entries(flat)) {
     const names = place.split("/");
-    const object = names.slice(0, -1).reduce((above, name) => (above[name] ??= {}) as Values, body);
+    let object = body;
+    for (const name of names.slice(0, -1)) {
+      object[name] ??= {};
+      object = object[name] as Values;
+    }
     object[names.at(-1)!] = value;
   }
   return body;
