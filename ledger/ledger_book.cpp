@@ -4,7 +4,7 @@
 #include "domain/rails/connector_record.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/rules/rule_records.hpp"
-#include "ledger/operations/connector_accounts.hpp"
+#include "ledger/books/connector_accounts.hpp"
 
 namespace settled {
 namespace {

@@ -1,4 +1,4 @@
-#include "ledger/operations/connector_accounts.hpp"
+#include "ledger/books/connector_accounts.hpp"
 
 #include "domain/bank.hpp"
 #include "domain/books/own_account.hpp"
