@@ -201,6 +201,7 @@ void MemoryBooks::write_decisions(const LedgerBatch& b) {
     row.status = a.status;
     row.floor = a.floor;
     row.tier = a.tier;
+    row.external_id = a.external_id;
     row.low_threshold = a.low_threshold;
     row.high_threshold = a.high_threshold;
   }
