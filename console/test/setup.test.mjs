@@ -141,6 +141,8 @@ test("the merchant's admin accepts her invitation in French on a phone, and find
   await day.awa.goto(`${day.url}/console/people`);
   await day.awa.getByRole("button", { name: "Revoke Fatou Sow" }).click();
   await submit(day.awa, "Revoke");
+  await day.awa.locator("dialog[open]").waitFor({ state: "detached" });
+  await fatou.reload();
   await fatou.getByRole("button", { name: "Utiliser une clé d'accès" }).click();
   await fatou.getByRole("alert").getByText("révoquée").waitFor();
   assert.deepEqual(await barriers(fatou), []);

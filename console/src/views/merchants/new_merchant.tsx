@@ -53,7 +53,7 @@ export function NewMerchant({ made, close }: { made: (requested: MerchantRequest
   return (
     <FormPanel
       title={t("merchant_add")}
-      verb={t("ask_second_person")}
+      verb={t("connector_propose")}
       specs={specs}
       start={{ currency: "XOF", "plan/at": "06:00", "plan/delay_days": 1 }}
       act={async (values) => made(await post("/api/v1/merchants", nested({ ...bodyOf(specs, values), "admin/language": lang.value })))}
