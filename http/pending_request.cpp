@@ -53,7 +53,7 @@ PendingRequest::~PendingRequest() {
 void PendingRequest::begin(const FrontContext& context) {
   if (orders && orders->complete)
     return std::exchange(orders->complete, nullptr)(context, shared_from_this());
-  if (orders) return gather(context.self, shared_from_this(), orders->orders);
+  if (orders) return gather(context.self, shared_from_this(), orders.value().orders);
   task(context, shared_from_this());
 }
 void PendingRequest::recorded(const FrontContext& context, const Submissions& answer) {

@@ -55,7 +55,9 @@ Result<AccessKey> PasskeyRing::check(const std::string& id, std::string_view ass
     const auto at = known->invitations.find(id);
     if (at != known->invitations.end() && at->second.state == InvitationState::waiting)
       return Refusal{Errc::passkey_refused, "", say_people("passkey_waits")};
-    return Refusal{Errc::passkey_refused, "", say_people("passkey_unknown"), say_people("a_new_invitation")};
+    const auto why = at == known->invitations.end() ? say_people("passkey_unknown")
+                                                    : say_people("invitation_cancelled", id);
+    return Refusal{Errc::passkey_refused, "", why, say_people("a_new_invitation")};
   }
   const auto signed_text = challenge_of_assertion(key->passkey.value(), assertion);
   if (!signed_text) return signed_text.refusal();

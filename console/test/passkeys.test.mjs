@@ -108,6 +108,7 @@ describe("passkeys", () => {
     assert.deepEqual(both.map(({ body }) => body.code === "invitation_invalid").sort(), [false, true]);
     await door.ask(kofi.session, "DELETE", `invitations/${invitation.id}`);
     assertRefused(await device.register(invitation), 403, /cancelled/);
+    assertRefused(await device.signIn(), 403, /cancelled/);
   });
 
   it("make one invitation of a form that is sent twice", async () => {

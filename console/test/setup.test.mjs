@@ -136,6 +136,7 @@ test("the merchant's admin accepts her invitation in French on a phone, and find
   assert.ok((await enterCode(day.kofi, day.url, "Fatou Sow", code)).ok());
   await signInAfterInvitation(fatou);
   await fatou.getByText("Prochain reversement").first().waitFor();
+  assert.equal(await fatou.evaluate(() => document.documentElement.scrollWidth), 390);
 
   await day.ask(fatou, "GET", "merchants/librairie-du-plateau");
   await day.awa.goto(`${day.url}/console/people`);

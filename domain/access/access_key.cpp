@@ -130,7 +130,7 @@ std::optional<AccessKey> access_key_from(const Records& records, std::string_vie
 
 std::vector<AccessKey> access_keys(const Records& records) {
   std::vector<AccessKey> keys;
-  for (const auto id : records.names(key_type.name)) keys.push_back(*access_key_from(records, id));
+  for (const auto id : records.names(key_type.name)) keys.push_back(access_key_from(records, id).value());
   std::sort(keys.begin(), keys.end(),
             [](const auto& a, const auto& b) { return a.created_at < b.created_at; });
   return keys;

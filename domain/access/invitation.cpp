@@ -137,7 +137,7 @@ AccessKey key_of(const Invitation& invitation) {
                 .made_alone_by = invitation.made_alone_by,
                 .made_with = invitation.made_with,
                 .test = invitation.test,
-                .passkey = invitation.passkey.value()};
+                .passkey = invitation.passkey};
   // Keys are found by their digests. This one is unique, and is the SHA-256 of no text that anybody can find.
   std::ranges::copy(invitation.id, key.digest.begin());
   return key;

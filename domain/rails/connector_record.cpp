@@ -5,6 +5,8 @@
 #include "domain/records/json_fields.hpp"
 #include "text/reference.hpp"
 
+#include <algorithm>
+
 namespace settled {
 namespace {
 void check_connector_record(const RecordCheck& check) {

@@ -1,5 +1,6 @@
 #include "domain/setup/checklist.hpp"
 
+#include "domain/access/access.hpp"
 #include "domain/bank.hpp"
 #include "domain/books/own_account.hpp"
 #include "domain/compliance/compliance_records.hpp"
@@ -53,7 +54,10 @@ bool proposes_an_operator(const Record& proposal) {
 StepFinding check_people(const Facts& facts) {
   if (facts.has_two_people) return step_is_done(say_setup("setup_two_people"), StepAction::invite);
   if (facts.in_development) return step_is_done(say_setup("setup_not_in_development"), StepAction::invite);
-  return awaited_approval(facts, invitation_type)
+  const auto is_for_a_colleague = [](const Record& invitation) {
+    return text_of(json_value_from(invitation.value).value(), "participant") == house;
+  };
+  return awaited_approval(facts, invitation_type, is_for_a_colleague)
       .value_or(StepFinding{.text = say_setup("setup_one_person"), .action = StepAction::invite});
 }
 

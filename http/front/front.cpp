@@ -160,7 +160,7 @@ bool Front::Impl::has_a_receipt(const Request& request) const {
 
 std::optional<Response> Front::Impl::screen(Request& request) {
   request.share = share_of_strangers;
-  if (auto page = pages->answer(request)) return seen(request, std::move(*page));
+  if (auto page = pages.value().answer(request)) return seen(request, std::move(*page));
   // In a cluster, the client's node has done that.
   if (auto preflight = settings.pass_on ? std::nullopt : check_origin(request, settings.allowed_origins))
     return seen(request, std::move(*preflight));

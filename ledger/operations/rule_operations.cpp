@@ -47,7 +47,7 @@ Result<RuleChange> change_holiday(const Rules& rules, const Records& records, co
   if (!request.put_holiday && removed == 0)
     return Refusal{Errc::not_found, input::date, say_window("no_such_holiday")};
   if (request.put_holiday) calendar.rules.push_back(*request.put_holiday);
-  reason += (request.put_holiday ? "add " : "remove ") + to_string(*day);
+  reason += (request.put_holiday ? "add " : "remove ") + to_string(day.value());
   return RuleChange{calendar_type.name, calendar.name, value_of(calendar),
                     request.put_holiday ? "rules.holiday_set" : "rules.holiday_dropped", std::move(reason)};
 }

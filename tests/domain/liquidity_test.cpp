@@ -7,7 +7,7 @@
 using namespace settled;
 
 namespace {
-const Micros first_monday = time_from("2026-11-02").value();
+constexpr Micros first_monday = 20'759 * one_day;  // 2 November 2026
 
 Micros morning_of(int day) { return first_monday + day * one_day + 8 * one_hour; }
 
@@ -59,7 +59,8 @@ class GeneratedFloat {
     std::optional<LiquidityFacts::Due> under_way;
     for (Micros at = from; at < to; at += step) {
       begin_step(at);
-      if (under_way && under_way->at <= at) facts_.account.balance += std::exchange(under_way, {})->amount;
+      if (under_way && under_way->at <= at)
+        facts_.account.balance += std::exchange(under_way, {}).value().amount;
       const auto sessions = sessions_after(at);
       if (const auto refill = under_way ? 0 : foresee(facts_, sessions, at).refill; refill > 0)
         under_way = {std::max(at, sessions.front().opens_at * one_second) + 2 * one_hour, refill};

@@ -9,10 +9,11 @@ namespace settled {
 BOOST_AUTO_TEST_SUITE(enrolments_test)
 namespace {
 using tests::xof;
-const Digest spoken = sha256("the code");
-const PhoneNumber of_the_bakery{221770009201};
+constexpr Digest spoken{1, 2, 3};
 
 struct Enrolling : tests::LedgerByHand {
+  const PhoneNumber of_the_bakery{221770009201};
+
   Enrolling() {
     settings.two_people = true;
     settings.controls = 2;
@@ -167,8 +168,8 @@ BOOST_FIXTURE_TEST_CASE(one_approval_adds_a_merchant_with_all_that_it_needs, Enr
 }
 
 BOOST_FIXTURE_TEST_CASE(a_merchant_with_one_wrong_part_leaves_nothing, Enrolling) {
-  BOOST_TEST(request_bakery("SN00SN0100152000048500003035").refusals.at(0).field ==
-             "/value/plan/bank_account/account_number");
+  for (const char* mistyped : {"SN00SN0100152000048500003035", "SNO8SN0100152000048500003035"})
+    BOOST_TEST(request_bakery(mistyped).refusals.at(0).field == "/value/plan/bank_account/account_number");
   BOOST_REQUIRE(code_of(request_bakery()) == Errc::ok);
   book.accounts.open_account(
       {id()}, {"ops", {.kind = AccountKind::wallet, .phone = of_the_bakery, .currency = xof}}, batch);

@@ -100,7 +100,7 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
     {"own_sum_of",
      "Let the clients of {participant} pay this much in a day without dual approval: {sums}. Other "
      "currencies have no limit.",
-     "Laisser les clients de {participant} payer par jour, sans double validation : {sums}. Les autres "
+     "Laisser l'équipe de {participant} payer par jour, sans double validation : {sums}. Les autres "
      "devises n'ont pas de limite."},
     {"setting_set", "Set {kind} \"{name}\":", "Définir {kind} « {name} » :"},
     {"field_too_long", "{field}: {count} entries, which only the signed text has. Read them there.",

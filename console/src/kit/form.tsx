@@ -50,6 +50,13 @@ function Fields({ specs, values, change, problemAt }: FieldsProps) {
   );
 }
 
+/** The server begins each line of a refusal with the name of its field. A person knows the field by its label. */
+const withLabels = (message: string, specs: Spec[]): string =>
+  message.replace(/^\/?([\w/]+)(?=\s?:)/gm, (whole, name: string) => {
+    const spec = specs.find((one) => one.name === name);
+    return spec ? t(spec.label) : whole;
+  });
+
 const newKey = (): string => `console-${crypto.getRandomValues(new Uint32Array(4)).join("-")}`;
 
 /** Forms whose request may have been carried out. Opened again, they have the same values and the same key. */
@@ -110,7 +117,10 @@ export function FormPanel({ title, verb, specs, start = {}, keyed = "", single, 
       setReviewed({ values, shown: await review(values), at: Date.now() });
       return "stay";
     } catch (error) {
-      if (error instanceof Refusal) setProblems(error.fields);
+      if (error instanceof Refusal) {
+        setProblems(error.fields);
+        error.message = withLabels(error.message, specs);
+      }
       throw error;
     }
   };

@@ -28,6 +28,10 @@ export const peopleTexts = {
     "You get a link to send. With it, the person registers a passkey on their own phone or computer.",
     "Vous recevez un lien à transmettre. La personne s'en sert pour enregistrer une clé d'accès sur son téléphone ou son ordinateur.",
   ],
+  team_counts_as_one: [
+    "People whom one admin has invited without an approval count as one person, and cannot approve each other's payments. Before you set a daily limit, ask the institution to invite your approver.",
+    "Les personnes qu'un administrateur a invitées sans approbation comptent pour une seule, et ne peuvent pas approuver les paiements les unes des autres. Avant de fixer une limite quotidienne, demandez à l'établissement d'inviter votre approbateur.",
+  ],
   invite_whom: ["Who is invited?", "Qui invitez-vous ?"],
   invite_new_person: ["A new person", "Une nouvelle personne"],
   invite_name: ["The person's name", "Nom de la personne"],
@@ -68,6 +72,10 @@ export const peopleTexts = {
   merchant_price_hint: ["If both are empty, your general price applies.", "Si les deux sont vides, votre tarif général s'applique."],
   merchant_bank_account: ["To which bank account is it paid?", "Sur quel compte bancaire est-il payé ?"],
   merchant_when_paid: ["When is it paid?", "Quand est-il payé ?"],
+  merchant_delay_hint: [
+    "With 1, today's sales are paid tomorrow. To try a first settlement today, enter 0.",
+    "Avec 1, les ventes du jour sont payées demain. Pour essayer un premier reversement aujourd'hui, saisissez 0.",
+  ],
   merchant_first_admin: ["Who is its first admin?", "Qui est son premier administrateur ?"],
   merchant_link_hint: [
     "Copy it now, because it is not shown again. Send it to the merchant's admin when the merchant is approved. From then on it works once, within three days.",

@@ -91,7 +91,8 @@ std::optional<ChangeRecord> read_connector(Call& call, const std::string& in_pat
   };
   if (!accounts.empty()) expect(Scope::accounts_write);
   if (std::ranges::any_of(accounts, &ConnectorAccount::safeguarding)) expect(own_account_type.changed_with);
-  return call.errors.empty() ? std::optional(std::move(*change)) : std::nullopt;
+  if (!call.errors.empty()) return std::nullopt;
+  return change;
 }
 
 template <Kind kind>

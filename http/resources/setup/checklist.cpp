@@ -58,7 +58,7 @@ class ChecklistReading : public std::enable_shared_from_this<ChecklistReading> {
 
  private:
   template <class Answer, class Handle, class Question, class Then>
-  void ask(Handle FrontActors::*whom, Question question, Then then) {
+  void ask(Handle FrontActors::*whom, Question question, const Then& then) {
     context_.ask<Answer>(
         whom, std::move(question), asker_,
         [self = shared_from_this(), then](PendingRequest&, const Answer& found) { then(found); });
@@ -144,9 +144,10 @@ class ChecklistReading : public std::enable_shared_from_this<ChecklistReading> {
   }
 
   void note_sales(const MerchantFound::Wallet& wallet, const MerchantPlan& plan) {
-    facts_.merchant->has_collected = wallet.volume.collections > 0;
+    SetupFacts::Merchant& merchant = facts_.merchant.value();
+    merchant.has_collected = wallet.volume.collections > 0;
     if (wallet.next && plan.delay_days == 0 && plan.pays_from <= facts_.now)
-      facts_.merchant->payable_now = wallet.next->draft.amount;
+      merchant.payable_now = wallet.next->draft.amount;
   }
 
   void answer() {

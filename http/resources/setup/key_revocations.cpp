@@ -268,7 +268,7 @@ Revocation revocation_body(Body& in, const std::string& key, Micros now) {
 Task revoke_as_asked(Call& call) {
   const auto id = name_in_path(call);
   const auto asked = read_body<revocation_body>(call, id, call.now);
-  return call.errors.empty() ? revoke_key(call, *asked, show_in_body) : Task();
+  return asked && call.errors.empty() ? revoke_key(call, *asked, show_in_body) : Task();
 }
 }  // namespace
 

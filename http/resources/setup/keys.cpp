@@ -230,7 +230,7 @@ KeyRotationIn key_rotation_body(Body& in) {
 Task rotate_key(Call& call, const NewKey& made) {
   const auto id = name_in_path(call);
   const auto in = read_body<key_rotation_body>(call);
-  if (!call.errors.empty()) return {};
+  if (!in || !call.errors.empty()) return {};
   auto store = change_of(call, made.id, "", "replaces " + id);
   store.two_people = in->two_people;
   store.based_on = 0;

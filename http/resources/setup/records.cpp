@@ -204,7 +204,7 @@ Task put_record(Call& call) {
   const RecordType* type = type_to_change(call);
   const auto name = new_name_in_path(call, 1);
   auto change = read_body<record_change_body>(call, call.now);
-  if (!call.errors.empty()) return {};
+  if (!change || !call.errors.empty()) return {};
   change->caller = call.acting();
   change->kind = type->name;
   change->name = name;
@@ -278,12 +278,6 @@ Task withdraw_proposal(Call& call) {
                               end_if_own);
   };
 }
-
-const std::vector<Errc> decision_refusals{
-    Errc::not_found,          Errc::already_resolved,   Errc::same_person,         Errc::digest_mismatch,
-    Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists,    Errc::hub_mismatch,
-    Errc::connector_in_use,   Errc::period_closed,      Errc::account_unavailable, Errc::blocked_party,
-    Errc::netting_infeasible, Errc::bank_suspended,     Errc::wrong_code,          Errc::account_exists};
 }  // namespace
 
 void answer_changed_record(PendingRequest& asker, const Records& records, std::string_view kind,
@@ -304,6 +298,11 @@ Task change_record(const ChangeRecord& change, Micros now) {
 }
 
 Resource record_resource() {
+  const std::vector<Errc> decision_refusals{
+      Errc::not_found,          Errc::already_resolved,   Errc::same_person,         Errc::digest_mismatch,
+      Errc::illegal_transition, Errc::insufficient_funds, Errc::reference_exists,    Errc::hub_mismatch,
+      Errc::connector_in_use,   Errc::period_closed,      Errc::account_unavailable, Errc::blocked_party,
+      Errc::netting_infeasible, Errc::bank_suspended,     Errc::wrong_code,          Errc::account_exists};
   return {.shapes = {described<record_change_body>, described<record_shape>, described<story_shape>},
           .lists = {{"Records", "records", "Record"}},
           .routes = {

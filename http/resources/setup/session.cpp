@@ -97,7 +97,7 @@ std::optional<Response> sign_in(const Request& request, const FrontStatus& statu
   std::string body = request.body;
   const auto key = parse<session_key_body>(body);
   if (!key) return refuse(request, problem_of(key.errors, MoneyState::none));
-  return signed_in(request, digest_of_key(*key.value), status);
+  return signed_in(request, digest_of_key(key.value.value()), status);
 }
 
 std::optional<Response> sign_out(const Request& request, const FrontStatus& status) {

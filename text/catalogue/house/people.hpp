@@ -11,8 +11,10 @@ inline constexpr auto people_catalogue = std::to_array<Phrase>({
     // Invitations.
     {"invitation_unknown", "there is no invitation with this link",
      "aucune invitation ne correspond à ce lien"},
-    {"invitation_whole_link", "the whole link, as your admin has sent it",
-     "le lien entier, tel que votre administrateur l'a envoyé"},
+    {"invitation_whole_link",
+     "the whole link, as your admin has sent it. That of a new merchant works once the merchant is approved",
+     "le lien entier, tel que votre administrateur l'a envoyé. Celui d'un nouveau marchand fonctionne dès "
+     "que le marchand est approuvé"},
     {"invitation_used", "the invitation {id} has been used already. If that was not you, tell your admin now",
      "l'invitation {id} a déjà été utilisée. Si ce n'était pas vous, prévenez votre administrateur "
      "maintenant"},

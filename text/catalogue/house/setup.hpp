@@ -91,8 +91,11 @@ inline constexpr auto setup_catalogue = std::to_array<Phrase>({
     {"account_is_open", "this account in {currency} at {bank} is open already",
      "ce compte en {currency} chez {bank} est déjà ouvert"},
     {"leave_account_out", "another account, or none", "un autre compte, ou aucun"},
-    {"test_works", "The connection works, and our login is accepted. No money has moved.",
-     "La connexion fonctionne, et nos identifiants sont acceptés. Aucun argent n'a bougé."},
+    {"test_works",
+     "The connection works, and our login is accepted. No money has moved. The test does not check our "
+     "account number.",
+     "La connexion fonctionne, et nos identifiants sont acceptés. Aucun argent n'a bougé. Le test ne vérifie "
+     "pas notre numéro de compte."},
     {"test_fails", "The connection does not work yet: {cause}",
      "La connexion ne fonctionne pas encore : {cause}"},
     {"test_after_approval",

@@ -1,13 +1,13 @@
 // A merchant's page. The house and the merchant see the same.
 import { Plus } from "lucide";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { post, query, session, type Shown } from "../../api";
 import { at, dayOf, grouped, money } from "../../format";
 import { inWords, type Spec, type Values } from "../../kit/fields";
 import { Grid } from "../../kit/grid";
 import { Card, Downloads, Empty, Filters, filtersHere, Icon, More, Opens, PageHead } from "../../kit/page";
 import { Dialog, Facts, StageWord, Trouble } from "../../kit/parts";
-import { Link, place, to } from "../../route";
+import { filter, Link, place, to } from "../../route";
 import { may, useAsked, useList } from "../../store";
 import { known, lang, t } from "../../text";
 import { kindsWith, nameInWords, useRecords } from "../settings/kinds";
@@ -129,6 +129,7 @@ function OneMerchant({ id }: { id: string }) {
 function AllMerchants() {
   const { data, refusal } = useRecords("participant");
   const [adding, setAdding] = useState(place.value.filters.has("add"));
+  useEffect(() => filter("add", ""), []); // A reload must not open the form again.
   const [requested, setRequested] = useState<MerchantRequested>();
   const text = filtersHere().text?.toLowerCase() ?? "";
   const found =

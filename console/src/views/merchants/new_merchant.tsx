@@ -40,7 +40,10 @@ const fields = (): Spec[] => [
     bankAccount.map((spec) => (spec.name === "bank" ? { ...spec, needed: true } : spec)),
   ),
   heading("merchant_when_paid"),
-  ...below("plan", terms()),
+  ...below(
+    "plan",
+    terms().map((spec): Spec => (spec.name === "delay_days" ? { ...spec, hint: "merchant_delay_hint" } : spec)),
+  ),
   heading("merchant_first_admin"),
   ...below("admin", [
     { name: "name", label: "invite_name", needed: true },

@@ -1,16 +1,16 @@
 // Who has a passkey or an invitation. An admin invites, cancels and revokes here.
 import { UserPlus } from "lucide";
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { call, type Page, post, type Shown } from "../../api";
 import { at } from "../../format";
 import { bodyOf, type Option, optionsOf, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
-import { Card, Empty, Icon, Opens } from "../../kit/page";
+import { Card, Empty, Icon, Named, Opens } from "../../kit/page";
 import { Dialog, Trouble } from "../../kit/parts";
 import { passkeysWorkHere } from "../../passkey";
-import { Link, place, to } from "../../route";
+import { filter, Link, place, to } from "../../route";
 import { may, ofTheHouse, useAsked } from "../../store";
 import { lang, t } from "../../text";
 import { Revoke } from "../developers/revoke";
@@ -49,14 +49,17 @@ function InviteForm({ people, made, close }: { people: Setting[]; made: (one: In
   return (
     <FormPanel title={t("invite_person")} verb={t("invite_verb")} specs={specs} start={{ participant: "house" }} act={invite} close={close}>
       <p class={passkeysWorkHere() ? "hint" : "trouble"}>{t(passkeysWorkHere() ? "invite_about" : "passkeys_not_here")}</p>
+      {!ofTheHouse() && <p class="hint">{t("team_counts_as_one")}</p>}
     </FormPanel>
   );
 }
 
-function invitationRow({ id, approval, expires_at }: Invitation, name: string): Row {
+function invitationRow({ id, client, approval, expires_at }: Invitation, name: string): Row {
   return [
     id,
-    <b>{name}</b>,
+    <b>
+      <Named name={name} code={client} />
+    </b>,
     approval ? <Link href={to("signatures", approval)}>{t("invitation_waits")}</Link> : t("invitation_open", { at: at(expires_at) }),
     <Opens label={t("invitation_cancel")} of={name} look="link">
       {(close) => (
@@ -73,10 +76,12 @@ function invitationRow({ id, approval, expires_at }: Invitation, name: string): 
   ];
 }
 
-function passkeyRow({ id, created_at }: Shown<"Key">, name: string): Row {
+function passkeyRow({ id, client, created_at }: Shown<"Key">, name: string): Row {
   return [
     id,
-    <b>{name}</b>,
+    <b>
+      <Named name={name} code={client} />
+    </b>,
     t("passkey_since", { at: at(created_at) }),
     <Opens label={t("revoke")} of={name} look="link">
       {(close) => <Revoke path={`/api/v1/keys/${id}`} client={name} close={close} />}
@@ -89,6 +94,7 @@ function AllPasskeys() {
   const keys = useAsked<Page<Shown<"Key">>>("/api/v1/keys", 60, ["record."]);
   const people = useRecords("client").data?.data.filter(({ value }) => value?.person) ?? [];
   const [inviting, setInviting] = useState(place.value.filters.has("invite"));
+  useEffect(() => filter("invite", ""), []); // A reload must not open the form again.
   const [made, setMade] = useState<Invitation>();
   const nameOf = (client: string) => String(people.find(({ name }) => name === client)?.value?.name ?? client);
   const rows = [

@@ -130,7 +130,9 @@ function DailySum({ participant }: { participant: string }) {
           start={all[0]}
           close={close}
           act={(values) => save(bodyOf(specs, values)).then(followProposal)}
-        />
+        >
+          <p class="hint">{t("team_counts_as_one")}</p>
+        </FormPanel>
       )}
     </Opens>
   );
