@@ -43,7 +43,8 @@ BOOST_AUTO_TEST_CASE(all_languages_have_the_same_slots) {
 }
 
 BOOST_AUTO_TEST_CASE(french_differs_from_english_unless_both_say_the_same) {
-  const std::set<std::string_view> same{"json_null", "reason_with_code", "like_and"};
+  const std::set<std::string_view> same{"json_null", "reason_with_code", "like_and", "theft_invitation",
+                                        "time_ms",   "time_s",           "time_min"};
   for (const Phrase& phrase : all_phrases())
     BOOST_TEST((phrase.words[0] != phrase.words[1]) != same.contains(phrase.id), phrase.id);
 }
