@@ -249,7 +249,8 @@ async function answerTo(command) {
   for (const [, name] of command.matchAll(/\$([A-Z_]+)/g)) if (name !== "RANDOM") env[name] ??= String(await values[name]());
   const script = `curl() { command curl -s -w '%{http_code}' "$@" || true; }\n${command}`;
   const { stdout } = await run("bash", ["-c", script], { env, cwd: door.folder, maxBuffer: 1 << 24 });
-  digest = stdout.match(/"digest":"(\w+)"/)?.[1] ?? digest;
+  // A waiting invitation has the digest of its link in its value, and nobody signs that.
+  digest = stdout.match(/"digest":"(\w+)"(?!,"made_with")/)?.[1] ?? digest;
   return { status: stdout.slice(-3), body: stdout.slice(0, -3) };
 }
 
