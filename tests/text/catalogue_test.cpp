@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(a_stored_text_comes_back_with_its_values) {
         say_order("windows_changed"), say_order("expired", say_order("cut_off_missed", "b", "16:00"))}) {
     const auto back = Text::from_stored(text.stored());
     BOOST_REQUIRE_MESSAGE(back, text.stored());
-    for (const Lang lang : {Lang::en, Lang::fr}) BOOST_TEST(back->in(lang) == text.in(lang));
+    for (const Lang lang : {Lang::en, Lang::fr}) BOOST_TEST(back.value().in(lang) == text.in(lang));
   }
   BOOST_TEST(say_order("bank_suspended", "DAKRSNDA").stored() ==
              R"({"phrase":"bank_suspended","bank":"DAKRSNDA"})");
