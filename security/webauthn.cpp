@@ -3,6 +3,7 @@
 #include "domain/records/json_fields.hpp"
 #include "security/digest.hpp"
 #include "security/openssl_owner.hpp"
+#include "security/signature_check.hpp"
 #include "security/unsigned_bytes.hpp"
 #include "text/catalogue/house/people.hpp"
 #include "text/encoding/base64.hpp"
@@ -45,16 +46,9 @@ PasskeysKey public_key_of(const Passkey& passkey) {
   return nullptr;
 }
 
-bool is_signed_by(EVP_PKEY* key, const DeviceAnswer& answer) {
+std::string signed_part_of(const DeviceAnswer& answer) {
   const Digest client_digest = sha256(answer.client_data);
-  const auto message = answer.authenticator_data + std::string(client_digest.begin(), client_digest.end());
-  const EVP_MD* digest = EVP_PKEY_is_a(key, "ED25519") == 1 ? nullptr : EVP_sha256();
-  const OpensslOwner<EVP_MD_CTX, EVP_MD_CTX_free> context(EVP_MD_CTX_new());
-  const bool good = context && EVP_DigestVerifyInit(context.get(), nullptr, digest, nullptr, key) == 1 &&
-                    EVP_DigestVerify(context.get(), unsigned_bytes(answer.signature), answer.signature.size(),
-                                     unsigned_bytes(message), message.size()) == 1;
-  ERR_clear_error();
-  return good;
+  return answer.authenticator_data + std::string(client_digest.begin(), client_digest.end());
 }
 
 /// Returns "pay.example.org" for "https://pay.example.org:8443". WebAuthn calls it the relying party's id.
@@ -94,8 +88,8 @@ Result<std::string> challenge_of_registration(const Passkey& passkey, std::strin
 
 Result<std::string> challenge_of_assertion(const Passkey& passkey, std::string_view answer) {
   const DeviceAnswer parts = device_answer_from(answer);
-  const auto key = public_key_of(passkey);
-  if (!key || !is_signed_by(key.get(), parts)) return refused_passkey(say_people("passkey_signature"));
+  if (!has_signed(public_key_of(passkey).get(), EVP_sha256(), signed_part_of(parts), parts.signature))
+    return refused_passkey(say_people("passkey_signature"));
   return challenge_in(parts, "webauthn.get", passkey.origin);
 }
 

@@ -2,6 +2,7 @@
 
 #include "domain/records/json_fields.hpp"
 #include "security/openssl_owner.hpp"
+#include "security/signature_check.hpp"
 #include "security/unsigned_bytes.hpp"
 #include "text/encoding/base64.hpp"
 
@@ -88,15 +89,9 @@ std::string ecdsa_in_der(std::string_view both) {
   return {der.data(), end};
 }
 
-bool has_signed(EVP_PKEY* key, const Jwt& token) {
+bool has_signed_token(EVP_PKEY* key, const Jwt& token) {
   const auto signature = token.algorithm == "ES256" ? ecdsa_in_der(token.signature) : token.signature;
-  const EVP_MD* digest = token.algorithm == "EdDSA" ? nullptr : EVP_sha256();
-  const OpensslOwner<EVP_MD_CTX, EVP_MD_CTX_free> context(EVP_MD_CTX_new());
-  const bool good = context && EVP_DigestVerifyInit(context.get(), nullptr, digest, nullptr, key) == 1 &&
-                    EVP_DigestVerify(context.get(), unsigned_bytes(signature), signature.size(),
-                                     unsigned_bytes(token.signed_part), token.signed_part.size()) == 1;
-  ERR_clear_error();  // TLS on this thread would take them for its own
-  return good;
+  return has_signed(key, EVP_sha256(), token.signed_part, signature);
 }
 }  // namespace
 
@@ -125,7 +120,7 @@ KeySet::Check KeySet::check(const Jwt& token) const {
   Check found = Check::unknown_key;
   for (const Key& one : keys_) {
     if (one.algorithm != token.algorithm || (!token.key_id.empty() && one.id != token.key_id)) continue;
-    if (has_signed(one.key.get(), token)) return Check::good;
+    if (has_signed_token(one.key.get(), token)) return Check::good;
     found = Check::wrong;
   }
   return found;
