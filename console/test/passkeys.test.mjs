@@ -81,6 +81,13 @@ describe("passkeys", () => {
     assert.equal((await further.approve(request)).body.code, "same_person");
   });
 
+  it("make no key alone, so that a stolen session cannot approve without the device", async () => {
+    const { status, body } = await door.call(kofi.session, "POST", "keys", { client: "kofi-mensah" });
+    assert.deepEqual([status, body.state, body.key], [202, "proposed", undefined]);
+    assert.equal((await door.call(body.first_half, "GET", "session")).status, 401);
+    assert.equal((await kofi.approve(body.approval)).body.code, "same_person");
+  });
+
   it("are refused by name, and audited, if they answer wrongly", async () => {
     const earlier = (await refusals()).length;
     const used = await awa.assertion();
@@ -135,14 +142,21 @@ describe("passkeys", () => {
     const puppet = await registered(fatou.session, { name: "Moussa", role: "admin" });
     assert.equal(puppet.code, null);
     assert.equal((await puppet.signIn()).status, 204);
+    const colleague = await registered(awa.session, { name: "Ibou", role: "admin", participant: "bakery" });
+    assert.equal((await kofi.approve(colleague.request, { code: colleague.code })).status, 200);
+    const inHisName = await registered(fatou.session, { client: "ibou@bakery" });
+    assert.equal((await inHisName.signIn()).status, 204);
     await door.ask(fatou.session, "PUT", "records/second_person/bakery", { value: { daily_max: { XOF: "1000" } } });
     const third = await registered(fatou.session, { name: "Binta", role: "approver" });
-    assert.equal((await puppet.approve(third.request, { code: third.code })).body.code, "same_person");
+    for (const device of [puppet, inHisName])
+      assert.equal((await device.approve(third.request, { code: third.code })).body.code, "same_person");
     assert.deepEqual(
       (await door.ask(fatou.session, "GET", "invitations")).data.map(({ name }) => name),
       ["Binta"],
     );
     assert.equal((await awa.approve(third.request, { code: third.code })).status, 200);
+    const fourth = await registered(inHisName.session, { name: "Daouda", role: "approver" });
+    assert.equal((await fatou.approve(fourth.request, { code: fourth.code })).body.code, "same_person");
   });
 
   it("count their failures against the limit for failed sign-ins, which locks nobody out", async () => {

@@ -26,11 +26,18 @@ Micros ended_with_client(const Records& records, std::string_view client, Micros
 }
 
 namespace {
-bool is_key_of_another_person(const Record& change, const Records& records) {
+/// Returns true for a new key of a person, unless that person makes it with another key. A passkey's session
+/// is not enough, because its thief would get a key that approves without the device.
+bool gives_access_as_a_person(const Record& change, const Records& records) {
   if (records.in_force(change.kind, change.name, change.at)) return false;  // only its end changes
-  const auto client = text_of(json_value_from(change.value).value_or(JsonValue{}), "client");
+  const auto value = json_value_from(change.value).value_or(JsonValue{});
+  const auto client = text_of(value, "client");
+  if (client == change.changed_by) {
+    const auto maker = access_key_from(records, text_of(value, "made_with"));
+    return maker && maker->passkey;
+  }
   const Record* holder = records.in_force(client_type.name, client, change.at);
-  return client != change.changed_by && (is_built_in(client) || (holder && is_person(*holder)));
+  return is_built_in(client) || (holder && is_person(*holder));
 }
 
 /// Whoever makes a key can do what that key can.
@@ -77,7 +84,7 @@ const RecordType key_type{.name = "key",
                           .purpose = "the digest of a key that proves a client",
                           .check = check_key,
                           .changed_with = Scope::clients_write,
-                          .widens = is_key_of_another_person,
+                          .widens = gives_access_as_a_person,
                           .widens_by_effect = can_change_something,
                           .at_once = true,
                           .own_routes = true};

@@ -149,6 +149,19 @@ BOOST_FIXTURE_TEST_CASE(a_stolen_passkey_takes_its_invitations_and_their_passkey
   BOOST_TEST(!has_access("approved"));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_key_that_a_person_makes_with_a_passkey_needs_an_approver, Enrolling) {
+  enrol("passkey", "awa");
+  const auto make_key = [&](const std::string& id, const std::string& made_with) {
+    const AccessKey key{.id = id, .client = "awa", .digest = sha256(id), .made_with = made_with};
+    return change(Caller::a_person("awa"), key_type.name, id, value_of(key));
+  };
+  BOOST_REQUIRE(make_key("first", "passkey") == Errc::ok);
+  BOOST_TEST(!has_access("first"));
+  BOOST_REQUIRE(approve(key_type, "first", "approver") == Errc::ok);
+  BOOST_REQUIRE(make_key("second", "first") == Errc::ok);
+  BOOST_TEST(has_access("second"));
+}
+
 BOOST_FIXTURE_TEST_CASE(one_approval_adds_a_merchant_with_all_that_it_needs, Enrolling) {
   BOOST_REQUIRE(code_of(request_bakery()) == Errc::ok);
   BOOST_TEST((code_of(request_bakery()) == Errc::sent_twice));
