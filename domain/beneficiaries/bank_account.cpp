@@ -45,6 +45,13 @@ bool is_among(std::string_view country, std::string_view countries) {
   return country.size() == 2 && countries.find(country) != std::string_view::npos;
 }
 
+/// Returns 0 for a country that is not in the table.
+std::size_t iban_size_in(std::string_view country) {
+  for (const auto& [size, countries] : iban_sizes)
+    if (is_among(country, countries)) return size;
+  return 0;
+}
+
 bool in_cemac(std::string_view country) { return is_among(country, "CF CG CM GA GQ TD"); }
 
 bool is_capital(char c) { return c >= 'A' && c <= 'Z'; }
@@ -109,8 +116,11 @@ bool is_local(std::string_view currency, std::string_view country) {
 
 bool looks_like_iban(std::string_view written) {
   const auto number = compact_number(written);
-  return number.size() >= iban_size_min && is_capital(number[0]) && is_capital(number[1]) &&
-         all_digits(number.substr(2, 2));
+  if (number.size() < iban_size_min || !is_capital(number[0]) || !is_capital(number[1])) return false;
+  const auto country = number.substr(0, 2), check_digits = number.substr(2, 2);
+  // With the letter O or I typed for a digit, it would pass as a national number, which has no check.
+  const bool has_its_length = number.size() == iban_size_in(country);
+  return check_digits.find_first_not_of(has_its_length ? "0123456789OI" : "0123456789") == check_digits.npos;
 }
 
 Result<Iban> iban_from(std::string_view written) {
@@ -123,10 +133,10 @@ Result<Iban> iban_from(std::string_view written) {
   if (is_rib(number)) number = iban_of_rib(number);
 
   const auto country = number.substr(0, 2), national = number.substr(4);
-  for (const auto& [size, countries] : iban_sizes)
-    if (is_among(country, countries) && number.size() != size)
-      return wrong_number(say_beneficiary("iban_length", country, size, number, number.size()));
-  if (iban_remainder(number) != 1) return wrong_number(say_beneficiary("iban_check_digits", number));
+  if (const auto size = iban_size_in(country); size != 0 && number.size() != size)
+    return wrong_number(say_beneficiary("iban_length", country, size, number, number.size()));
+  if (!all_digits(number.substr(2, 2)) || iban_remainder(number) != 1)
+    return wrong_number(say_beneficiary("iban_check_digits", number));
   if (in_uemoa(country) && is_rib(national) && !has_right_key(national))
     return wrong_number(say_beneficiary("rib_key", national));
   if (auto wrong = check_cemac_number(country, national)) return std::move(*wrong);

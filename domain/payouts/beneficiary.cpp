@@ -10,14 +10,6 @@
 #include <algorithm>
 
 namespace settled {
-namespace {
-/// With the letter O among its check digits, an IBAN would pass as a national number, which has no check.
-bool is_iban_with_letter_o(std::string number) {
-  if (number.size() < 4) return false;
-  std::replace(number.begin() + 2, number.end(), 'O', '0');
-  return looks_like_iban(number) && iban_from(number);
-}
-}  // namespace
 
 std::string PostalAddress::stored() const {
   auto lines = street + '\n' + postcode + '\n' + town + '\n' + country;
@@ -36,8 +28,7 @@ PostalAddress PostalAddress::from(std::string_view stored) {
 
 Result<PartyId> bank_account_from(std::string_view written) {
   auto number = compact_number(written);
-  if (looks_like_iban(number) || number.starts_with("IBAN") || is_iban_with_letter_o(number))
-    return party_id_from(IdType::IBAN, written);
+  if (looks_like_iban(number) || number.starts_with("IBAN")) return party_id_from(IdType::IBAN, written);
   // This refuses what a spreadsheet has made of a long number.
   if (auto plain = party_id_from(IdType::ACCOUNT_ID, written); !plain && written.find('.') != written.npos)
     return plain;

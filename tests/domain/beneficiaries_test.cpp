@@ -1,4 +1,5 @@
 #include "domain/beneficiaries/bank_directory.hpp"
+#include "domain/payouts/beneficiary.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -31,6 +32,15 @@ BOOST_AUTO_TEST_CASE(each_wrong_digit_is_found) {
         typed[at] = digit;
         BOOST_TEST(!!iban_from(typed) == (typed == right), typed);
       }
+}
+
+BOOST_AUTO_TEST_CASE(an_iban_with_a_letter_for_a_check_digit_is_refused_whatever_else_is_mistyped) {
+  for (const char* check_digits : {"O8", "0O", "I8"})
+    for (int end = 100; end < 200; ++end) {
+      const auto typed = "SN" + std::string(check_digits) + "SN0100152000048500003" + std::to_string(end);
+      BOOST_TEST(!bank_account_from(typed), typed);
+    }
+  BOOST_TEST(!!bank_account_from("SNO8000123456789"));  // Its length is that of no IBAN.
 }
 
 BOOST_AUTO_TEST_CASE(a_refusal_names_its_cause) {
