@@ -53,14 +53,13 @@ BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string&
     facts.tiers[tier] = wallet_limits(all, currency, static_cast<std::int16_t>(tier), now);
   facts.plans = number_plans(all);
   const auto known = operators(all, now);
-  for (const WalletRail& rail : context.connectors.health.now())
-    for (const auto& code : rail.operators) {
-      const auto one =
-          std::find_if(known.begin(), known.end(), [&](const Operator& o) { return o.code == code; });
-      if (one != known.end())
+  for (const WalletRail& rail : context.connectors.health.now()) {
+    if (!rail.pays) continue;
+    for (const auto& code : rail.operators)
+      if (const auto one = std::ranges::find(known, code, &Operator::code); one != known.end())
         facts.operators.push_back(
             {*one, payments_per_second(context, rail), rail.any_party, providers_of(context, rail)});
-    }
+  }
   return facts;
 }
 

@@ -118,6 +118,15 @@ BOOST_AUTO_TEST_CASE(a_shop_that_only_collects_starts_and_its_payout_is_refused_
   BOOST_TEST(payout.body.find("MTN-GH: cannot_pay") != std::string::npos, payout.body);
 }
 
+BOOST_AUTO_TEST_CASE(a_payroll_fails_its_check_if_its_operator_is_connected_only_for_collections) {
+  const auto employer = funded_wallet("+233551112225", "GHS");
+  const auto job =
+      Running::it->http().post("/api/v1/bulk?account=" + employer, "msisdn,amount\n+233241234567,5\n");
+  BOOST_TEST(job.json()["wrong"] == 1, job.body);
+  const auto rows = Running::it->http().get("/api/v1/bulk/" + job.text("id") + "/rows");
+  BOOST_TEST(rows.text("data/0/errors/0/code") == "no_operator", rows.body);
+}
+
 BOOST_AUTO_TEST_CASE(mtns_test_numbers_are_reached_once_two_people_have_recorded_their_operator) {
   open_account(*Running::it, "nostro", "MTN-SE", "EUR", "10000");
   const auto wallet = funded_wallet("+233551112224", "EUR");

@@ -57,8 +57,8 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "a ReqdExctnDt après les virements de son bloc"},
 
     // Its rows.
-    {"bulk_not_reached", "{phone} has no wallet in {currency} here, and no connected operator reaches it",
-     "{phone} n'a pas de portefeuille en {currency} ici, et aucun opérateur connecté ne l'atteint"},
+    {"bulk_not_reached", "{phone} has no wallet in {currency} here, and no connected operator can pay it",
+     "{phone} n'a pas de portefeuille en {currency} ici, et aucun opérateur connecté ne peut le payer"},
     {"bulk_wallet_or_operator", "a number with a wallet here, or one of {operators}",
      "un numéro qui a un portefeuille ici, ou un numéro de {operators}"},
 
