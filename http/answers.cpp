@@ -1,6 +1,7 @@
 #include "http/answers.hpp"
 
 #include "messages/operating.hpp"
+#include "messages/records.hpp"
 
 namespace settled {
 
@@ -28,6 +29,15 @@ Problem refusal_of(const Route& route, Refusal refusal) {
 bool refused(PendingRequest& asker, const Refusal& refusal) {
   if (refusal.code == Errc::ok) return false;
   asker.refuse(refusal_of(asker.route, refusal));
+  return true;
+}
+
+bool refused_by_records(PendingRequest& asker, const RecordsFound& found) {
+  if (found.refusals.empty()) return false;
+  auto errors = found.refusals;
+  for (Refusal& error : errors)
+    if (error.field.starts_with("/value")) error.field.erase(0, std::string_view("/value").size());
+  asker.refuse(problem_of(std::move(errors), MoneyState::untouched));
   return true;
 }
 

@@ -10,6 +10,8 @@
 
 namespace settled {
 
+struct RecordsFound;
+
 Response json_response(int status);
 /// Of an answer that repeats the first one.
 void mark_replayed(Response& response);
@@ -53,6 +55,8 @@ void answer_list(PendingRequest& asker, std::string_view name, const auto& all, 
 
 /// Answers with the actor's refusal and returns true; false if it did not refuse.
 bool refused(PendingRequest& asker, const Refusal& refusal);
+/// The same for a change of records. The fields of its refusals become those of the request.
+bool refused_by_records(PendingRequest& asker, const RecordsFound& found);
 /// What a request was refused with. Nothing was recorded, unless the database left us in doubt.
 Problem refusal_of(const Route& route, Refusal refusal);
 Problem nothing_here(Text detail);

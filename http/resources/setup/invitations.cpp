@@ -89,10 +89,7 @@ Task invite(Call& call) {
           return asker.decline({Errc::sent_twice, "", say_people("invitation_sent_twice", id),
                                 say_people("link_is_shown_once")});
         if (refused_by_records(asker, found)) return;
-        auto response = json_response(201);
-        response.headers.emplace_back("Cache-Control", "no-store");
-        response.body = shaped(invitation_shape, invitation_from(found.records, id).value(), made.token);
-        asker.answer(std::move(response));
+        answer_with(asker, 201, invitation_shape, invitation_from(found.records, id).value(), made.token);
       });
 }
 
@@ -167,15 +164,6 @@ void link_rows(Shape out, const std::string& token) {
   // A browser does not send what stands behind the #, so no log of a proxy has the token.
   out.text("link", "/console/invitation#" + token,
            {"The path that the person opens, behind the address of the console. It is shown only once."});
-}
-
-bool refused_by_records(PendingRequest& asker, const RecordsFound& found) {
-  if (found.refusals.empty()) return false;
-  auto errors = found.refusals;
-  for (Refusal& error : errors)
-    if (error.field.starts_with("/value")) error.field.erase(0, std::string_view("/value").size());
-  asker.refuse(problem_of(std::move(errors), MoneyState::untouched));
-  return true;
 }
 
 Resource invitation_resource() {

@@ -2,7 +2,6 @@
 #pragma once
 #include "domain/access/invitation.hpp"
 #include "http/call.hpp"
-#include "messages/records.hpp"
 
 namespace settled {
 
@@ -21,7 +20,5 @@ NewInvitation invitation_for(const Call& call, const InvitedPerson& person, cons
                              const std::string& role);
 /// Only the answer to its creation has the link.
 void link_rows(Shape out, const std::string& token);
-/// Refuses with the ledger's refusals, if it has any. Their fields become those of the request.
-bool refused_by_records(PendingRequest& asker, const RecordsFound& found);
 
 }  // namespace settled

@@ -7,7 +7,6 @@
 #include "http/json/json_in_operating.hpp"
 #include "http/json/json_words.hpp"
 #include "http/resources/resources.hpp"
-#include "http/resources/setup/invitations.hpp"
 #include "http/tasks.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
@@ -45,10 +44,7 @@ AccessKey new_key(const NewKey& made, const std::string& client, const Caller& m
 /// The only answer that has the key itself, or its first half.
 void show_new(PendingRequest& asker, const RecordsFound& found, const NewKey& made, Micros now) {
   const auto key = access_key_from(found.records, made.id).value();
-  auto response = json_response(key.proposed ? 202 : 201);
-  response.headers.emplace_back("Cache-Control", "no-store");
-  response.body = shaped(key_shape, key, 0, now, made.text);
-  asker.answer(std::move(response));
+  answer_with(asker, key.proposed ? 202 : 201, key_shape, key, 0, now, made.text);
 }
 
 /// `make` stores a new key. If this request has made one before, that is shown instead, without its secret.

@@ -78,11 +78,8 @@ Task request_merchant(Call& call) {
                             .value = value_of(merchant)};
   return ask<RecordsFound>(&FrontActors::ledger, change,
                            [id = merchant.id, token](PendingRequest& asker, const RecordsFound& found) {
-                             if (refused_by_records(asker, found)) return;
-                             auto response = json_response(202);
-                             response.headers.emplace_back("Cache-Control", "no-store");
-                             response.body = shaped(merchant_requested_shape, id, token);
-                             asker.answer(std::move(response));
+                             if (!refused_by_records(asker, found))
+                               answer_with(asker, 202, merchant_requested_shape, id, token);
                            });
 }
 }  // namespace

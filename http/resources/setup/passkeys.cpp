@@ -2,7 +2,6 @@
 #include "http/resources/setup/passkeys.hpp"
 
 #include "http/resources/resources.hpp"
-#include "http/resources/setup/invitations.hpp"
 #include "http/resources/setup/session.hpp"
 #include "http/tasks.hpp"
 #include "security/access_key.hpp"

@@ -226,13 +226,9 @@ Task ask_decision(Micros now, const DecideRecord& decision) {
       if (!refusals.empty()) return asker->refuse(problem_of(refusals, MoneyState::untouched));
       if (decided.second_half.empty())
         return answer_changed_record(*asker, records, decision.kind, decision.name, now);
-      auto response = json_response(200);
-      response.headers.emplace_back("Cache-Control", "no-store");
       const Micros at = std::max(now, records.history(decision.kind, decision.name).back().at);
-      response.body =
-          shaped(story_shape, records,
-                 RecordStory{decision.kind, decision.name, at, nullptr, decided.second_half}, asker->lang);
-      asker->answer(std::move(response));
+      answer_with(*asker, 200, story_shape, records,
+                  RecordStory{decision.kind, decision.name, at, nullptr, decided.second_half}, asker->lang);
     });
   };
 }

@@ -112,11 +112,8 @@ Task give_verdict(Call& call) {
                         decide_request(context, asker, item, own.verdict, [=](const RequestDecided& decided) {
                           if (!decided.refusals.empty())
                             return asker->refuse(problem_of(decided.refusals, MoneyState::untouched));
-                          auto response = json_response(200);
-                          response.headers.emplace_back("Cache-Control", "no-store");
-                          response.body =
-                              shaped(request_decided_shape, item, decided, own.verdict.approves, asker->lang);
-                          asker->answer(std::move(response));
+                          answer_with(*asker, 200, request_decided_shape, item, decided, own.verdict.approves,
+                                      asker->lang);
                         });
                       });
 }
