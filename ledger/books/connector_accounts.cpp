@@ -4,7 +4,6 @@
 #include "domain/books/own_account.hpp"
 #include "domain/rails/new_connector.hpp"
 #include "domain/statements/account_number.hpp"
-#include "security/digest.hpp"
 #include "text/catalogue/house/setup.hpp"
 
 namespace settled {
@@ -38,25 +37,18 @@ std::optional<Refusal> check_connector_accounts(const std::string& value, const 
 void ConnectorAccountOpening::open(const Record& proposal, const DecideRecord& approval,
                                    LedgerBatch& batch) const {
   const Caller requester = Caller::a_person(proposal.changed_by);
-  const auto reason = "with the connector " + proposal.name;
   for (const ConnectorAccount& one : connector_accounts(proposal.value)) {
     const AccountId id = accounts.open_account({settings.ids()}, {requester, one.account}, batch).account.id;
     const auto propose = [&](const RecordType& type, std::string value) {
-      records.propose({.caller = requester,
-                       .kind = std::string(type.name),
-                       .name = id.text(),
-                       .value = std::move(value),
-                       .reason = reason},
-                      settings.clock(), core, batch);
+      records.propose_part({.kind = std::string(type.name), .name = id.text(), .value = std::move(value)},
+                           proposal, settings.clock(), core, batch);
     };
     // If the ledger refuses one, as it does a balance that is too large, that one waits like any request.
     const auto approve = [&](const RecordType& type, const auto& carry_out) {
       const Record* waiting = records.records().proposed(type.name, id.text());
       if (!waiting) return;
       const Record same = *waiting;  // the decision adds a version
-      carry_out(DecideRecord{approval.caller, same.kind, same.name, true,
-                             sha256(shown_text(same, records.records())), approval.reason},
-                same);
+      carry_out(records.approval_by(approval.caller, same), same);
     };
 
     if (one.safeguarding) propose(own_account_type, R"({"safeguarding":true})");

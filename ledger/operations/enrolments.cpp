@@ -118,16 +118,11 @@ RecordsFound Enrolments::approve_merchant(const DecideRecord& request, const Rec
 
 void Enrolments::write_approved(const Record& part, const Record& proposal, const Caller& approver,
                                 LedgerBatch& batch) {
-  auto change = in_the_name_of(proposal.changed_by, part);
-  change.reason = proposal.kind + ' ' + proposal.name;
-  records_.propose(change, settings_.clock(), core_, batch);
+  records_.propose_part(part, proposal, settings_.clock(), core_, batch);
   const Record* open = records_.records().proposed(part.kind, part.name);
   ensure(open != nullptr, "an approved request has checked its records");
-  const auto decided = rules_.decide_record({.caller = Caller::a_person(approver.client),
-                                             .kind = part.kind,
-                                             .name = part.name,
-                                             .digest = sha256(shown_text(*open, records_.records()))},
-                                            batch);
+  const auto decided =
+      rules_.decide_record(records_.approval_by(Caller::a_person(approver.client), *open), batch);
   ensure(decided.refusals.empty(), "an approved request has checked its records");
 }
 

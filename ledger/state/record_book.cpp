@@ -163,6 +163,23 @@ RecordsFound RecordBook::propose(const ChangeRecord& request, Micros now, Ledger
   return new_version(request, RecordState::proposed, "record.proposed", now, core, batch);
 }
 
+void RecordBook::propose_part(const Record& part, const Record& whole, Micros now, LedgerCore& core,
+                              LedgerBatch& batch) {
+  propose({.caller = Caller::a_person(whole.changed_by),
+           .kind = part.kind,
+           .name = part.name,
+           .value = part.value,
+           .reason = "with " + whole.kind + ' ' + whole.name},
+          now, core, batch);
+}
+
+DecideRecord RecordBook::approval_by(const Caller& approver, const Record& proposal) const {
+  return {.caller = approver,
+          .kind = proposal.kind,
+          .name = proposal.name,
+          .digest = sha256(shown_text(proposal, records_))};
+}
+
 void RecordBook::withdraw(std::string_view kind, const std::string& name, const std::string& reason,
                           Micros now, LedgerCore& core, LedgerBatch& batch) {
   if (records_.proposed(kind, name))

@@ -32,6 +32,11 @@ class RecordBook {
                             LedgerBatch& batch);
   /// A change that needs a second person, whatever its type says. REQUIRES: its caller may ask for it.
   RecordsFound propose(const ChangeRecord& request, Micros now, LedgerCore& core, LedgerBatch& batch);
+  /// Proposes one of the records that the approved request `whole` writes, in the name of its requester.
+  void propose_part(const Record& part, const Record& whole, Micros now, LedgerCore& core,
+                    LedgerBatch& batch);
+  /// Returns what `approver` would send to approve this proposal.
+  DecideRecord approval_by(const Caller& approver, const Record& proposal) const;
   /// Ends a proposal that has nothing left to decide. Does nothing if there is none.
   void withdraw(std::string_view kind, const std::string& name, const std::string& reason, Micros now,
                 LedgerCore& core, LedgerBatch& batch);
