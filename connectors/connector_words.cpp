@@ -5,14 +5,15 @@
 #include "domain/rails/new_connector.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/banks/connector_words.hpp"
+#include "text/words.hpp"
+
+#include <ranges>
 
 namespace settled {
 namespace {
 std::string setting_as_text(const JsonValue& value) {
   if (value.kind != JsonKind::array) return value.text;
-  std::string all;
-  for (const JsonValue& item : value.below) all.append(all.empty() ? "" : ", ").append(item.text);
-  return all;
+  return comma_list(std::views::transform(value.below, &JsonValue::text));
 }
 
 Text milliseconds_in_words(const std::string& digits) {

@@ -11,11 +11,14 @@
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/records/record_fields.hpp"
+#include "domain/work/approval_id.hpp"
 #include "text/catalogue/house/setup.hpp"
 #include "text/encoding/utf8.hpp"
+#include "text/words.hpp"
 
 #include <algorithm>
 #include <functional>
+#include <ranges>
 
 namespace settled {
 namespace {
@@ -32,7 +35,7 @@ std::optional<StepFinding> awaited_approval(
   for (const Record* one : facts.records.proposals())
     if (one->kind == type.name && !one->removed() && fits(*one))
       return StepFinding{StepState::waiting, say_setup("setup_waits", one->changed_by), StepAction::approve,
-                         one->kind + ':' + one->name};
+                         approval_of_record(one->kind, one->name)};
   return std::nullopt;
 }
 
@@ -153,7 +156,7 @@ StepFinding check_settlement(const Facts& facts) {
   for (const Account& account : facts.accounts)
     if (account.kind == AccountKind::treasury && account.currency == currency && lacking > 0) {
       treasury = &account;
-      lacking -= account.balance - account.held - account.floor;
+      lacking -= available(account);
     }
   const auto amount = format_for_people(owed, currency);
   if (lacking <= 0)
@@ -182,8 +185,7 @@ constexpr std::array step_rows{StepRow{"people", "step_people", check_people},
 void check_setup_step(const RecordCheck& check) {
   JsonFields(check.value, "", names_of(record_fields::setup_step), check.problems).flag("skipped");
   if (std::ranges::contains(step_rows, check.name, &StepRow::name)) return;
-  std::string names;
-  for (const StepRow& row : step_rows) names.append(names.empty() ? "" : ", ").append(row.name);
+  const auto names = comma_list(std::views::transform(step_rows, &StepRow::name));
   check.problems.push_back(
       {Errc::invalid_value, "path:name", say_setup("no_setup_step", excerpt(check.name)), verbatim(names)});
 }

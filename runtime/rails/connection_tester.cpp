@@ -16,7 +16,7 @@ Text fault_of_connection(Connector& connector) {
       files->transport->list();
       return {};
     } catch (const TransportFailure& failure) {
-      return say_setup("test_fails", failure.what());
+      return say_setup("test_fails", cause_of({.code = failure.code, .detail = failure.what()}));
     }
   }
   const auto answered = std::make_shared<std::promise<RailAnswer>>();

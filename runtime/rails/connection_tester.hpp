@@ -1,8 +1,9 @@
 // CONNECTION TESTER: logs in at a bank with the settings of a connector that is not approved yet, and asks
 // about a payment that does not exist. At a bank that takes files, it lists the inbox.
 //
-// Spawned by   the connector manager, one for each test. It waits for the bank, so it has a thread of its
-// own. Ends         after its answer.
+// Spawned by   the connector manager, one for each test.
+// Waits for    the bank, so it has a thread of its own.
+// Ends         after its answer.
 #pragma once
 #include "messages/connectors.hpp"
 #include "runtime/rails/connector_registry.hpp"
