@@ -8,7 +8,6 @@
 #include "domain/records/record_fields.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/house/merchants.hpp"
-#include "text/words.hpp"
 
 #include <algorithm>
 
@@ -95,6 +94,20 @@ MerchantPlan removed_plan(const Record& removal, const Records& before) {
   const Record* plan = before.in_force(removal.kind, removal.name, at_any_time);
   return plan ? merchant_plan_in(*plan) : MerchantPlan{};
 }
+
+/// Returns what follows "every": "day", or "Monday and Thursday". Monday is 1.
+Text weekdays_in_words(const std::set<int>& weekdays) {
+  using Day = PhraseWith<merchant_catalogue, 0>;
+  constexpr std::array<Day, 7> names{"plan_monday", "plan_tuesday",  "plan_wednesday", "plan_thursday",
+                                     "plan_friday", "plan_saturday", "plan_sunday"};
+  if (weekdays.empty() || weekdays.size() == names.size()) return say_merchant("plan_any_day");
+  Text all;
+  for (const int day : weekdays) {
+    const Text name = say_merchant(names.at(static_cast<std::size_t>(day - 1)));
+    all = all.empty() ? name : say_merchant("plan_days_and", all, name);
+  }
+  return all;
+}
 }  // namespace
 
 // The ledger checks its wallet.
@@ -142,13 +155,10 @@ InWords merchant_plan_in_words(const Record& proposal, const Records& records) {
     return {{say_merchant("plan_ends", proposal.name, format_for_people(ended.reserve, ended.currency))}};
   }
   const MerchantPlan plan = dated_plan(proposal, records);
-  std::vector<std::string> days;
-  std::ranges::transform(plan.weekdays, std::back_inserter(days),
-                         [](int day) { return std::to_string(day); });
   InWords words{{say_merchant("plan_pays_to", plan.merchant, proposal.name, plan.payee.name, plan.payee.id.id,
                               plan.payee.bank),
                  say_merchant("plan_terms", clock_time(one_day + micros(std::chrono::minutes(plan.minute))),
-                              days.empty() ? "1-7" : comma_list(days), plan.delay_days,
+                              weekdays_in_words(plan.weekdays), plan.delay_days,
                               format_for_people(plan.minimum, plan.currency),
                               format_for_people(plan.reserve, plan.currency))}};
   if (plan.pays_from > proposal.at) words.sentences.push_back(say_merchant("plan_has_other_account"));

@@ -116,9 +116,10 @@ Text client_in_words(const std::string& id, const JsonValue& client) {
   const auto name = with_commas({text_of(client, "name"), id});
   const JsonValue* scopes = client.member("scopes");
   const auto role = text_of(client, "role") + (scopes ? " (" + plain_text_of(*scopes) + ')' : "");
-  return text_of(client, "person") == "true"
-             ? say_approval("a_person", name, text_of(client, "participant"), role)
-             : say_approval("a_system", name, text_of(client, "participant"), role);
+  const auto participant = text_of(client, "participant");
+  const Text employer = participant == house ? say_approval("own_institution") : verbatim(participant);
+  return text_of(client, "person") == "true" ? say_approval("a_person", name, employer, role)
+                                             : say_approval("a_system", name, employer, role);
 }
 
 Text holder_in_words(const JsonValue& value, const Records& records) {

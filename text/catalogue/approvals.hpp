@@ -87,6 +87,7 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
      "{name}, une personne de {participant} avec le rôle {role}"},
     {"a_system", "{name}, a system of {participant} with the role {role}",
      "{name}, un système de {participant} avec le rôle {role}"},
+    {"own_institution", "your institution", "votre établissement"},
     {"client_becomes", "Enrol {client}.", "Inscrire {client}."},
     {"key_for",
      "Make a key for {client}. Give its second half only to the holder, never to the person who asked.",

@@ -14,9 +14,18 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "Désormais, les fonds de {merchant} dans le portefeuille {wallet} sont versés d'office à {name}, compte "
      "{account} chez {bank}."},
     {"plan_terms",
-     "Time: {time}. Weekdays: {days}. Delay in days: {delay}. Minimum: {minimum}. Reserve: {reserve}.",
-     "Heure : {time}. Jours de la semaine : {days}. Délai en jours : {delay}. Minimum : {minimum}. Réserve : "
+     "It is paid at {time} every {days}. Delay in days: {delay}. Minimum: {minimum}. Reserve: {reserve}.",
+     "Le versement a lieu à {time} chaque {days}. Délai en jours : {delay}. Minimum : {minimum}. Réserve : "
      "{reserve}."},
+    {"plan_any_day", "day", "jour"},
+    {"plan_monday", "Monday", "lundi"},
+    {"plan_tuesday", "Tuesday", "mardi"},
+    {"plan_wednesday", "Wednesday", "mercredi"},
+    {"plan_thursday", "Thursday", "jeudi"},
+    {"plan_friday", "Friday", "vendredi"},
+    {"plan_saturday", "Saturday", "samedi"},
+    {"plan_sunday", "Sunday", "dimanche"},
+    {"plan_days_and", "{first} and {second}", "{first} et {second}"},
     {"kept_as_reserve",
      "the wallet has {left} for this payment, and {amount} is asked. The rest is the reserve of its plan, "
      "which only refunds may use",
