@@ -6,6 +6,7 @@
 #include "storage/books/pg_own_transfers.hpp"
 #include "storage/books/pg_suspense.hpp"
 #include "storage/history/pg_partitions.hpp"
+#include "storage/pg/pg_planned_once.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -33,7 +34,7 @@ constexpr const char* has_no_idle_entry = R"(
 /// A statement of several days has the balance of each. Of several for one day, the one counts that no other
 /// follows. Two statements whose balances join prove the days between them.
 StatedBalance read_stated(pqxx::transaction_base& tx, Account account, Date day, Micros now) {
-  const auto query = fmt::format(R"(
+  static const auto query = fmt::format(R"(
     with compared as not materialized (select * from {} s where account_id = $1 and stage = 'compared'),
     of_day as (select * from compared where last_day >= $2::date and first_day <= $2::date)
     select 1, round(s.scale * (s.closing - coalesce((select sum(v.amount) from {} v where s.last_day > $2::date
@@ -49,10 +50,11 @@ StatedBalance read_stated(pqxx::transaction_base& tx, Account account, Date day,
     where next.opening * next.scale = last.closing * last.scale and not exists (table of_day) and {}
     union all
     select 3, balance, '', encode(sha256(convert_to(answer, 'UTF8')), 'hex'), at from stated_balances
-    where account_id = $1 and day = $2::date and at >= {} order by 1 limit 1)",
-                                 balanced_statements_sql, lines_sql, has_no_idle_entry,
-                                 moment(std::min(now, utc_end_of(day)) - near_midnight));
-  for (const auto& row : tx.exec_params(query, to_string(account.id.uuid), to_string(day)))
+    where account_id = $1 and day = $2::date and at >= $3 order by 1 limit 1)",
+                                        balanced_statements_sql, lines_sql, has_no_idle_entry);
+  for (const auto& row :
+       exec_planned_once(tx, "stated_balance", query, to_string(account.id.uuid), to_string(day),
+                         rfc3339(std::min(now, utc_end_of(day)) - near_midnight)))
     return {std::move(account), total_from(row[1].c_str()),  row[2].c_str(),
             row[3].c_str(),     micros_from(row[4].c_str()), row[0].as<int>() == 2};
   return {std::move(account)};
@@ -119,9 +121,12 @@ const DaySums& CoverReader::sums_until(Date day) {
 
 std::vector<Account> CoverReader::marked_at(Micros at) {
   std::vector<Account> all;
-  for (const AccountId id : safeguarding_accounts(records_, at))
-    all.push_back(account_from_row(
-        tx_.exec_params1("select " + account_columns + " from accounts where id = $1", to_string(id.uuid))));
+  for (const AccountId id : safeguarding_accounts(records_, at)) {
+    if (!accounts_.contains(id))
+      accounts_[id] = account_from_row(
+          tx_.exec_params1("select " + account_columns + " from accounts where id = $1", to_string(id.uuid)));
+    all.push_back(accounts_.at(id));
+  }
   return all;
 }
 
@@ -159,8 +164,7 @@ Cover CoverReader::cover(Currency currency, Date day) {
     if (!one.statement.empty())
       for (const OpenMoney& items : read_open_money(tx_, one.account.id, day))
         cover.correct(one.account.id, items);
-  for (const OwnTransfer& transfer : read_own_transfers(
-           tx_, is_recent_transfer(end) + " and t.id < " + id_at(end + 2 * one_week) + " order by t.id"))
+  for (const OwnTransfer& transfer : read_own_transfers_around(tx_, currency, end))
     if (cover.may_count(transfer))
       cover.count_in_transit(transfer, read_booked_credits(tx_, transfer));
     else

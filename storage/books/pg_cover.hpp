@@ -43,6 +43,7 @@ class CoverReader {
   const Records& records_;
   const IsBusinessDay is_business_day_;
   const Micros now_;
+  std::map<AccountId, Account> accounts_;
   std::map<Date, DaySums> sums_;
   std::map<Currency, CoverView> views_;  // without a cover
 };

@@ -1,5 +1,6 @@
 #include "storage/books/pg_open_money.hpp"
 
+#include "storage/pg/pg_planned_once.hpp"
 #include "storage/statements/pg_items.hpp"
 #include "storage/statements/pg_undecided.hpp"
 
@@ -133,8 +134,8 @@ std::vector<OpenMoney> read_open_money(pqxx::transaction_base& tx, AccountId acc
   using enum OpenMoney::Is;
   static const std::string query = open_money_query();
   std::vector<OpenMoney> all;
-  for (const auto& row :
-       tx.exec_params(query, to_string(account.uuid), to_string(day), rfc3339(utc_end_of(day)))) {
+  for (const auto& row : exec_planned_once(tx, "open_money", query, to_string(account.uuid), to_string(day),
+                                           rfc3339(utc_end_of(day)))) {
     const std::string_view what = row[1].c_str();
     all.push_back({row[0].as<bool>(),
                    what == "payment"   ? payment

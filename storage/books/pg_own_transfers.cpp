@@ -1,6 +1,7 @@
 #include "storage/books/pg_own_transfers.hpp"
 
 #include "storage/pg/pg_parameters.hpp"
+#include "storage/pg/pg_planned_once.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_period.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -41,16 +42,26 @@ void note_matches(pqxx::transaction_base& tx, const std::string& account, const 
 }
 
 Micros time_or_zero(const pqxx::field& field) { return field.is_null() ? 0 : micros_from(field.c_str()); }
-}  // namespace
 
-std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, const std::string& which) {
-  const auto query = fmt::format(R"(
+constexpr Micros transfer_stays_recent = 5 * one_week;
+
+/// A condition: the transfer is under way, or was made or has ended after this moment.
+std::string is_transfer_since(const std::string& since) {
+  return fmt::format(
+      "(t.id > first_id_at({0}) or ended_at is null and archived_sum is null or ended_at > {0})", since);
+}
+
+std::string own_transfers_query(const std::string& which) {
+  return fmt::format(R"(
     select s.*, type, needed_by, ended_at, arrival, {} as debit_shown, {} as credit_shown
     from own_transfers t, lateral (select {} from settlement_transactions where id = t.id offset 0) s where {})",
-                                 day_shown("debit_match", "max"), day_shown("credit_match", "min"),
-                                 settlement_columns, which);
+                     day_shown("debit_match", "max"), day_shown("credit_match", "min"), settlement_columns,
+                     which);
+}
+
+std::vector<OwnTransfer> own_transfers_in(const pqxx::result& rows) {
   std::vector<OwnTransfer> all;
-  for (const auto& row : tx.exec(query)) {
+  for (const auto& row : rows) {
     const Micros ended = time_or_zero(row["ended_at"]);
     const bool arrived = !row["arrival"].is_null();
     all.push_back({.settlement = settlement_from_row(row),
@@ -61,6 +72,19 @@ std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, const st
                    .credit_shown = date_from(row["credit_shown"].c_str())});
   }
   return all;
+}
+}  // namespace
+
+std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, const std::string& which) {
+  return own_transfers_in(tx.exec(own_transfers_query(which)));
+}
+
+std::vector<OwnTransfer> read_own_transfers_around(pqxx::transaction_base& tx, Currency currency, Micros at) {
+  static const auto query = own_transfers_query(
+      is_transfer_since("$1") + " and t.id < first_id_at($2) and s.currency = $3 order by t.id");
+  return own_transfers_in(exec_planned_once(tx, "transfers_around", query,
+                                            rfc3339(at - transfer_stays_recent), rfc3339(at + 2 * one_week),
+                                            std::string(currency.code())));
 }
 
 std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, SettlementId id) {
@@ -97,11 +121,7 @@ OwnTransferPage list_own_transfers(pqxx::transaction_base& tx, const ListOwnTran
   return page;
 }
 
-std::string is_recent_transfer(Micros at) {
-  const Micros since = at - 5 * one_week;
-  return fmt::format("(t.id > {} or ended_at is null and archived_sum is null or ended_at > {})",
-                     id_at(since), moment(since));
-}
+std::string is_recent_transfer(Micros at) { return is_transfer_since(moment(at - transfer_stays_recent)); }
 
 Total read_swept_fees(pqxx::transaction_base& tx, Currency currency) {
   const auto query = fmt::format(R"(

@@ -12,6 +12,8 @@ namespace settled {
 std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, const std::string& which);
 /// Without an id: all that are under way.
 std::vector<OwnTransfer> read_own_transfers(pqxx::transaction_base& tx, SettlementId id);
+/// Returns those that a safeguarding check of this time may have to know, the oldest first.
+std::vector<OwnTransfer> read_own_transfers_around(pqxx::transaction_base& tx, Currency currency, Micros at);
 /// Not those that have a break: people decide them.
 std::vector<FalseArrival> read_false_arrivals(pqxx::transaction_base& tx);
 OwnTransferPage list_own_transfers(pqxx::transaction_base& tx, const ListOwnTransfers& question);

@@ -1,6 +1,7 @@
 #include "storage/books/pg_suspense.hpp"
 
 #include "ledger/operations/break_operations.hpp"
+#include "storage/pg/pg_planned_once.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_period.hpp"
@@ -101,13 +102,14 @@ SuspenseFound read_suspense_items(pqxx::transaction_base& tx) {
 }
 
 Total read_unclaimed(pqxx::transaction_base& tx, Currency currency, Micros before) {
-  const auto query = fmt::format(R"(
+  static const auto query = fmt::format(R"(
     select coalesce(sum(posting), 0) + (select coalesce(sum(amount), 0) from breaks where kind = 'not_credited' and currency = $1
-                                          and opened_at < {0} and (state = 'open' or closed_at >= {0}))
-    from breaks where currency = $1 and posting > 0 and settlement_id is null and closed_at < {0}
-      and (in_suspense > 0 and {1} or cleared_at >= {0}))",
-                                 moment(before), is_still_in_suspense);
-  return total_from(tx.exec_params1(query, std::string(currency.code()))[0].c_str());
+                                          and opened_at < $2 and (state = 'open' or closed_at >= $2))
+    from breaks where currency = $1 and posting > 0 and settlement_id is null and closed_at < $2
+      and (in_suspense > 0 and {} or cleared_at >= $2))",
+                                        is_still_in_suspense);
+  return total_from(
+      exec_planned_once(tx, "unclaimed", query, std::string(currency.code()), rfc3339(before))[0][0].c_str());
 }
 
 std::vector<ClearingEntry> read_fundings_without_money(pqxx::transaction_base& tx, Currency currency) {
