@@ -50,8 +50,7 @@ class Demo {
   int run() {
     if (const auto environment = environment_of(context_, client_); environment != "development")
       throw Stop(exit_not_allowed, say_install("demo_refused", client_.url(), environment));
-    if (!std::filesystem::exists(examples_))
-      throw Stop(exit_away, say_install("no_examples", examples_.string()));
+    expect_examples();
     std::filesystem::create_directories(results_);
     open_banks();
     open_reconciled_nostro();
@@ -76,6 +75,7 @@ class Demo {
   }
 
   int run_days(PastServer& server, Micros first_day) {
+    expect_examples();
     open_banks();
     open_treasury();  // Merchants are paid from it.
     live_through_days(context_, server, first_day);
@@ -86,6 +86,11 @@ class Demo {
   }
 
  private:
+  void expect_examples() const {
+    if (!std::filesystem::exists(examples_))
+      throw Stop(exit_away, say_install("no_examples", examples_.string()));
+  }
+
   void step(const Text& title) { std::printf("\n%d. %s\n", ++steps_, in_own(title).c_str()); }
 
   /// Runs a command as a user would type it. Exit codes up to `tolerated` belong to the show.
