@@ -44,6 +44,18 @@ test("the first page of an admin is the checklist, which names no command and no
   assert.deepEqual(await barriers(awa), []);
 });
 
+test("the closing list of a new installation says that nothing was booked", async () => {
+  await day.awa.goto(`${day.url}/console/closing`);
+  await day.awa.getByText("Nothing was booked in this period.").waitFor();
+});
+
+test("an admin is warned before removing the only other admin", async () => {
+  const { awa } = day;
+  await awa.goto(`${day.url}/console/people`);
+  await awa.getByRole("button", { name: "Remove kofi" }).click();
+  await awa.getByText("you have fewer than two admins or approvers").waitFor();
+});
+
 test("each admin gets a passkey with one form and one approval, and signs in with it", async () => {
   for (const [own, other, name] of [
     [day.awa, day.kofi, "Awa Diop"],
@@ -115,7 +127,7 @@ test("the checklist leads to a merchant's first collection and to its settlement
   const signatures = await signaturesOfKofi();
   const words = await approveStep(day, "Add a merchant");
   assert.equal(await signaturesOfKofi(), signatures + 1);
-  for (const fact of [/1.5 % plus/, /SN08SN0100152000048500003035/, /Fatou Sow is invited/]) assert.match(words, fact);
+  for (const fact of [/1.5 % plus/, /SN08SN0100152000048500003035/, /06:00.* every day/, /Fatou Sow is invited/]) assert.match(words, fact);
 
   await collect(day, "2 000");
   await settle(day);

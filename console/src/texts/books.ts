@@ -159,6 +159,7 @@ export const bookTexts = {
     "Les chiffres de la période et des précédentes sont figés définitivement. Aucun paiement n'est arrêté.",
   ],
   closed_by_two: ["Closed by {first} and {second}, {at}.", "Clôturée par {first} et {second}, {at}."],
+  period_is_empty: ["Nothing was booked in this period.", "Rien n'a été comptabilisé dans cette période."],
   all_finished: ["No open points.", "Aucun point ouvert."],
   entries_by_two: [
     "An entry is booked when a second person has approved it.",

@@ -11,6 +11,7 @@ import { known, lang, t } from "../text";
 import { accountName } from "../kit/fields";
 import { canBeCorrected, Edits, PayDate, RowForm, RowVerbs } from "./file_edits";
 import { maySend, path, Upload } from "./file_upload";
+import { tasks } from "./today/tasks";
 
 type State = Shown<"BulkState">;
 type Summary = Shown<"BulkSummary">;
@@ -308,6 +309,8 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
   };
   const isUploader = job.uploaded_by === session.value?.client;
   const own = job.needs_second_person && isUploader;
+  // A merchant's person can sign only while the file is in the merchant's own work queue.
+  const awaitsSignature = ofTheHouse() || (!isUploader && tasks.value.all.some(({ id }) => id === job.id));
   const moves = job.state === "APPROVED" || job.state === "RUNNING";
   const draft = (job.state === "DRAFT" || job.state === "CHECKED" || job.state === "REFUSED") && !job.replaced_by;
   const sum = money(job.needed, job.currency);
@@ -320,7 +323,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
           </button>
         )}
         {job.state === "DRAFT" && <span>{t("file_is_draft", { name: job.uploaded_by })}</span>}
-        {job.state === "CHECKED" && (ofTheHouse() || !isUploader) && (
+        {job.state === "CHECKED" && awaitsSignature && (
           <button type="button" class="primary" disabled={own || !may("approve")} onClick={() => setOpen("approve")}>
             {t("file_approve", { sum })}…
           </button>

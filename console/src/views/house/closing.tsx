@@ -1,6 +1,6 @@
 // The accountant's home: what is still open at the end of a period, where each point is put right, and the closing.
 import { post, query, type Shown } from "../../api";
-import { at, dayOf, fullDay, hour } from "../../format";
+import { at, dayOf, fullDay, hour, isZero } from "../../format";
 import { reasonField } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Card, Downloads, Filters, filtersHere, Opens, PageHead, StateLabel } from "../../kit/page";
@@ -80,7 +80,10 @@ function AskToClose({ period }: { period: string }) {
   );
 }
 
-function ClosingList({ closing: { period, state, open, requested_by, approved_by, closed_at } }: { closing: OneClosing }) {
+const isEmpty = ({ turnover, open }: OneClosing): boolean => !open.length && turnover.every(({ amount }) => isZero(amount));
+
+function ClosingList({ closing }: { closing: OneClosing }) {
+  const { period, state, open, requested_by, approved_by, closed_at } = closing;
   const lastDay = lastDayOf(period);
   const points = pointsUntil(lastDay);
   const order = Object.keys(points);
@@ -93,6 +96,7 @@ function ClosingList({ closing: { period, state, open, requested_by, approved_by
       <p class="advice">
         {state === "closed" && `${t("closed_by_two", { first: requested_by ?? "", second: approved_by ?? "", at: at(closed_at) })} `}
         {!hasEnded && `${t("period_not_over")} `}
+        {isEmpty(closing) && `${t("period_is_empty")} `}
         {open.length ? t("points_open", { count: open.length }) : t("all_finished")}
       </p>
       <ul class="lines">
@@ -128,9 +132,10 @@ export function Closing() {
   const months = monthsBack().slice(1);
   const chosen = filtersHere().day || filtersHere().month;
   const first = useClosing(chosen || months[0]);
-  // Once the last month is closed, the work is on the days of this one.
+  // If the last month is closed or has no bookings, the work is on the days of this one.
   const yesterday = dayOf(Date.now() - 24 * hour);
-  const goesOn = !chosen && first.data?.state === "closed" && yesterday > lastDayOf(first.data.period);
+  const month = chosen ? undefined : first.data;
+  const goesOn = !!month && (month.state === "closed" || isEmpty(month)) && yesterday > lastDayOf(month.period);
   const second = useClosing(goesOn ? yesterday : undefined);
   const { data, refusal } = goesOn ? second : first;
   return (

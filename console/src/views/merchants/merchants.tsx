@@ -71,9 +71,13 @@ function MonthlyFees({ path }: { path: string }) {
   );
 }
 
-async function settle(path: string): Promise<void> {
-  const { settlements, held_back } = await post<Shown<"MerchantSettled">>(`${path}/settle`);
-  if (held_back.length || !settlements.length) throw new Error(held_back.map(({ detail }) => detail).join(" ") || t("settle_nothing_due"));
+export function SettleNow({ merchant, title, close }: { merchant: string; title: string; close: () => void }) {
+  const settle = async () => {
+    const { settlements, held_back } = await post<Shown<"MerchantSettled">>(`/api/v1/merchants/${encodeURIComponent(merchant)}/settle`);
+    if (held_back.length || !settlements.length)
+      throw new Error(held_back.map(({ detail }) => detail).join(" ") || t("settle_nothing_due"));
+  };
+  return <Dialog title={title} verb={t("settle_now")} effects={[t("settle_now_effect")]} act={settle} close={close} />;
 }
 
 function OneMerchant({ id }: { id: string }) {
@@ -85,15 +89,7 @@ function OneMerchant({ id }: { id: string }) {
       <PageHead title={merchant.name}>
         {may("operations:write") && merchant.wallets.some(({ plan }) => plan) && (
           <Opens label={t("settle_now")} look="primary">
-            {(close) => (
-              <Dialog
-                title={merchant.name}
-                verb={t("settle_now")}
-                effects={[t("settle_now_effect")]}
-                act={() => settle(path)}
-                close={close}
-              />
-            )}
+            {(close) => <SettleNow merchant={id} title={merchant.name} close={close} />}
           </Opens>
         )}
       </PageHead>

@@ -42,6 +42,13 @@ export function Replaces({ id }: { id: string }) {
   return by && by !== session.value?.client ? <p class="trouble">{t("replaces_proposal", { by })}</p> : null;
 }
 
+/** Returns true if, without this client, fewer than two of the institution's people would be admins or approvers. */
+function isNeededForDualApproval(client: Setting, all: Setting[]): boolean {
+  const approves = ({ value }: Setting) =>
+    value?.person && value.participant === "house" && ["admin", "approver"].includes(String(value.role));
+  return !!approves(client) && all.filter(approves).length <= 2;
+}
+
 function Records({ kind }: { kind: KindName }) {
   const { fields, columns, path } = useKind(kind)!;
   const { data, refusal } = useRecords(kind);
@@ -64,7 +71,9 @@ function Records({ kind }: { kind: KindName }) {
             act={() =>
               call("DELETE", path ? `${path}/${encodeURIComponent(record.name)}` : recordPath(kind, record.name)).then(followProposal)
             }
-          />
+          >
+            {kind === "client" && isNeededForDualApproval(record, data?.data ?? []) && <p class="trouble">{t("last_approver")}</p>}
+          </Dialog>
         )}
       </Opens>
     </div>

@@ -4,13 +4,13 @@ import { type Account, call, get, type Page, post, type Shown } from "../../api"
 import { amountField, bodyOf, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Opens } from "../../kit/page";
-import { Dialog } from "../../kit/parts";
 import { go, Link, to } from "../../route";
 import { t } from "../../text";
 import { OpenAccount } from "../accounts/changes";
 import { LoadList } from "../compliance/lists";
 import { Connect } from "../connectors/connect";
 import { useOwnAccounts } from "../house/own_accounts";
+import { SettleNow } from "../merchants/merchants";
 import { recordPath } from "../proposal";
 
 export type Step = Shown<"Setup">["steps"][number];
@@ -54,14 +54,6 @@ function Collect({ subject: account, close }: FormProps) {
       <p>{t("setup_collect_effect")}</p>
     </FormPanel>
   );
-}
-
-function Settle({ subject, close }: FormProps) {
-  const settle = async () => {
-    const { settlements, held_back } = await post<Shown<"MerchantSettled">>(`/api/v1/merchants/${encodeURIComponent(subject)}/settle`);
-    if (!settlements.length) throw new Error(held_back.map(({ detail }) => detail).join(" ") || t("settle_nothing_due"));
-  };
-  return <Dialog title={t("setup_do_settle")} verb={t("settle_now")} effects={[t("settle_now_effect")]} act={settle} close={close} />;
 }
 
 export function StepButton({ step: { name, action, subject }, isNext }: { step: Step; isNext: boolean }) {
@@ -111,6 +103,6 @@ export function StepButton({ step: { name, action, subject }, isNext }: { step: 
     case "collect":
       return opens((close) => <Collect subject={about} close={close} />);
     case "settle":
-      return opens((close) => <Settle subject={about} close={close} />);
+      return opens((close) => <SettleNow merchant={about} title={label} close={close} />);
   }
 }
