@@ -73,7 +73,7 @@ std::string funded_wallet(const std::string& phone, const std::string& currency)
   BOOST_REQUIRE_MESSAGE(opened.status == 201, opened.body);
   const auto funded =
       http.post("/api/v1/accounts/" + opened.text("id") + "/fund",
-                nlohmann::json{{"amount", "5000"}, {"currency", currency}}.dump(), "fund" + currency);
+                nlohmann::json{{"amount", "5000"}, {"currency", currency}}.dump(), "fund" + phone);
   BOOST_REQUIRE_MESSAGE(funded.status == 201, funded.body);
   return opened.text("id");
 }

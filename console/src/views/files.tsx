@@ -11,7 +11,6 @@ import { known, lang, t } from "../text";
 import { accountName } from "../kit/fields";
 import { canBeCorrected, Edits, PayDate, RowForm, RowVerbs } from "./file_edits";
 import { maySend, path, Upload } from "./file_upload";
-import { tasks } from "./today/tasks";
 
 type State = Shown<"BulkState">;
 type Summary = Shown<"BulkSummary">;
@@ -292,6 +291,13 @@ function Resume({ job, payer, close, again }: { job: Job; payer: string; close: 
   );
 }
 
+/** Returns true while one of the merchant's own people must sign this payroll. Each signature changes the payroll's note. */
+function useAwaitsTeam({ id, state, note }: Job): boolean {
+  const { data, refusal, again } = useAsked(!ofTheHouse() && state === "CHECKED" ? `/api/v1/approval-requests/${id}` : null, 0);
+  useEffect(again, [note]);
+  return !!data && !refusal;
+}
+
 function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => void }) {
   const [open, setOpen] = useState<"approve" | "resume" | "stop" | "replace" | null>(null);
   const [said, setSaid] = useState("");
@@ -309,8 +315,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
   };
   const isUploader = job.uploaded_by === session.value?.client;
   const own = job.needs_second_person && isUploader;
-  // A merchant's person can sign only while the file is in the merchant's own work queue.
-  const awaitsSignature = ofTheHouse() || (!isUploader && tasks.value.all.some(({ id }) => id === job.id));
+  const awaitsTeam = useAwaitsTeam(job);
   const moves = job.state === "APPROVED" || job.state === "RUNNING";
   const draft = (job.state === "DRAFT" || job.state === "CHECKED" || job.state === "REFUSED") && !job.replaced_by;
   const sum = money(job.needed, job.currency);
@@ -323,7 +328,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
           </button>
         )}
         {job.state === "DRAFT" && <span>{t("file_is_draft", { name: job.uploaded_by })}</span>}
-        {job.state === "CHECKED" && awaitsSignature && (
+        {job.state === "CHECKED" && (ofTheHouse() || (awaitsTeam && !isUploader)) && (
           <button type="button" class="primary" disabled={own || !may("approve")} onClick={() => setOpen("approve")}>
             {t("file_approve", { sum })}…
           </button>
