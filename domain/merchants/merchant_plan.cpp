@@ -95,6 +95,11 @@ MerchantPlan removed_plan(const Record& removal, const Records& before) {
   return plan ? merchant_plan_in(*plan) : MerchantPlan{};
 }
 
+/// A new plan pays a wallet out, and the removal of a plan frees its reserve.
+bool pays_or_frees_money(const Record& change, const Records& before) {
+  return !change.removed() || removed_plan(change, before).reserve > 0;
+}
+
 /// Returns what follows "every": "day", or "Monday and Thursday". Monday is 1.
 Text weekdays_in_words(const std::set<int>& weekdays) {
   using Day = PhraseWith<merchant_catalogue, 0>;
@@ -116,10 +121,7 @@ const RecordType merchant_plan_type{
     .purpose = "when and to which bank account a merchant's wallet is paid out",
     .check = check_merchant_plan,
     .fields = record_fields::merchant_plan,
-    .widens =
-        [](const Record& change, const Records& before) {
-          return !change.removed() || removed_plan(change, before).reserve > 0;
-        },
+    .widens = pays_or_frees_money,
     .is_a_limit = true,
     .at_once = true};
 

@@ -156,7 +156,7 @@ BOOST_AUTO_TEST_CASE(no_secret_of_a_connector_is_in_the_log_or_in_an_answer) {
   // Each of them has met its failure, and the log has told it.
   for (const char* failure : {"code=http_401", "code=token_http_401", "code=proxy_refused"})
     BOOST_TEST(logs(failure), failure);
-  BOOST_TEST(Running::proxy->requests() > 0);
+  BOOST_TEST(Running::proxy.value().requests() > 0);
 
   auto all = Running::it->log() + run_settlectl(*Running::it, "status").out;
   for (const auto& path : {paid, refused, behind_proxy, std::string("/api/v1/health/detailed"),

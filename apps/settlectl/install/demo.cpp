@@ -216,7 +216,7 @@ class Demo {
     step(say_install("demo_payout"));
     const auto treasury = open_treasury();
     if (treasury.empty()) return print(say_install("demo_no_sandbox"));
-    const auto local = read_endpoint(context_);
+    const std::string sandbox = read_endpoint(context_).value().sandbox;
     const std::string number = treasury_number, funds = treasury_funds;
     show({"payout", "send", "750000", "XOF", "--account", open({"vostro", "ABIDCIAB", "XOF"}), "--name",
           "Pêcheries de Mbour", "--iban", "SN08SN0100152000048500003035", "--bank", "DAKRSNDA", "--purpose",
@@ -227,10 +227,8 @@ class Demo {
     if (!compared()) {
       const json deposit{
           {"id", "demo-1-treasury"}, {"account", number}, {"amount", funds}, {"text", "Deposit"}};
-      require(call_url(context_, local->sandbox, "/sandbox/statement-lines", dumped(deposit)),
-              local->sandbox);
-      require(call_url(context_, local->sandbox, "/sandbox/files/statements?account=" + number, "{}"),
-              local->sandbox);
+      require(call_url(context_, sandbox, "/sandbox/statement-lines", dumped(deposit)), sandbox);
+      require(call_url(context_, sandbox, "/sandbox/files/statements?account=" + number, "{}"), sandbox);
     }
     for (int waited = 0; waited < context_.timeout_seconds && !compared(); ++waited)
       std::this_thread::sleep_for(std::chrono::seconds(1));
