@@ -14,6 +14,7 @@
 #include "storage/rows/pg_period.hpp"
 #include "storage/statements/pg_items.hpp"
 #include "text/catalogue/house/books.hpp"
+#include "text/words.hpp"
 
 #include <fmt/format.h>
 
@@ -95,11 +96,7 @@ class Bookkeeping {
     TrialBalance balance = trial_balance_of(sums, days);
     balance.chart = Chart(*records_, now_);
     balance.closed = is_closed(*records_, days.last);
-    for (auto& [account, row] : balance.rows)
-      if (account.id)
-        row.name = tx_.exec_params1("select coalesce(nullif(name, ''), bank) from accounts where id = $1",
-                                    to_string(account.id.uuid))[0]
-                       .c_str();
+    name_accounts(balance);
     std::erase_if(sums, [&](const auto& one) { return one.first.first < days.first; });
     return {std::move(balance), std::move(sums), now_};
   }
@@ -116,6 +113,18 @@ class Bookkeeping {
   }
 
  private:
+  void name_accounts(TrialBalance& balance) {
+    std::vector<std::string> ids;
+    for (const auto& [account, row] : balance.rows) ids.push_back(to_string(account.id.uuid));
+    std::map<AccountId, std::string> names;
+    for (const auto& row : tx_.exec_params(
+             "select id, coalesce(nullif(name, ''), bank) from accounts where id = any($1::uuid[])",
+             '{' + comma_list(ids) + '}'))
+      names[{uuid_in(row[0])}] = row[1].c_str();
+    for (auto& [account, row] : balance.rows)
+      if (account.id) row.name = names.at(account.id);
+  }
+
   Date newest_day_of_all() {
     std::set<Date> days;
     for (const Currency currency : covers_.currencies(today_)) days.insert(covers_.newest_day(currency));
