@@ -117,10 +117,11 @@ bool is_local(std::string_view currency, std::string_view country) {
 bool looks_like_iban(std::string_view written) {
   const auto number = compact_number(written);
   if (number.size() < iban_size_min || !is_capital(number[0]) || !is_capital(number[1])) return false;
-  const auto country = number.substr(0, 2), check_digits = number.substr(2, 2);
+  const auto check_digits = number.substr(2, 2);
+  if (all_digits(check_digits)) return true;
   // With the letter O or I typed for a digit, it would pass as a national number, which has no check.
-  const bool has_its_length = number.size() == iban_size_in(country);
-  return check_digits.find_first_not_of(has_its_length ? "0123456789OI" : "0123456789") == check_digits.npos;
+  return iban_size_in(number.substr(0, 2)) != 0 &&
+         check_digits.find_first_not_of("0123456789OI") == check_digits.npos;
 }
 
 Result<Iban> iban_from(std::string_view written) {

@@ -40,7 +40,8 @@ BOOST_AUTO_TEST_CASE(an_iban_with_a_letter_for_a_check_digit_is_refused_whatever
       const auto typed = "SN" + std::string(check_digits) + "SN0100152000048500003" + std::to_string(end);
       BOOST_TEST(!bank_account_from(typed), typed);
     }
-  BOOST_TEST(!!bank_account_from("SNO8000123456789"));  // Its length is that of no IBAN.
+  BOOST_TEST(!bank_account_from("SNO8 SN01 0015 2000 0485 0000 303"));
+  BOOST_TEST(!!bank_account_from("XYO8000123456789"));  // No country has this code.
 }
 
 BOOST_AUTO_TEST_CASE(a_refusal_names_its_cause) {
