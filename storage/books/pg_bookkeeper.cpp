@@ -189,7 +189,11 @@ class Bookkeeping {
       while (last > day - std::chrono::weeks(1) &&
              !settings_.sources.is_business_day(*records_, currency, last))
         last -= std::chrono::days(1);
-      uncovered += covers_.cover(currency, last).state() != CoverState::covered ? 1 : 0;
+      // A day on which we owed nothing needs no statement.
+      const Cover cover = covers_.cover(currency, last);
+      if (cover.state() == CoverState::shortfall ||
+          (cover.state() == CoverState::missing && cover.owed() != 0))
+        ++uncovered;
       fundings += std::ranges::count_if(read_fundings_without_money(tx_, currency),
                                         [&](const auto& one) { return one.at < end; });
     }
