@@ -76,6 +76,8 @@ describe("passkeys", () => {
       assert.equal((await awa.approve(device.request, { code: device.code })).body.code, "same_person");
       assert.equal((await device.signIn()).status, 403);
     }
+    const { words } = await door.ask(kofi.session, "GET", `approval-requests/${further.request}`);
+    assert.match(words.at(-1), /^awa-diop has made this invitation for themselves/);
     assert.equal((await kofi.approve(further.request, { code: further.code })).status, 200);
     assert.equal((await further.signIn()).status, 204);
     assert.equal((await further.approve(request)).body.code, "same_person");

@@ -33,7 +33,7 @@ export async function pressApprove(page) {
 export async function enterCode(approver, url, name, code) {
   await approver.goto(`${url}/console/todo`);
   await approver.getByRole("link", { name: `Passkey for ${name}` }).click();
-  await approver.getByText("Never take it from").waitFor();
+  await approver.getByText(/Never take it from|has made this invitation for themselves/).waitFor();
   assert.deepEqual(await barriers(approver), []);
   await approver.getByLabel("The code that this person reads out").fill(code);
   return pressApprove(approver);

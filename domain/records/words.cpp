@@ -133,7 +133,9 @@ InWords passkey_in_words(const Record& proposal, const JsonValue& value, const R
   return {{new_client ? say_people("passkey_for_new", client_in_words(text_of(value, "client"), *new_client))
                       : say_people("passkey_for", holder_in_words(value, records)),
            say_people("passkey_registered_at", passkey_in(value).value().origin),
-           say_people("ask_the_person", proposal.changed_by)}};
+           text_of(value, "client") == proposal.changed_by
+               ? say_people("ask_the_inviter", proposal.changed_by)
+               : say_people("ask_the_person", proposal.changed_by)}};
 }
 
 std::string daily_sums_in(const JsonValue& value) {

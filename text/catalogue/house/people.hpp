@@ -62,6 +62,11 @@ inline constexpr auto people_catalogue = std::to_array<Phrase>({
      "{inviter}, who made the invitation.",
      "Demandez le code à cette personne : en face à face, ou en appelant un numéro que vous connaissez. Ne "
      "l'acceptez jamais de {inviter}, qui a créé l'invitation."},
+    {"ask_the_inviter",
+     "{inviter} has made this invitation for themselves. Get the code from them: face to face, or by calling "
+     "a number that you know.",
+     "{inviter} a créé cette invitation pour son propre compte. Demandez-lui le code : en face à face, ou en "
+     "appelant un numéro que vous connaissez."},
 
     // Passkeys.
     {"passkey_unreadable", "the answer of this passkey cannot be read",
