@@ -24,6 +24,8 @@ export function add(a: string, b: string): string {
 
 export const negated = (amount: string): string => (amount.startsWith("-") ? amount.slice(1) : `-${amount}`);
 export const isZero = (amount: string): boolean => !/[1-9]/.test(amount);
+/** REQUIRES: both amounts are as the server writes them, in one currency. */
+export const isMore = (one: string, other: string): boolean => BigInt(one.replace(".", "")) > BigInt(other.replace(".", ""));
 
 function fromMinor(minor: bigint, places: number): string {
   if (places === 0) return String(minor);

@@ -44,11 +44,6 @@ test("the first page of an admin is the checklist, which names no command and no
   assert.deepEqual(await barriers(awa), []);
 });
 
-test("the closing list of a new installation says that nothing was booked", async () => {
-  await day.awa.goto(`${day.url}/console/closing`);
-  await day.awa.getByText("Nothing was booked in this period.").waitFor();
-});
-
 test("an admin is warned before removing the only other admin", async () => {
   const { awa } = day;
   await awa.goto(`${day.url}/console/people`);
@@ -104,6 +99,11 @@ test("one approval connects the bank, and opens the safeguarding account with it
   assert.deepEqual((await get("proposals")).records, []);
 });
 
+test("a month from before the installation has no open point, although an account is safeguarded now", async () => {
+  await day.awa.goto(`${day.url}/console/closing?month=2026-01`);
+  await day.awa.getByText("Nothing was booked in this period. No open points.").waitFor();
+});
+
 test("one admin cannot have the bank's secret sent to another host", async () => {
   const { settings } = await get("connectors/banque-de-dakar");
   const tried = (url) => day.ask(day.awa, "POST", "connector-tests", { name: "other", type: "rest_bank", settings: { ...settings, url } });
@@ -149,6 +149,13 @@ test("the merchant's admin accepts her invitation in French on a phone, and find
   await signInAfterInvitation(fatou);
   await fatou.getByText("Prochain reversement").first().waitFor();
   assert.equal(await fatou.evaluate(() => document.documentElement.scrollWidth), 390);
+
+  await fatou.goto(`${day.url}/console/merchants`);
+  const newestFees = await fatou
+    .getByRole("link", { name: /^\d{4}-\d\d$/ })
+    .first()
+    .boundingBox();
+  assert.ok(newestFees.x >= 0, "the newest month of fees is on the screen");
 
   await day.ask(fatou, "GET", "merchants/librairie-du-plateau");
   await day.awa.goto(`${day.url}/console/people`);

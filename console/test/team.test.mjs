@@ -51,13 +51,14 @@ describe("a merchant's team", () => {
     await until("it is paid", async () => (await door.ask(door.first, "GET", `transfers/${id}`)).status === "CONFIRMED");
   });
 
-  it("is offered Pay on a payroll only until one of its people has signed", async () => {
+  it("is told that a payroll lacks funds, and is offered Pay only until one of its people has signed", async () => {
     const [wallet] = (await door.ask(keys.operator.key, "GET", "accounts")).data;
-    const file = { method: "POST", headers: { "X-API-Key": keys.operator.key }, body: "msisdn,amount\n+221785550202,700\n" };
+    const file = { method: "POST", headers: { "X-API-Key": keys.operator.key }, body: "msisdn,amount\n+221785550202,700000\n" };
     const { id, digest } = await (await fetch(`${door.url}/api/v1/bulk?account=${wallet.id}`, file)).json();
     const admin = await pageOf("admin", `files/${id}`);
     const pay = admin.getByRole("button", { name: /^Pay / });
     await pay.waitFor();
+    await admin.getByText(/This payroll needs 700.000.XOF, and its account has 70.000.XOF/).waitFor();
     await door.ask(keys.approver.key, "POST", `bulk/${id}/approve`, { digest });
     await pay.waitFor({ state: "detached" });
     await admin.getByText("The institution gives the last approval").waitFor();

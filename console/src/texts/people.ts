@@ -32,6 +32,10 @@ export const peopleTexts = {
     "People whom one admin has invited without an approval count as one person, and cannot approve each other's payments. Before you set a daily limit, ask the institution to invite your approver.",
     "Les personnes qu'un administrateur a invitées sans approbation comptent pour une seule, et ne peuvent pas approuver les paiements les unes des autres. Avant de fixer une limite quotidienne, demandez à l'établissement d'inviter votre approbateur.",
   ],
+  not_a_second_person: [
+    "You cannot approve this. You count as one person with its requester, or your key is not a person's.",
+    "Vous ne pouvez pas l'approuver. Vous comptez pour une seule personne avec son auteur, ou votre clé n'est pas celle d'une personne.",
+  ],
   last_approver: [
     "Without this person, you have fewer than two admins or approvers. To add another one, you may then need the keys in the server's configuration. Invite a successor first, unless this person must lose access now.",
     "Sans cette personne, il vous reste moins de deux administrateurs ou approbateurs. Pour en ajouter un, il vous faudra peut-être les clés de la configuration du serveur. Invitez d'abord un successeur, sauf si cette personne doit perdre son accès tout de suite.",

@@ -48,6 +48,11 @@ export const settlingTexts = {
   money_out_note: ["Payments and refunds, without settlements", "Paiements et remboursements, hors reversements"],
   next_settlement: ["Next settlement", "Prochain reversement"],
   next_waits: ["It waits for the institution.", "Il attend l’établissement."],
+  next_is_due: ["It is due now.", "Il est dû maintenant."],
+  file_lacks_funds: [
+    "This payroll needs {sum}, and its account has {available}. It cannot get its last approval until the account has enough.",
+    "Cette paie demande {sum}, et son compte dispose de {available}. Elle ne recevra sa dernière approbation que lorsque le compte sera assez approvisionné.",
+  ],
   next_none: ["Nothing is due so far.", "Rien n’est dû pour l’instant."],
   merchant_debt: ["Owed for reversed sales, since {at}", "Dû pour des ventes annulées, depuis {at}"],
   merchant_fees: ["Fees and VAT by month", "Frais et TVA par mois"],

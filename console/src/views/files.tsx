@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { type Account, post, type Refusal, session, type Shown } from "../api";
-import { at, count, lasting, money } from "../format";
+import { at, count, isMore, lasting, money } from "../format";
 import { Answer, Dialog, Facts, Loaded, Mark, Money, Section, type Tone, Trouble, When } from "../kit/parts";
 import { go, Link, place, to } from "../route";
 import { may, now, ofTheHouse, useAsked, useList } from "../store";
@@ -291,11 +291,12 @@ function Resume({ job, payer, close, again }: { job: Job; payer: string; close: 
   );
 }
 
-/** Returns true while one of the merchant's own people must sign this payroll. Each signature changes the payroll's note. */
-function useAwaitsTeam({ id, state, note }: Job): boolean {
-  const { data, refusal, again } = useAsked(!ofTheHouse() && state === "CHECKED" ? `/api/v1/approval-requests/${id}` : null, 0);
+/** Returns true if this person of a merchant can sign the payroll now. Each signature changes the payroll's note. */
+function useSignsForMerchant({ id, state, note }: Job): boolean {
+  const request = !ofTheHouse() && state === "CHECKED" ? `/api/v1/approval-requests/${id}` : null;
+  const { data, refusal, again } = useAsked<Shown<"ApprovalRequest">>(request, 0);
   useEffect(again, [note]);
-  return !!data && !refusal;
+  return !!data?.mine && !refusal;
 }
 
 function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => void }) {
@@ -315,12 +316,15 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
   };
   const isUploader = job.uploaded_by === session.value?.client;
   const own = job.needs_second_person && isUploader;
-  const awaitsTeam = useAwaitsTeam(job);
+  const signsForMerchant = useSignsForMerchant(job);
   const moves = job.state === "APPROVED" || job.state === "RUNNING";
   const draft = (job.state === "DRAFT" || job.state === "CHECKED" || job.state === "REFUSED") && !job.replaced_by;
   const sum = money(job.needed, job.currency);
   return (
     <>
+      {draft && isMore(job.needed, job.available) && (
+        <p class="trouble">{t("file_lacks_funds", { sum, available: money(job.available, job.currency) })}</p>
+      )}
       <div class="actions">
         {job.state === "DRAFT" && isUploader && (
           <button type="button" class="primary" disabled={!maySend()} onClick={() => void act("submit")}>
@@ -328,7 +332,7 @@ function Verbs({ job, payer, again }: { job: Job; payer: string; again: () => vo
           </button>
         )}
         {job.state === "DRAFT" && <span>{t("file_is_draft", { name: job.uploaded_by })}</span>}
-        {job.state === "CHECKED" && (ofTheHouse() || (awaitsTeam && !isUploader)) && (
+        {job.state === "CHECKED" && (ofTheHouse() || signsForMerchant) && (
           <button type="button" class="primary" disabled={own || !may("approve")} onClick={() => setOpen("approve")}>
             {t("file_approve", { sum })}…
           </button>

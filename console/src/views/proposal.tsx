@@ -121,6 +121,7 @@ export function Proposal({ id, done }: { id: string; done: (approved?: RecordSto
         // The key: what was typed for one proposal does not approve a newer one.
         <Decide<RecordStory>
           key={proposal.digest}
+          id={id}
           title={recordTitle(id, newest.value)}
           path={kind === "invitation" ? `/api/v1/approval-requests/${id}` : path}
           spokenCode={kind === "invitation"}

@@ -183,6 +183,7 @@ function Letter({ action, earlier, done }: { action: Action; earlier: Action[]; 
       )}
       {action.state === "pending" && (
         <Decide<{ action: Action }>
+          id={action.id}
           title={title(action)}
           path={`/api/v1/actions/${action.id}`}
           digest={action.digest}

@@ -6,6 +6,7 @@ import { Opens } from "../kit/page";
 import { Dialog, Field, Section } from "../kit/parts";
 import { may } from "../store";
 import { t } from "../text";
+import { tasks } from "./today/tasks";
 
 export const codeOf = (digest: string): string => `${digest.slice(0, 4)} ${digest.slice(4, 8)}`;
 
@@ -41,6 +42,8 @@ export function SignedText({ shown, digest, folded }: { shown: string; digest: s
 }
 
 interface Props<T> {
+  /** Of the request, as the work queue has it. */
+  id: string;
   title: string;
   /** Without "/approve" and "/reject". */
   path: string;
@@ -53,12 +56,15 @@ interface Props<T> {
   /** With the server's answer, if the request was approved. */
   done: (approved?: T) => void;
 }
-export function Decide<T>({ title, path, digest, requester, sum, spokenCode, done }: Props<T>) {
+export function Decide<T>({ id, title, path, digest, requester, sum, spokenCode, done }: Props<T>) {
   const [typed, setTyped] = useState("");
   const [said, setSaid] = useState("");
   const [busy, setBusy] = useState(false);
 
   const own = requester === session.value?.client;
+  // The server knows who counts as one person with the requester.
+  const isBarred = tasks.value.all.some((task) => task.id === id && task.requested_by === requester && !task.mine);
+  const whyNot = own ? t("own_request") : !may("approve") ? t("may_not", { scope: "approve" }) : isBarred ? t("not_a_second_person") : "";
   const touches = !!session.value?.passkey;
 
   const approve = async (event: Event) => {
@@ -80,8 +86,8 @@ export function Decide<T>({ title, path, digest, requester, sum, spokenCode, don
   return (
     <>
       <form class="approve" onSubmit={(event) => void approve(event)}>
-        {own || !may("approve") ? (
-          <p class="hint field">{own ? t("own_request") : t("may_not", { scope: "approve" })}</p>
+        {whyNot ? (
+          <p class="hint field">{whyNot}</p>
         ) : (
           <>
             {(spokenCode || !touches) && <Field label={label} value={typed} change={setTyped} />}

@@ -60,7 +60,7 @@ function MonthlyFees({ path }: { path: string }) {
   const months = Array.from({ length: 13 }, (_, back) => dayOf(Date.UTC(today.getUTCFullYear(), today.getUTCMonth() - back)).slice(0, 7));
   return (
     <Card title={t("merchant_fees")}>
-      <div class="verbs">
+      <div class="chips">
         {months.map((month) => (
           <a key={month} href={`${path}/fees${query({ month, format: "html", lang: lang.value })}`} target="_blank" rel="noopener">
             {month}

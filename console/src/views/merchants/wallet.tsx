@@ -13,7 +13,7 @@ import { recordPath } from "../proposal";
 import { weekdays } from "../settings/kinds";
 import { followProposal } from "../settings/record_form";
 import { Replaces } from "../settings/records";
-import { sayPlan } from "../settings/sentences";
+import { sayNextTime, sayPlan } from "../settings/sentences";
 import { useRef } from "preact/hooks";
 
 interface Props {
@@ -87,7 +87,7 @@ export function Wallet({ merchant, wallet }: Props) {
         rows={[
           [t("figure_balance"), money(wallet.balance, currency)],
           wallet.debt_since && [t("merchant_debt", { at: at(wallet.debt_since) }), money(wallet.debt, currency)],
-          next && [t("next_settlement"), `${money(next.amount, currency)} · ${next.at ? at(next.at) : t("next_waits")}`],
+          next && [t("next_settlement"), `${money(next.amount, currency)} · ${sayNextTime(next.at)}`],
           [t("takings_since", { at: at(wallet.volume_since) }), `${money(volume.gross, currency)} (${count(volume.collections)})`],
         ]}
       />

@@ -1,6 +1,6 @@
 // Prices, plans and limits as people say them. A record's `currency` is added to its amounts where it is known.
 import type { Shown } from "../../api";
-import { grouped, isZero, lasting } from "../../format";
+import { at as timeOf, grouped, isZero, lasting } from "../../format";
 import type { Values } from "../../kit/fields";
 import { lang, type TextId, t } from "../../text";
 
@@ -62,6 +62,12 @@ function everyOf(weekdays: number[]): string {
   if (weekdays.length % 7 === 0) return t("say_every_day");
   const names = weekdays.map((day) => new Date(2024, 0, day).toLocaleDateString(lang.value, { weekday: "long" }));
   return t("say_every", { days: new Intl.ListFormat(lang.value).format(names) });
+}
+
+/** Says when a merchant is paid next. For a plan that is due already, the server gives the present time. */
+export function sayNextTime(time: string | null): string {
+  if (!time) return t("next_waits");
+  return Date.parse(time) <= Date.now() ? t("next_is_due") : timeOf(time);
 }
 
 export function sayPlan(plan: NonNullable<Shown<"Merchant">["wallets"][number]["plan"]>, currency: string): string[] {

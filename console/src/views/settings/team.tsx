@@ -31,6 +31,7 @@ function WaitingPayments() {
             {t("asked_for_by")} {one.requested_by}, <When when={one.requested_at} />
           </p>
           <Decide
+            id={one.id}
             title={listed([one])}
             path={`/api/v1/approvals/${one.id}`}
             digest={one.digest}

@@ -1,12 +1,12 @@
 // What a merchant wants to know first: when it is paid next, what came in, and what went out.
 import { session, type Shown } from "../../api";
-import { at } from "../../format";
 import { FigureCard } from "../../kit/page";
 import { Money } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { may, useAsked } from "../../store";
 import { t } from "../../text";
 import { maySend } from "../file_upload";
+import { sayNextTime } from "../settings/sentences";
 import type { Day } from "./figures";
 
 export function MerchantDay({ day, currency }: { day?: Day; currency?: string }) {
@@ -20,7 +20,7 @@ export function MerchantDay({ day, currency }: { day?: Day; currency?: string })
         {wallets
           .filter((wallet) => wallet.plan && wallet.currency === shown)
           .map(({ id, next_settlement: next }) => (
-            <FigureCard key={id} label={t("next_settlement")} note={next ? (next.at ? at(next.at) : t("next_waits")) : t("next_none")}>
+            <FigureCard key={id} label={t("next_settlement")} note={next ? sayNextTime(next.at) : t("next_none")}>
               <Money amount={next?.amount ?? "0"} currency={shown} />
             </FigureCard>
           ))}
