@@ -33,6 +33,7 @@ const bankLog = () => readFileSync(join(day.folder, "bank/bank.jsonl"), "utf8").
 
 let linkOfMerchant;
 let signaturesOfKofi;
+let fatou;
 
 test("the first page of an admin is the checklist, which names no command and no id", async () => {
   const { awa } = day;
@@ -135,7 +136,7 @@ test("the checklist leads to a merchant's first collection and to its settlement
 });
 
 test("the merchant's admin accepts her invitation in French on a phone, and finds her settlement", async () => {
-  const fatou = await day.openPage(undefined, "fr-FR");
+  fatou = await day.openPage(undefined, "fr-FR");
   await fatou.setViewportSize({ width: 390, height: 844 });
   await giveDevice(fatou);
   const code = await acceptInvitation(fatou, linkOfMerchant);
@@ -156,7 +157,21 @@ test("the merchant's admin accepts her invitation in French on a phone, and find
     .first()
     .boundingBox();
   assert.ok(newestFees.x >= 0, "the newest month of fees is on the screen");
+});
 
+test("a merchant's admin is offered no approval for a request of a colleague whom she has enrolled alone", async () => {
+  const participant = "librairie-du-plateau";
+  const admin = { value: { participant, role: "admin", person: true } };
+  await day.ask(fatou, "PUT", `records/client/ali@${participant}`, admin);
+  const ali = await day.openPage((await day.ask(fatou, "POST", "keys", { client: `ali@${participant}` })).key);
+  await day.ask(fatou, "PUT", `records/second_person/${participant}`, { value: { daily_max: { XOF: "1000" } } });
+  const { approval } = await day.ask(ali, "PUT", `records/client/binta@${participant}`, admin);
+  await fatou.goto(`${day.url}/console/signatures/${encodeURIComponent(approval)}`);
+  await fatou.getByText("Vous comptez pour une seule personne avec son auteur").waitFor();
+  assert.equal(await fatou.locator("form.approve button").count(), 0);
+});
+
+test("a revoked passkey no longer signs in", async () => {
   await day.ask(fatou, "GET", "merchants/librairie-du-plateau");
   await day.awa.goto(`${day.url}/console/people`);
   await day.awa.getByRole("button", { name: "Revoke Fatou Sow" }).click();
