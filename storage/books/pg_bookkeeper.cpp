@@ -115,6 +115,7 @@ class Bookkeeping {
  private:
   void name_accounts(TrialBalance& balance) {
     std::vector<std::string> ids;
+    ids.reserve(balance.rows.size());
     for (const auto& [account, row] : balance.rows) ids.push_back(to_string(account.id.uuid));
     std::map<AccountId, std::string> names;
     for (const auto& row : tx_.exec_params(

@@ -1,6 +1,8 @@
 // What a person does with a passkey: register it with an invitation, sign in, and sign an approval.
 #include "http/resources/setup/passkeys.hpp"
 
+#include "domain/records/json_fields.hpp"
+#include "http/call.hpp"
 #include "http/resources/resources.hpp"
 #include "http/resources/setup/session.hpp"
 #include "http/tasks.hpp"
