@@ -63,7 +63,7 @@ test("each admin gets a passkey with one form and one approval, and signs in wit
     assert.deepEqual(await barriers(own), []);
     await submit(own, "Make the link");
     const code = await acceptInvitation(own, await shownLink(own));
-    assert.ok((await enterCode(other, day.url, name, code)).ok());
+    assert.ok((await enterCode(other, day.url, name, code, "has made this invitation for themselves")).ok());
     await signInAfterInvitation(own);
     assert.ok((await day.ask(own, "GET", "session")).passkey);
   }

@@ -30,10 +30,10 @@ export async function pressApprove(page) {
 }
 
 /** The approver finds the request in the work queue, and enters the code. Returns the server's answer. */
-export async function enterCode(approver, url, name, code) {
+export async function enterCode(approver, url, name, code, advice = "Never take it from") {
   await approver.goto(`${url}/console/todo`);
   await approver.getByRole("link", { name: `Passkey for ${name}` }).click();
-  await approver.getByText(/Never take it from|has made this invitation for themselves/).waitFor();
+  await approver.getByText(advice).waitFor();
   assert.deepEqual(await barriers(approver), []);
   await approver.getByLabel("The code that this person reads out").fill(code);
   return pressApprove(approver);
