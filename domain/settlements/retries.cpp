@@ -1,5 +1,6 @@
 #include "domain/settlements/retries.hpp"
 
+#include "domain/settlements/kinds.hpp"
 #include "domain/settlements/tries.hpp"
 
 #include <chrono>
@@ -23,13 +24,15 @@ bool is_retried_disbursement(const SettlementOrder& order) {
   return order.flow == Flow::disbursement && order.first_try && !order.parent && !order.job;
 }
 
+bool is_replay(const SettlementOrder& order) { return is_slice(order) && order.parent; }
+
 RecentRetries::RecentRetries(const std::vector<SettlementPtr>& retries) {
-  for (const SettlementPtr& one : retries) by_amount_.emplace(one->order.amount.minor, one);
+  for (const SettlementPtr& one : retries) by_amount_.emplace(whole_amount(one->order), one);
 }
 
 void RecentRetries::add(const SettlementPtr& retry) {
   std::erase_if(by_amount_, [&](const auto& one) { return !is_recent(one.second, retry->created_at); });
-  by_amount_.emplace(retry->order.amount.minor, retry);
+  by_amount_.emplace(whole_amount(retry->order), retry);
 }
 
 std::vector<SettlementPtr> RecentRetries::equal_to(const SettlementOrder& order, AccountId payer,

@@ -16,8 +16,11 @@ bool may_be_same_payment(const SettlementOrder& order, AccountId payer, const Se
 /// Returns true for a disbursement that somebody has ordered again, but not for its try at another operator.
 bool is_retried_disbursement(const SettlementOrder& order);
 
-/// The disbursements that were ordered again lately. They are few, so no new order has to look for them in
-/// the database.
+/// Returns true if somebody orders a dead letter again with this order.
+bool is_replay(const SettlementOrder& order);
+
+/// The disbursements and payouts that were ordered again lately. They are few, so no new order has to look
+/// for them in the database.
 class RecentRetries {
  public:
   /// After a week, an equal order is taken for the next payment to that payee.

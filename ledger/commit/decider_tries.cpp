@@ -75,8 +75,7 @@ bool OrderDecider::may_open_tries(const OpenSettlements& request) {
   });
   return !has_news || std::ranges::none_of(request.items, [&](const OpenSettlements::Item& item) {
     const NewSettlement& one = item.order;
-    return one.earlier_try || one.covers || (is_slice(one.order) && one.order.parent) ||
-           earlier_payment(one).settlement->id;
+    return one.earlier_try || one.covers || is_replay(one.order) || earlier_payment(one).settlement->id;
   });
 }
 
@@ -127,15 +126,19 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
 
 FoundReasons OrderDecider::equal_payment_since(const Settlement& unpaid) {
   const SettlementId first = first_try_of(unpaid);
+  // Retries are left to equal_retry, and the payouts that are equal to a payout to `replay`.
+  const auto counts = [&](const Settlement& s) {
+    return s.status != Status::FAILED && first_try_of(s) != first && !is_retried_disbursement(s.order) &&
+           !(is_slice(s.order) && is_slice(unpaid.order));
+  };
   SettlementPtr found;
   each_pending([&](const RequestBatch& pending) {
     for (const OpenedRow& row : pending.rows.opened)
-      if (const Settlement& s = row.settlement; s.status != Status::FAILED && first_try_of(s) != first &&
-                                                !is_retried_disbursement(s.order) &&
-                                                may_be_same_payment(s.order, s.debit_account, unpaid))
+      if (const Settlement& s = row.settlement;
+          counts(s) && may_be_same_payment(s.order, s.debit_account, unpaid))
         found = row.settlement;
   });
-  if (!found->id) found = store_.paid_since(unpaid, {}).value_or(SettlementPtr());
+  if (!found->id) found = store_.equal_payment_since(unpaid).value_or(SettlementPtr());
   if (!found->id) return {};
   const auto id = is_slice(found->order) ? found->order.payout.id.text() : found->id.text();
   return may_repeat(id, say_try("equal_payment_since", id));
@@ -148,6 +151,8 @@ FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settl
       wallet && !payer)
     payer = wallet->id;
   for (const SettlementPtr& retry : book_.retries.equal_to(order, payer, book_.settings().clock())) {
+    // A replay is compared with payments of other kinds only, because equal payouts are tries of it.
+    if (is_slice(retry->order) && (is_slice(order) || !book_.settings().is_strict("equal_payout"))) continue;
     // Two payments that were open at the same time are two debts, however alike they are.
     const auto other = recorded(first_try_of(retry));
     if (other && unpaid.id && were_open_together(*other, unpaid)) continue;
@@ -227,9 +232,14 @@ Submission OrderDecider::replay(const Caller& caller, const OpenSettlements::Ite
     const KnownPayment just_now = earlier_payment(item.order);
     const SettlementPtr since =
         just_now.pays ? just_now.settlement
-                      : store_.paid_since(dead, item.order.order.payee.id).value_or(SettlementPtr());
+                      : store_.payout_since(dead, item.order.order.payee.id).value_or(SettlementPtr());
     if (const PayoutId other = since->order.payout.id; since->id && other != dead->order.payout.id)
       clearance.review = may_repeat(other.text(), say_try("equal_payout_since", other.text()));
+  }
+  // Its sender may have paid in another way, such as by mobile money.
+  if (clearance.is_clear() && book_.settings().is_strict("equal_payout")) {
+    clearance.review = equal_retry(item.order.order, dead);
+    if (clearance.review.empty()) clearance.review = equal_payment_since(dead);
   }
   return open_cleared(caller, item, first, clearance, dead);
 }

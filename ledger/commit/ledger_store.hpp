@@ -170,9 +170,11 @@ class LedgerStore : public BatchStore {
   /// For each order in its place: a payment that `is_equal` to it, or an empty one. One statement for all.
   virtual std::vector<KnownPayment> find_equal(std::span<const NewOrder> orders) = 0;
   /// A later payout that pays, and may be meant in place of this dead letter: it has its account, amount and
-  /// reference. Without a reference, it also has its beneficiary or that of the replay. For a disbursement: a
-  /// later payment of any kind that pays, is no try of it, and of which `may_be_same_payment` is true.
-  virtual std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) = 0;
+  /// reference. Without a reference, it also has its beneficiary or that of the replay.
+  virtual std::optional<SettlementPtr> payout_since(const Settlement& dead, const PartyId& corrected) = 0;
+  /// A later payment that pays, is no try of this one, and of which `may_be_same_payment` is true. For a dead
+  /// letter, it is no payout and has the same reference.
+  virtual std::optional<SettlementPtr> equal_payment_since(const Settlement& unpaid) = 0;
   /// All settlements that have this one as their first try.
   virtual std::vector<SettlementPtr> tries_of(SettlementId first) = 0;
   /// A collection between banks pays its obligation by its second leg, which names no first try. For an order

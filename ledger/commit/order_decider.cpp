@@ -183,7 +183,7 @@ std::optional<SettlementPtr> OrderDecider::transfer(const std::string& client, S
 
 Submission OrderDecider::open(const Caller& caller, const OpenSettlements::Item& item,
                               const SettlementPtr& original) {
-  if (is_slice(item.order.order) && item.order.order.parent) return replay(caller, item, original);
+  if (is_replay(item.order.order)) return replay(caller, item, original);
   const ClientKey key{caller.client, item.order.idempotency_key};
   if (!mutant("no_unique_idempotency")) {
     const auto& former_key = item.order.former_key;
@@ -230,7 +230,7 @@ Submission OrderDecider::record(const Caller& caller, const OpenSettlements::Ite
     batch_.paid.emplace(obligation_of(s.order), place);
   if (may_have_equal(new_order(s.order, item.order.of_order_file)) && s.status != Status::FAILED)
     batch_.may_be_equal.emplace(s.order.obligation_id, place);
-  if (is_retried_disbursement(s.order)) book_.retries.add(result.settlement);
+  if (is_retried_disbursement(s.order) || is_replay(s.order)) book_.retries.add(result.settlement);
   return result;
 }
 

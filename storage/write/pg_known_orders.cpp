@@ -180,7 +180,9 @@ std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx) {
   for (const auto& row : tx.exec(fmt::format(R"(
          select {} from settlement_transactions
          where first_try is not null and id > first_id_at(now() - interval '{} days')
-           and flow = 'disbursement' and parent is null and job is null)",
+           and (flow = 'disbursement' and parent is null and job is null
+                -- A slice that has gone on to the next bank by itself has no request.
+                or payout is not null and parent is not null and btrim(request_digest, '\x00') <> ''))",
                                              settlement_columns, RecentRetries::days)))
     retries.emplace_back(settlement_from_row(row));
   return retries;
@@ -189,6 +191,11 @@ std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx) {
 // As may_be_same_payment in domain/settlements/retries.cpp.
 std::optional<SettlementPtr> read_equal_payment_since(pqxx::transaction_base& tx, const Settlement& unpaid) {
   const Party& payee = unpaid.order.payee;
+  const bool is_payout = is_slice(unpaid.order);
+  // No index has the payee of a payout.
+  const auto has_its_payee = is_payout     ? "false"
+                             : payee.phone ? fmt::format("payee_msisdn = {}", payee.phone.digits())
+                                           : "payee_party = " + tx.quote(payee.id.text());
   const auto rows = tx.exec_params(
       fmt::format(R"(
         select {} from (
@@ -202,14 +209,11 @@ std::optional<SettlementPtr> read_equal_payment_since(pqxx::transaction_base& tx
         where first_try is distinct from $1 and debit_account = $2 and $3 = case when payout is null then amount else payout_amount end
           and not (flow = 'disbursement' and exists (  -- It is the retry of a payment that was open beside this one.
             select from settlement_transactions retry where first_try = t.first_try and parent is null and first_try < first_id_at($7::timestamptz)))
-          and {} limit 1)",
-                  settlement_columns,
-                  payee.phone ? fmt::format("payee_msisdn = {}", payee.phone.digits())
-                              : "payee_party = " + tx.quote(payee.id.text()),
-                  has_obligation("$6::text"), still_pays),
-      to_string(first_try_of(unpaid).uuid), to_string(unpaid.debit_account.uuid), unpaid.order.amount.minor,
+          and not ($8 and payout is not null) and {} limit 1)",
+                  settlement_columns, has_its_payee, has_obligation("$6::text"), still_pays),
+      to_string(first_try_of(unpaid).uuid), to_string(unpaid.debit_account.uuid), whole_amount(unpaid.order),
       payee.phone.digits(), rfc3339(time_of_id(first_try_of(unpaid).uuid)), unpaid.order.obligation_id,
-      rfc3339(unpaid.finalized_at));
+      rfc3339(unpaid.finalized_at), is_payout);
   return rows.empty() ? std::nullopt : std::optional<SettlementPtr>(settlement_from_row(rows[0]));
 }
 

@@ -22,11 +22,12 @@ namespace settled {
 
 class PgLookUps : public LedgerStore {
  public:
-  std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) override {
-    return look_up([&](pqxx::transaction_base& tx) {
-      return dead.order.flow == Flow::disbursement ? read_equal_payment_since(tx, dead)
-                                                   : read_payout_since(tx, dead, corrected);
-    });
+  std::optional<SettlementPtr> payout_since(const Settlement& dead, const PartyId& corrected) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_payout_since(tx, dead, corrected); });
+  }
+
+  std::optional<SettlementPtr> equal_payment_since(const Settlement& unpaid) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_equal_payment_since(tx, unpaid); });
   }
 
   std::vector<SettlementPtr> tries_of(SettlementId first) override {

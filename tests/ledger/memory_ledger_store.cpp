@@ -456,17 +456,23 @@ class MemoryLedgerStore final : public LedgerStore {
     return found;
   }
 
-  std::optional<SettlementPtr> paid_since(const Settlement& dead, const PartyId& corrected) override {
+  std::optional<SettlementPtr> equal_payment_since(const Settlement& unpaid) override {
     settings_.on_read();
-    if (dead.order.flow == Flow::disbursement) {
-      for (const auto& [id, row] : books_.settlements)
-        if (const Settlement& s = row.settlement;
-            id > first_try_of(dead) && first_try_of(s) != first_try_of(dead) &&
-            !(is_retried_disbursement(s.order) && time_of_id(s.order.first_try.uuid) < dead.finalized_at) &&
-            may_be_same_payment(s.order, s.debit_account, dead) && books_.pays(id))
-          return row.settlement;
-      return std::nullopt;
-    }
+    const auto is_of_its_kinds = [&](const SettlementOrder& order) {
+      return !is_slice(unpaid.order) || (!is_slice(order) && !order.obligation_id.empty() &&
+                                         order.obligation_id == unpaid.order.obligation_id);
+    };
+    for (const auto& [id, row] : books_.settlements)
+      if (const Settlement& s = row.settlement;
+          id > first_try_of(unpaid) && first_try_of(s) != first_try_of(unpaid) && is_of_its_kinds(s.order) &&
+          !(is_retried_disbursement(s.order) && time_of_id(s.order.first_try.uuid) < unpaid.finalized_at) &&
+          may_be_same_payment(s.order, s.debit_account, unpaid) && books_.pays(id))
+        return row.settlement;
+    return std::nullopt;
+  }
+
+  std::optional<SettlementPtr> payout_since(const Settlement& dead, const PartyId& corrected) override {
+    settings_.on_read();
     const SettlementOrder& first = books_.settlements.at({dead.order.payout.id.uuid}).settlement->order;
     for (const auto& [id, row] : books_.settlements) {
       const SettlementOrder& order = row.settlement->order;

@@ -38,6 +38,8 @@ int retry_one(const Context& context, const std::string& id) {
                                : say_ctl("ctl_retried", text(sent, "id"), money(sent)));
   const bool failed = text(sent, "status") == "FAILED";
   if (failed && !context.json) print_line(shown_status(sent) + ": " + text(sent.at("failure"), "detail"));
+  if (const json waiting = sent.value("waiting", json()); waiting.is_object() && !context.json)
+    print_line(shown_status(sent) + ": " + text(waiting, "detail"));
   return failed ? exit_failed : exit_ok;
 }
 

@@ -194,6 +194,37 @@ class Disbursements(OperatorCase):
         payee = self.awa.post("accounts", kind="wallet", currency="XOF", msisdn=old["payee_msisdn"]).ok()
         self.assertIn(new["id"], self.why_held(self.shop.transfer(self.shop.wallet, payee, 710).ok()))
 
+    def failed_payout(self, amount, reference):
+        self.house.fund(self.shop.wallet, 100_000, uuid.uuid4().hex)
+        self.house.bank_refuses_next()
+        payout = self.ended("payouts/" + self.payout(amount, reference)["id"])
+        self.assertEqual(payout["outcome"], "failed")
+        return slice_of(payout["id"])
+
+    def is_reviewed_for(self, payment):
+        return any(payment["id"] in one["why"] for one in self.house.held())
+
+    def test_a_replay_is_reviewed_if_its_sender_has_paid_by_mobile_money_since(self):
+        dead = self.failed_payout(721, "INV-21")
+        paid = self.ended("payments/" + self.disburse(721, reference="INV-21")["id"])
+        self.awa.post(f"dead-letters/{dead}/replay").ok()
+        self.assertTrue(self.is_reviewed_for(paid))
+
+    def test_a_replay_is_reviewed_after_the_retry_of_an_equal_disbursement(self):
+        old = self.unpaid(722, reference="INV-22")
+        dead = self.failed_payout(722, "INV-22")
+        paid = self.ended("payments/" + self.shop.post(f"payments/{old['id']}/retry").ok()["id"])
+        self.awa.post(f"dead-letters/{dead}/replay").ok()
+        self.assertTrue(self.is_reviewed_for(paid))
+
+    def test_an_equal_disbursement_is_reviewed_after_a_replay_also_after_a_restart(self):
+        for amount, restarts in ((723, False), (724, True)):
+            dead = self.failed_payout(amount, f"INV-{amount}")
+            self.awa.post(f"dead-letters/{dead}/replay").ok()
+            if restarts:
+                self.house.start()
+            self.assertIn("already sent again", self.why_held(self.disburse(amount, reference=f"INV-{amount}")))
+
     def test_equal_payments_that_were_open_together_are_all_retried_without_a_review(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         self.awa.post("connectors/pawapay/hold", reason="an outage").ok()
