@@ -128,9 +128,10 @@ struct BulkPayee {
   PayeeWallet wallet = PayeeWallet::none;
   // Of a wallet in this ledger:
   std::int16_t tier = 0;
-  std::int64_t balance = 0;
-  std::string name = {};  // its customer's, or else its own
+  std::int64_t balance = 0;  // with that of its customer's other wallets
+  std::string name = {};     // its customer's, or else its own
   std::string owner = {};
+  std::uint64_t shares_ceiling_with = 0;  // the lowest number among its customer's wallets; 0: no customer
 };
 
 /// What the good rows of one operator add up to, in minor units.

@@ -54,6 +54,22 @@ bool pays_row(const ReachedOperator& reached, const BulkRow& row) {
   return !reached.provider_of || reached.provider_of(row.payee) != "";
 }
 
+/// The method says where a wallet is paid, or else the provider's own column does. Words that we do not
+/// understand may name another provider than the one that we would choose, so they make the row wrong.
+void read_provider(const BulkCells& cells, BulkRow& row) {
+  // A result file has the operator's code in that column.
+  const std::string_view own_column = operator_code(cells.provider) ? std::string_view() : cells.provider;
+  for (const std::string_view text : {std::string_view(cells.method), own_column}) {
+    if (names_any_wallet(text)) continue;
+    row.provider = provider_named(text);
+    if (row.provider.empty())
+      refuse(
+          row, "provider", text,
+          {Errc::invalid_value, "", say_file("provider_unclear", excerpt(text)), say_file("one_provider")});
+    return;
+  }
+}
+
 /// The reviewer of a sanctions match reads it, so a date that is unclear stays as it is written.
 std::string stated_birth_date(const std::string& cell) {
   const auto day = written_date(cell);
@@ -121,16 +137,7 @@ void BulkCheck::read_payee(const BulkCells& cells, BulkRow& row) const {
   auto phone = phone_from(cell, facts_.plans, {facts_.country, facts_.currency.code()});
   if (phone) {
     row.payee = *phone;
-    row.provider = provider_named(cells.method);
-    if (row.provider.empty() && !operator_code(cells.provider)) row.provider = provider_named(cells.provider);
-    for (const std::string* text : {&cells.method, &cells.provider})
-      if (const WalletProvider* meant = row.provider.empty() && !operator_code(*text) && !provider_in(*text)
-                                            ? misspelt_provider_in(*text)
-                                            : nullptr)
-        return refuse(row, "provider", *text,
-                      {Errc::invalid_value, "", say_payment("unknown_provider", excerpt(*text)),
-                       verbatim(std::string(meant->name))});
-    return;
+    return read_provider(cells, row);
   }
   const auto readable_in = [&](const NumberPlan& plan) {
     return !!phone_from(cell, facts_.plans, {plan.code});
@@ -205,7 +212,7 @@ void BulkCheck::check_payer_tier(BulkRow& row) const {
 void BulkCheck::check_payee_tier(BulkRow& row, const BulkPayee& payee) {
   const auto& limits = facts_.tiers.at(static_cast<std::size_t>(payee.tier));
   if (limits.balance_max == largest_balance || row.amount == 0) return;
-  auto& credited = credited_[row.payee.digits()];
+  auto& credited = credited_[payee.shares_ceiling_with != 0 ? payee.shares_ceiling_with : row.payee.digits()];
   if (auto refusal = holds_too_much(limits, payee.tier, payee.balance + credited, row.amount))
     refuse(row, "amount", format_amount(row.amount, facts_.currency), *refusal);
   const auto& fees = facts_.in_house_fees;

@@ -96,7 +96,7 @@ class BulkCheck {
 
   const BulkFacts facts_;
   std::unordered_map<Payment, std::int64_t, PaymentHash> first_;  // the first row that pays this
-  /// What earlier rows pay to each wallet that has a limit, by its number.
+  /// What earlier rows pay to each wallet or customer that has a limit, by phone number.
   std::unordered_map<std::uint64_t, std::int64_t> credited_;
   std::vector<BulkTotal> totals_;
   std::int64_t rows_ = 0, wrong_ = 0, repeated_ = 0, sum_ = 0;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <functional>
 
 namespace settled {
 namespace {
@@ -57,20 +58,6 @@ bool has_word(std::string_view words, std::string_view word) {
   return false;
 }
 
-/// True if one letter is wrong, missing or too many, or if two have changed places.
-bool is_slip_for(std::string_view typed, std::string_view word) {
-  while (!typed.empty() && !word.empty() && typed.front() == word.front()) {
-    typed.remove_prefix(1);
-    word.remove_prefix(1);
-  }
-  while (!typed.empty() && !word.empty() && typed.back() == word.back()) {
-    typed.remove_suffix(1);
-    word.remove_suffix(1);
-  }
-  return (typed.size() <= 1 && word.size() <= 1) ||
-         (word.size() == 2 && std::ranges::is_permutation(typed, word));
-}
-
 /// "AT" is a provider only as the first word.
 const WalletProvider* provider_of_word(std::string_view word, bool is_first) {
   const auto* found = std::ranges::find_if(providers, [&](const WalletProvider& one) {
@@ -89,8 +76,8 @@ const WalletProvider* provider_in(std::string_view text) {
   const WalletProvider* found = nullptr;
   for (const std::string& word : words) {
     const WalletProvider* provider = provider_of_word(word, &word == words.data());
-    if (!provider || (found && provider->code == "wave")) continue;
-    if (found && found->code != "wave" && found != provider) return nullptr;
+    if (!provider) continue;
+    if (found && found != provider) return nullptr;
     found = provider;
   }
   return found;
@@ -112,14 +99,13 @@ bool is_provider_name(std::string_view text) {
          });
 }
 
-const WalletProvider* misspelt_provider_in(std::string_view text) {
-  constexpr std::size_t code_size_min = 4;  // Shorter ones are too near to other words.
-  if (text.empty() || text.size() > text_bytes_max) return nullptr;
-  const auto words = folded_words(text);
-  for (const WalletNetwork& one : networks)
-    if (!words.empty() && one.provider.size() >= code_size_min && is_slip_for(words.front(), one.provider))
-      return provider_in(one.provider);
-  return nullptr;
+bool names_any_wallet(std::string_view text) {
+  constexpr std::string_view words_for_any =
+      "a account by compte credit de depot e electronique emoney ewallet gsm house mm mobile mobilemoney "
+      "momo money monnaie msisdn n par paiement payment phone portefeuille sur tel telephone to transfer "
+      "transfert via vir virement wallet";
+  return text.size() <= text_bytes_max &&
+         std::ranges::all_of(folded_words(text), std::bind_front(has_word, words_for_any));
 }
 
 const WalletNetwork* network_of(PhoneNumber phone, std::string_view provider) {

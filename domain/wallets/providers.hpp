@@ -17,14 +17,14 @@ struct WalletProvider {
 std::span<const WalletProvider> wallet_providers();
 
 /// Returns Orange Money for "Virement OM", "ORANGE_SEN" and "N° Orange Money". Null: the text names no
-/// provider, or several networks. Of "Orange / Wave" it returns the network.
+/// provider, or several.
 const WalletProvider* provider_in(std::string_view text);
 /// The same, but returns the provider's name, or an empty text.
 std::string_view provider_named(std::string_view text);
 /// True if the text names a provider and nothing else: "MTN MoMo", "Paiements Wave de mars".
 bool is_provider_name(std::string_view text);
-/// Returns Wave for "Wawe". Null: the text does not begin with a provider's name that has one wrong letter.
-const WalletProvider* misspelt_provider_in(std::string_view text);
+/// True if the text leaves the choice of the provider to us: "Mobile money", "Virement", or no word at all.
+bool names_any_wallet(std::string_view text);
 
 /// A provider in one country.
 struct WalletNetwork {

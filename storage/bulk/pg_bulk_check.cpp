@@ -120,20 +120,30 @@ PayeesFound find_bulk_payees(pqxx::transaction_base& tx, const FindPayees& q) {
   PayeesFound found;
   found.wallets.resize(q.phones.size());
   // One look at the index for each number: the ledger may have millions of wallets.
+  // A customer's wallets count together, unless the payer is one of them. Those of another owner are left
+  // out, because drafts would tell their balance.
   for (const auto& row : tx.exec_params(
            R"(
-         select t.place, a.id = $2::uuid, a.tier, a.balance,
-             coalesce((select c.name from customer_wallets w join customers c on c.id = w.customer_id where w.account_id = a.id), a.name), a.owner
-      from unnest($1::bigint[]) with ordinality t(msisdn, place),
-         lateral (select id, tier, balance, name, owner from accounts
-                  where msisdn = t.msisdn and currency = $3 and kind = 'wallet' and status = 'open' limit 1) a)",
-           pqxx::binarystring(phones.bytes()), to_string(q.payer.uuid), std::string(q.currency.code())))
+         select t.place, a.id = $2::uuid, a.tier, coalesce(together.balance, a.balance), coalesce(c.name, a.name), a.owner,
+             coalesce(together.msisdn, 0)
+      from unnest($1::bigint[]) with ordinality t(msisdn, place)
+         cross join lateral (select id, tier, balance, name, owner from accounts
+                  where msisdn = t.msisdn and currency = $3 and kind = 'wallet' and status = 'open' limit 1) a
+         left join lateral (select c.id, c.name from customer_wallets w join customers c on c.id = w.customer_id
+                  where w.account_id = a.id limit 1) c on true
+         left join lateral (select least(sum(o.balance), $4::bigint) as balance, min(o.msisdn) as msisdn
+                  from customer_wallets w join accounts o on o.id = w.account_id
+                  where c.id is not null and w.customer_id = c.id and o.currency = $3 and o.owner = a.owner
+                  having not bool_or(o.id = $2::uuid)) together on true)",
+           pqxx::binarystring(phones.bytes()), to_string(q.payer.uuid), std::string(q.currency.code()),
+           largest_balance))
     found.wallets.at(row[0].as<std::size_t>() - 1) = {
         .wallet = row[1].as<bool>() ? PayeeWallet::payer : PayeeWallet::here,
         .tier = row[2].as<std::int16_t>(),
         .balance = row[3].as<std::int64_t>(),
         .name = row[4].c_str(),
-        .owner = row[5].c_str()};
+        .owner = row[5].c_str(),
+        .shares_ceiling_with = row[6].as<std::uint64_t>()};
   return found;
 }
 

@@ -90,8 +90,11 @@ BOOST_AUTO_TEST_CASE(a_row_is_paid_at_the_provider_that_it_names_or_is_wrong) {
   BOOST_TEST(with("+2250500000001", "Wave").errors.at(0).reason.in(Lang::en) ==
              "The row names Wave, and no connector can pay +2250500000001 there.");
   BOOST_TEST(problems_of(with("+221770000001", "Wizall")) == "provider no_operator");
-  for (const char* slip : {"Wawe", "wav", "Oragne Money"})
-    BOOST_TEST(problems_of(with("+221770000001", slip)) == "provider invalid_value");
+  for (const char* unclear : {"Wawe", "wav", "Oragne Money", "WaveMoney", "O.M.", "Wari", "Kpay mobile",
+                              "Wave (numéro Orange)", "Wave / OM"})
+    BOOST_TEST(problems_of(with("+221770000001", unclear)) == "provider invalid_value", unclear);
+  for (const char* any : {"", "-", "Virement", "Paiement mobile", "MoMo", "E-wallet", "Téléphone"})
+    BOOST_TEST(problems_of(with("+221770000001", any)) == "", any);
   BOOST_TEST(with("+221770000001", "OM").operator_code == "PAWA-SN");
   BOOST_TEST(with("+221770000001", "Mobile money", PayeeWallet::here).operator_code == in_house);
   BOOST_TEST(order_of({.currency = xof}, with("+2250500000001", "Orange Money")).payee.bank == "ORANGE-CI");

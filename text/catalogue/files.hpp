@@ -222,6 +222,13 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "rien du bénéficiaire, {field}=none"},
     {"provider_not_reached", "The row names {named}, and no connector can pay {phone} there.",
      "La ligne indique {named}, et aucun connecteur ne peut y payer {phone}."},
+    {"provider_unclear", "\"{value}\" does not name exactly one provider of wallets that is known here.",
+     "« {value} » ne désigne pas un seul fournisseur de portefeuilles connu ici."},
+    {"one_provider",
+     "one provider, such as Wave or Orange Money; or \"Mobile money\", to pay the number at whichever "
+     "provider it has",
+     "un seul fournisseur, comme Wave ou Orange Money ; ou « Mobile money », pour payer le numéro chez son "
+     "fournisseur, quel qu'il soit"},
     {"number_of_provider",
      "a number with a wallet that can be paid, or a bank account. To pay this number at whichever provider "
      "it has, "
