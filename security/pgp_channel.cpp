@@ -263,11 +263,15 @@ OpenedPgp PgpChannel::opened(std::string_view message, std::size_t bytes_max) co
 
   std::size_t signatures = 0;
   expect_rnp(rnp_op_verify_get_signature_count(operation.handle, &signatures));
+  // One good signature is enough: a bank that changes its key signs with both for a while.
+  Text fault;
   for (std::size_t n = 0; n < signatures; ++n) {
     rnp_op_verify_signature_t signature = nullptr;
     expect_rnp(rnp_op_verify_get_signature_at(operation.handle, n, &signature));
-    if (auto fault = rings_->fault_of(signature); !fault.empty()) throw SecurityError(fault);
+    fault = rings_->fault_of(signature);
+    if (fault.empty()) break;
   }
+  if (!fault.empty()) throw SecurityError(fault);
   if (result != RNP_SUCCESS) throw SecurityError(say_channel("pgp_unreadable", rnp_result_to_string(result)));
   bool is_intact = false;
   RnpOwner<char*, rnp_buffer_destroy> encryption;

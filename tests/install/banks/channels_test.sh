@@ -78,6 +78,10 @@ test_a_file_counts_if_all_its_layers_together_keep_the_banks_promise() {
   accepted 2 | g -u =bank -z 0 -s | in_zip report.xml.gpg | g -a -r =house -e | is_read zip_between
   accepted 3 | g -u =bank --clearsign | g -r =house -e | is_read clear
   accepted 4 | ahead 300 -u =bank -r =house -se | is_read early
+  pgp_keys next never
+  accepted 13 | g -u =bank -u =next -r =house -se | is_read old_and_new_key
+  accepted 14 | g -u =next -u =bank -s | g -r =house -e | is_read new_and_old_key
+  accepted 15 | g -u =bank -R =house -se | is_quarantined hidden 'hides its recipient'
   accepted 5 | ahead 3600 -u =bank -r =house -se | is_quarantined future 'ten minutes ahead'
   for n in 6 7; do accepted $n | g -u =bank -z 0 -s; done | g -r =house -e | is_quarantined two 'one message in each file'
   accepted 8 | g -u =bank --clearsign | sed s/ACTC/RJCT/ | g -r =house -e | is_quarantined changed 'changed after signing'

@@ -65,8 +65,11 @@ inline constexpr auto channel_catalogue = std::to_array<Phrase>({
      "for a new key.",
      "La clé se certifie avec SHA-1, qui peut être falsifié. Demandez à son titulaire de la certifier avec "
      "SHA-256, ou une nouvelle clé."},
-    {"pgp_unreadable", "It is damaged, or encrypted for a key that is not in pgp_key ({why}).",
-     "Il est abîmé, ou chiffré pour une clé absente de pgp_key ({why})."},
+    {"pgp_unreadable",
+     "It is damaged, encrypted for a key that is not in pgp_key, or hides its recipient as gpg -R does "
+     "({why}).",
+     "Il est abîmé, chiffré pour une clé absente de pgp_key, ou cache son destinataire comme gpg -R "
+     "({why})."},
     {"pgp_not_set_up",
      "It is an OpenPGP message. Set pgp_key and pgp_bank_key, and move it back to the inbox.",
      "C'est un message OpenPGP. Réglez pgp_key et pgp_bank_key, puis remettez-le dans inbox."},
