@@ -1,4 +1,6 @@
 // Payments, requests to pay and returns. pi_spi.hpp has the steps.
+#include "text/catalogue/payments.hpp"
+
 #include "connectors/operators/operator_codes.hpp"
 #include "connectors/pi_spi/participant.hpp"
 #include "domain/compliance/name_checks.hpp"
@@ -168,9 +170,12 @@ void look_up(const ParticipantPtr& at, const SettlementPtr& s, const Done& done)
 
 /// The first step moves no money, so it leaves no doubt.
 RailAnswer after_first_step(RailAnswer answer) {
-  if (answer.code == of_other_holder)
-    return operator_says(Outcome::rejected, answer.code,
-                         "the account belongs to another person than the order names");
+  if (answer.code == of_other_holder) {
+    answer = operator_says(Outcome::rejected);
+    answer.withdrawn =
+        std::make_shared<const Refusal>(Errc::invalid_value, "recipient_name", say_payment("other_holder"));
+    return answer;
+  }
   if (answer.code == undecided && !answer.bank_reference.empty()) answer.reached = Reached::held_back;
   if (answer.outcome == Outcome::unknown || answer.outcome == Outcome::not_found)
     answer.outcome = Outcome::not_sent;

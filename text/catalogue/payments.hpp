@@ -95,6 +95,11 @@ inline constexpr auto payment_catalogue = std::to_array<Phrase>({
     // The life of a payment.
     {"not_approved_within", "the customer did not approve the payment within {seconds} s",
      "le client n'a pas approuvé le paiement en {seconds} s"},
+    {"other_holder",
+     "the account belongs to another person than the order names, so the payment was not confirmed. Check "
+     "the name and the account, and send a new order.",
+     "le compte appartient à une autre personne que celle que l'ordre désigne : le paiement n'a donc pas été "
+     "confirmé. Vérifiez le nom et le compte, puis envoyez un nouvel ordre."},
     {"declined_our_funds", "our own account at the operator does not have enough money",
      "notre propre compte chez l'opérateur n'a pas assez d'argent"},
     {"declined_no_funds", "the paying wallet does not have enough money (the operator's code: {code})",

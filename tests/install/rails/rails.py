@@ -58,7 +58,9 @@ class Rails(RailCase):
         self.assertEqual(self.kofi.get("accounts/" + self.wallet["id"])["held"], "400")
 
     def test_pi_spi_confirms_only_the_named_holder_within_its_limits(self):
-        self.assertIn("another person", self.pay("disburse", self.wallet, 100, payee_alias="a-777", recipient_name="Fatou Sall")["failure"]["detail"])
+        failure = self.pay("disburse", self.wallet, 100, payee_alias="a-777", recipient_name="Fatou Sall")["failure"]
+        self.assertIn("another person", failure["detail"])
+        self.assertNotRegex(str(failure), "OTHER_NAME|bank.refused")
         self.pay("disburse", self.wallet, 100, payee_alias="a-777", recipient_name="Kone Ali")
         self.has(900)
         rich = self.house.wallet(150_000_000, owner="shop")
