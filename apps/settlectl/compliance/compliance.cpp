@@ -207,7 +207,11 @@ void add_compliance(CLI::App& app, Line& line) {
                      " 9f2c… --of acc_01j9… --reason 'born in 1994'", [](const Context& context, Flags o) {
                        json body{{"hit", o.id}, {"reason", o.reason}};
                        if (!o.subject.empty()) body[field_of_subject(o.subject, "account")] = o.subject;
-                       return print_story(context, post_for_compliance(context, "namesakes", body));
+                       const json story = post_for_compliance(context, "namesakes", body);
+                       print_story(context, story);
+                       if (!context.json && !story.at("proposal").is_null())
+                         print_err(say_compliance("ctl_clear_and_release", o.id));
+                       return exit_ok;
                      });
   clear->add_option("--of", flags->subject,
                     "The payment or the wallet that has the match; none for a refused party");

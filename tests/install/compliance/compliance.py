@@ -65,7 +65,8 @@ class Compliance(Case):
         found = self.officer.post("screenings", settlement=payment["id"]).ok()
         self.assertIn(namesake["msisdn"], found["payee"])
         hit = found["hits"][0]["id"]
-        self.officer.ctl("compliance", "clear", hit, "--of", payment["id"], "--reason", "born in 1994")
+        said = self.officer.ctl("compliance", "clear", hit, "--of", payment["id"], "--reason", "born in 1994")
+        self.assertIn("settlectl work approve namesake:" + hit, said)
         self.pay(namesake).ok(202)
         self.kofi.approve("namesake/" + hit).ok()
         self.assertEqual([self.pay(namesake).status, self.pay(other).status], [201, 202])
@@ -106,6 +107,15 @@ class Compliance(Case):
         self.refused(self.shop.transfer(two, self.shop.wallet, 201), 422, "in a day")
         self.shop.transfer(two, self.shop.wallet, 200).ok(201)
         self.assertIn("sent today 500 / 500", self.officer.ctl("customer", "show", customer))
+
+    def test_the_check_of_a_payroll_adds_up_the_wallets_of_one_customer(self):
+        self.house.agree("wallet_limits/XOF-4", balance_max="1000")
+        one, two = (self.house.wallet(100, owner="shop") for _ in range(2))
+        customer = self.officer.post("customers", reference="K-40", name="Awa Sy", tier=4, wallets=[one["id"], two["id"]]).ok(202)["id"]
+        self.kofi.approve("customer_terms/" + customer).ok()
+        for second, wrong in ((400, 0), (401, 1)):
+            file = f"msisdn,amount\n{one['msisdn']},400\n{two['msisdn']},{second}\n"
+            self.assertEqual(self.shop.call("POST", "bulk?draft=true&account=" + self.shop.wallet["id"], file).ok()["wrong"], wrong)
 
     def test_an_anonymous_customer_leaves_no_name_and_frees_its_number(self):
         wallet = self.house.wallet(name="Binta Oubliee")

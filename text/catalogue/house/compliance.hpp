@@ -233,6 +233,11 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
     {"exactly_one_of", "Give exactly one of these fields: {fields}.",
      "Donnez exactement un de ces champs : {fields}."},
     {"ctl_screened", "Stopped: {held} of {count}.", "Arrêtés : {held} sur {count}."},
+    {"ctl_clear_and_release",
+     "That command releases no payment. To release those that only this match has stopped, approve it "
+     "with:\n  settlectl work approve namesake:{hit}",
+     "Cette commande ne libère aucun paiement. Pour libérer ceux que seule cette correspondance a arrêtés, "
+     "approuvez avec :\n  settlectl work approve namesake:{hit}"},
     {"ctl_holds_now", "The change is in force.", "La modification est en vigueur."},
     {"ctl_list", "{name} of {date} is in force. Entries: {entries}, names: {names}.",
      "{name} du {date} est en vigueur. Entrées : {entries}, noms : {names}."},
