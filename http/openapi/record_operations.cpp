@@ -1,5 +1,6 @@
 #include "http/openapi/record_operations.hpp"
 
+#include "domain/merchants/merchant_plan.hpp"
 #include "domain/records/record.hpp"
 
 #include <nlohmann/json.hpp>
@@ -51,6 +52,13 @@ Node schema_of_fields(std::span<const Field> fields) {
   return schema;
 }
 
+/// The plan of a new merchant takes its merchant and its currency from the request around it.
+Node schema_of_first_plan() {
+  auto fields = merchant_plan_type.fields | std::ranges::to<std::vector>();
+  std::erase_if(fields, [](const Field& one) { return one.name == "merchant" || one.name == "currency"; });
+  return schema_of_fields(fields);
+}
+
 /// "FeeSchedule" for "fee_schedule".
 std::string camel_case(std::string_view kind) {
   std::string name;
@@ -87,6 +95,7 @@ void add_record_operations(nlohmann::ordered_json& document) {
     document["paths"]["/api/v1/records/" + std::string(type.name) + "/{name}"]["put"] =
         operation_of_kind(general, change, type);
   }
+  document["components"]["schemas"]["NewMerchantPlan"] = schema_of_first_plan();
 }
 
 }  // namespace settled

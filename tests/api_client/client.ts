@@ -50,6 +50,16 @@ export async function enrolMerchant(wallet: string): Promise<void> {
   await client.PUT("/api/v1/records/merchant_plan/{name}", { params: named(wallet), body: { value: { ...plan, delay_days: "2" } } });
 }
 
+export async function addMerchant(): Promise<(string | number | undefined)[]> {
+  const bank_account = { name: "Shop", account_number: "SN08SN0100152000048500003035", bank: "DAKRSNDA" };
+  const shop = { name: "Shop", msisdn: "+221770009401", currency: "XOF", price: { percent: "1.5" }, admin: { name: "Fatou Sow" } } as const;
+  await client.POST("/api/v1/merchants", { body: { ...shop, plan: { bank_account, delay_days: 2 } } });
+  // @ts-expect-error: a plan needs its bank account
+  await client.POST("/api/v1/merchants", { body: { ...shop, plan: { delay_days: 2 } } });
+  const { data } = await client.GET("/api/v1/merchants/{name}", { params: { path: { name: "shop" } } });
+  return (data?.prices ?? []).map(({ value }) => ("bands" in value ? value.bands?.[0]?.percent : undefined));
+}
+
 // @ts-expect-error: a field that the API does not know
 const wrong: Order = { ...order, amuont: "1" };
 export default wrong;

@@ -75,7 +75,8 @@ void merchant_shape(Shape out, const MerchantFound& merchant, Lang lang) {
   out.list("prices", merchant.prices, [&](const Record& price) {
     out.text("kind", price.kind, {.one_of = "fee_schedule|fee_tax"});
     out.text("name", price.name);
-    out.json("value", price.value);
+    out.json("value", price.value, {.more = R"({"type": null, "anyOf": [
+        {"$ref": "#/components/schemas/FeeScheduleValue"}, {"$ref": "#/components/schemas/FeeTaxValue"}]})"});
     out.time("valid_from", price.valid_from);
   });
 }

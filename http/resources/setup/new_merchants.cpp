@@ -50,7 +50,9 @@ NewMerchantIn new_merchant_body(Body& in, const NumberPlans& plans) {
   merchant.percent = price.percent;
   merchant.flat = price.flat;
   const JsonValue* plan =
-      in.json("plan", true, {"The fields of a record merchant_plan, without `merchant` and `currency`."});
+      in.json("plan", true,
+              {.says = "The fields of a record merchant_plan, without `merchant` and `currency`.",
+               .more = R"({"$ref": "#/components/schemas/NewMerchantPlan"})"});
   if (plan && plan->kind != JsonKind::object)
     in.refuse("plan", not_an_object(plan->kind, ""));
   else if (plan && in.error_count() == 0)
