@@ -45,6 +45,23 @@ test("the first page of an admin is the checklist, which names no command and no
   assert.deepEqual(await barriers(awa), []);
 });
 
+test("an operator begins with their own work, and the checklist offers them nothing that needs an admin", async () => {
+  const agree = async (id) => {
+    const { digest } = await day.ask(day.kofi, "GET", `approval-requests/${id}`);
+    return day.ask(day.kofi, "POST", `approval-requests/${id}/approve`, { digest });
+  };
+  await day.ask(day.awa, "PUT", "records/client/yao", { value: { participant: "house", person: true, role: "operator" } });
+  await agree("client:yao");
+  const { first_half, approval } = await day.ask(day.awa, "POST", "keys", { client: "yao" });
+  const yao = await day.openPage(first_half + (await agree(approval)).second_half);
+  await yao.goto(`${day.url}/console`);
+  await yao.getByText("Waiting for me").first().waitFor();
+  await yao.goto(`${day.url}/console/setup`);
+  await stepOf(yao, "merchant").first().waitFor();
+  assert.equal(await yao.getByRole("link", { name: /Add a merchant|Invite a person/ }).count(), 0);
+  await yao.context().close();
+});
+
 test("an admin is warned before removing the only other admin", async () => {
   const { awa } = day;
   await awa.goto(`${day.url}/console/people`);

@@ -14,7 +14,8 @@ void start_work_queue(PartContext& context) {
   const auto records = [&context] { return context.records.get(); };
   const WorkReaderActor reader = context.supervision.start<caf::detached>(
       {ActorKind::reader, "work_reader"}, pg_work_reader, context.database_url,
-      WorkSources{records, [&context](Currency currency) { return payroll_alone_max(context, currency); }});
+      WorkSources{records, [&context](Currency currency) { return payroll_alone_max(context, currency); },
+                  is_strict(context.config, "matches")});
   actors.work = context.supervision.start<caf::detached>(
       {ActorKind::reader, "work_queue"}, work_queue,
       WorkQueueSources{reader, actors.ledger, actors.lists, actors.concerns});

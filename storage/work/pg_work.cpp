@@ -12,6 +12,7 @@
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_names.hpp"
+#include "storage/statements/pg_items.hpp"
 #include "text/catalogue/house/work.hpp"
 
 #include <fmt/format.h>
@@ -203,7 +204,19 @@ class WorkReading {
             say_work("work_doubt", row[5].c_str(), row[7].c_str());
   }
 
+  /// Returns the statement that must be accepted before a break can be closed, by the break's id.
+  std::map<Uuid, StatementFileId> uploads_of_breaks() {
+    std::map<Uuid, StatementFileId> files;
+    if (!sources_.needs_accepted_lines) return files;
+    const auto lines = best_lines_of(
+        "select id as break_id, item_id as id from breaks where state = 'open' and item_kind = 'line'");
+    for (const auto& row : tx_.exec("select i.break_id, v.file_id" + lines + "where not v.evidence"))
+      files[uuid_in(row[0])] = {uuid_in(row[1])};
+    return files;
+  }
+
   void add_breaks() {
+    const auto uploads = uploads_of_breaks();
     for (const auto& row : some(R"(
            select id, kind, settlement_id, case when subject_kind <> 'bank_file' then amount end, currency, detail, opened_at, connector
            from breaks where state = 'open' order by id)")) {
@@ -220,6 +233,12 @@ class WorkReading {
                               .subject = payment ? payment.text() : "",
                               .connector = text_in(row[7]),
                               .page = "breaks/" + id});
+      const auto upload = uploads.find(uuid_in(row[0]));
+      if (upload == uploads.end()) continue;
+      WorkItem& item = found_.items.back();
+      item.detail = say_work("work_break_of_upload");
+      item.page = "statements/" + upload->second.text();
+      item.decisions = {};
     }
   }
 

@@ -18,6 +18,8 @@ struct WorkSources {
   std::function<std::shared_ptr<const Records>()> records;
   /// Up to this sum, the uploader of a payroll may approve it.
   std::function<std::int64_t(Currency)> alone_max;
+  /// A break cannot be closed while its line stands only in a statement that nobody has accepted.
+  bool needs_accepted_lines = false;
 };
 
 WorkReaderActor::behavior_type pg_work_reader(const DatabaseUrl& url, const WorkSources& sources);

@@ -10,6 +10,7 @@ import { ProposedSettings } from "./connectors/changes";
 import { Change } from "../kit/form";
 import { nameInWords, useKind } from "./settings/kinds";
 import { Decide, InWords, SignedText } from "./signing";
+import { tasks } from "./today/tasks";
 
 /** "fee_schedule:XOF" names a record in an address. The id of an action has no colon. */
 export const recordId = ({ payload }: TimelineEvent): string => `${String(payload.kind)}:${String(payload.name)}`;
@@ -28,7 +29,8 @@ export function recordTitle(id: string, value?: Record<string, unknown> | null):
       kind,
     )
   )
-    return `${known(`record_${kind}`, kind)} ${shortId(name)}`;
+    // Their names are ids. The work queue knows what they stand for.
+    return tasks.value.all.find((task) => task.id === id)?.title ?? `${known(`record_${kind}`, kind)} ${shortId(name)}`;
   return t("record_title", { kind: known(`record_${kind}`, kind), name: nameInWords(kind, name) });
 }
 

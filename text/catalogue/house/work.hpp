@@ -126,6 +126,8 @@ inline constexpr auto work_catalogue = std::to_array<Phrase>({
     {"work_statement", "Statement {file}", "Relevé {file}"},
     {"work_statement_detail", "{client} has uploaded it. It counts as evidence once it is accepted.",
      "{client} l'a déposé. Il vaut preuve une fois accepté."},
+    {"work_break_of_upload", "Its statement is not accepted yet. Accept or withdraw that statement first.",
+     "Son relevé n'est pas encore accepté. Acceptez ou retirez d'abord ce relevé."},
     {"work_payroll", "Payroll {file}", "Paie {file}"},
     {"work_payroll_detail", "Number of payments: {count}.", "Nombre de paiements : {count}."},
     {"work_payroll_paused", "It is paused. Resume it, or stop it.",

@@ -5,6 +5,7 @@ import { amountField, bodyOf, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Opens } from "../../kit/page";
 import { go, Link, to } from "../../route";
+import { may } from "../../store";
 import { t } from "../../text";
 import { OpenAccount } from "../accounts/changes";
 import { LoadList } from "../compliance/lists";
@@ -57,7 +58,7 @@ function Collect({ subject: account, close }: FormProps) {
 }
 
 export function StepButton({ step: { name, action, subject }, isNext }: { step: Step; isNext: boolean }) {
-  if (!action) return null;
+  if (!action || (["invite", "add_merchant"].includes(action) && !may("clients:write"))) return null;
   const ofOperator = name === "operator";
   const label = t(action !== "connect" ? `setup_do_${action}` : ofOperator ? "connect_operator" : "connect_bank");
   const about = subject ?? "";

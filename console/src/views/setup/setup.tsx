@@ -16,7 +16,7 @@ const isLeft = ({ state }: Step) => state === "open" || state === "waiting";
 
 /** Leads an admin from the console's bare address to the checklist, until that is done. Returns true while it finds out. */
 export function useLeadToSetup(): boolean {
-  const asks = place.value.view === "today" && /^\/console\/?$/.test(location.pathname) && ofTheHouse() && may("settings:write");
+  const asks = place.value.view === "today" && /^\/console\/?$/.test(location.pathname) && ofTheHouse() && may("clients:write");
   const { data, refusal } = useAsked<Shown<"Setup">>(asks && session.value?.production ? path : null, 0);
   const [isDone, setDone] = useState(false);
   useEffect(() => {

@@ -17,18 +17,19 @@ interface Props {
   close: () => void;
 }
 
-const Skipped = ({ results }: Pick<Results, "results">) => (
-  <>
-    {results.map(
-      ({ id, outcome, title, detail }) =>
-        outcome === "skipped" && (
-          <p key={id} class="trouble">
-            {t("tasks_skipped", { title: title ?? id, why: detail ?? "" })}
-          </p>
-        ),
-    )}
-  </>
-);
+/** Items with the same title and reason share one line. */
+function Skipped({ results }: Pick<Results, "results">) {
+  const counts = new Map<string, number>();
+  for (const { id, title, detail } of results.filter(({ outcome }) => outcome === "skipped")) {
+    const line = t("tasks_skipped", { title: title ?? id, why: detail ?? "" });
+    counts.set(line, (counts.get(line) ?? 0) + 1);
+  }
+  return [...counts].map(([line, count]) => (
+    <p key={line} class="trouble">
+      {count > 1 ? `${count} × ${line}` : line}
+    </p>
+  ));
+}
 
 export const ResultsOfItems = ({ of }: { of?: Results }) => (
   <div role="status">
