@@ -122,7 +122,7 @@ export function Filters({ specs, children }: { specs: Spec[]; children?: Compone
 }
 export const filtersHere = () => Object.fromEntries(place.value.filters);
 
-export const More = ({ of }: { of: Listed<unknown> }) =>
+export const More = ({ of }: { of: Pick<Listed<unknown>, "more" | "next"> }) =>
   of.more ? (
     <button type="button" onClick={of.next}>
       {t("next_page")}

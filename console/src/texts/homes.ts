@@ -3,6 +3,10 @@ export const homeTexts = {
   // The treasurer.
   role_treasurer: ["Treasurer", "Trésorier"],
   available_in: ["Available in {currency}", "Disponible en {currency}"],
+  sums_of_some_accounts: [
+    "These sums have only the {count} most urgent accounts. The trial balance has all of them.",
+    "Ces totaux ne portent que sur les {count} comptes les plus urgents. La balance générale les contient tous.",
+  ],
   more_on_its_way: ["and {sum} on its way", "et {sum} en route"],
   nothing_on_its_way: ["Nothing is on its way.", "Rien n'est en route."],
   top_ups_to_make: ["Recommended top-ups", "Recharges recommandées"],

@@ -1,9 +1,10 @@
 // The house's accounts at banks and operators: which hold customers' money, and how each is refilled.
+import { useState } from "preact/hooks";
 import { type Account, call, type Page, type Shown } from "../../api";
 import { accountName, bodyOf, type Option, type Spec, type Values } from "../../kit/fields";
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
-import { Card, Opens } from "../../kit/page";
+import { Card, More, Opens } from "../../kit/page";
 import { Money } from "../../kit/parts";
 import { Link, to } from "../../route";
 import { may, useAsked } from "../../store";
@@ -65,15 +66,20 @@ export function useOwnTerms(): ((account: string) => Values) | undefined {
   return records && ((account) => records.find(({ name }) => name === account)?.value ?? {});
 }
 
+/** So many accounts are drawn until the person asks for all. Two hundred take a fifth of a second. */
+const accounts_shown = 20;
+
 export function OwnAccountsCard({ own, termsOf }: { own: OwnAccounts; termsOf: (account: string) => Values }) {
   const edits = may("operations:write");
+  const [showsAll, setShowsAll] = useState(false);
+  const shown = showsAll ? own.open : own.open.slice(0, accounts_shown);
   return (
     <Card title={t("own_accounts")} aside={<Link href={to("cover")}>{t("view_cover")}</Link>}>
       <Grid
         label={t("own_accounts")}
         heads={[t("account"), t("safeguarding"), t("refilled_from"), t("available"), ...(edits ? [t("edit")] : [])]}
         numbersFrom={3}
-        rows={own.open.map((account) => {
+        rows={shown.map((account) => {
           const terms = termsOf(account.id);
           return [
             account.id,
@@ -89,6 +95,7 @@ export function OwnAccountsCard({ own, termsOf }: { own: OwnAccounts; termsOf: (
           ];
         })}
       />
+      <More of={{ more: shown.length < own.open.length, next: () => setShowsAll(true) }} />
     </Card>
   );
 }

@@ -161,6 +161,7 @@ export function Treasury() {
       </PageHead>
       <Trouble refusal={list.refusal ?? forecast.refusal} />
       {outlooks && <Balances outlooks={outlooks} />}
+      {forecast.data?.next_cursor && <p class="hint">{t("sums_of_some_accounts", { count: forecast.data.data.length })}</p>}
       {outlooks && <TopUps outlooks={outlooks} termsOf={termsOf} />}
       {list.loaded && (
         <Card title={t("transfers_on_their_way")}>
@@ -175,7 +176,7 @@ export function Treasury() {
       {earlier.length > 0 && (
         <Card title={t("earlier_transfers")}>
           <Transfers label={t("earlier_transfers")} some={showsAll ? earlier : earlier.slice(0, earlier_shown)} own={own} />
-          <More of={showsAll ? list : { ...list, more: list.more || earlier.length > earlier_shown, next: () => setShowsAll(true) }} />
+          <More of={showsAll ? list : { more: list.more || earlier.length > earlier_shown, next: () => setShowsAll(true) }} />
         </Card>
       )}
     </>
