@@ -80,6 +80,8 @@ struct Cover {
   Total held() const;
   Total surplus() const { return held() - owed(); }
   CoverState state() const;
+  /// True if a statement is missing although we owed something. A day on which we owed nothing needs none.
+  bool lacks_a_statement() const { return state() == CoverState::missing && owed() != 0; }
   /// Null: it is no safeguarding account.
   const StatedBalance* stated(AccountId account) const;
 

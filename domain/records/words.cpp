@@ -97,7 +97,9 @@ std::vector<Text> terms_in_words(const Record& proposal, const JsonValue& value,
   if (const JsonValue* tier = value.member("tier"))
     all.push_back(say_approval("terms_tier", account, tier->text, before("tier")));
   if (const JsonValue* number = value.member("external_id"))
-    all.push_back(say_approval("terms_number", account, number->text, before("external_id")));
+    all.push_back(before("external_id").empty()
+                      ? say_approval("terms_first_number", account, number->text)
+                      : say_approval("terms_number", account, number->text, before("external_id")));
   return all;
 }
 

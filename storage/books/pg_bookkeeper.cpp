@@ -1,5 +1,6 @@
 #include "storage/books/pg_bookkeeper.hpp"
 
+#include "domain/books/journal_entry.hpp"
 #include "domain/books/own_account.hpp"
 #include "storage/books/pg_cover.hpp"
 #include "storage/books/pg_day_sums.hpp"
@@ -190,11 +191,8 @@ class Bookkeeping {
       while (last > day - std::chrono::weeks(1) &&
              !settings_.sources.is_business_day(*records_, currency, last))
         last -= std::chrono::days(1);
-      // A day on which we owed nothing needs no statement.
       const Cover cover = covers_.cover(currency, last);
-      if (cover.state() == CoverState::shortfall ||
-          (cover.state() == CoverState::missing && cover.owed() != 0))
-        ++uncovered;
+      if (cover.state() == CoverState::shortfall || cover.lacks_a_statement()) ++uncovered;
       fundings += std::ranges::count_if(read_fundings_without_money(tx_, currency),
                                         [&](const auto& one) { return one.at < end; });
     }
@@ -206,6 +204,10 @@ class Bookkeeping {
                 and not exists (select from {2} s where account_id = a.id and last_day >= '{3}')))",
                               moment(end), id_at(end), balanced_statements_sql, to_string(day)));
     const auto is_earlier = [&](const OwnTransfer& one) { return one.settlement->created_at < end; };
+    const auto is_entry_until_then = [day](const Record* one) {
+      return one->kind == journal_entry_type.name &&
+             (one->removed() || journal_entry_from(*one).date.value_or(day) <= day);
+    };
     return {{"cover", uncovered},
             {"statements", number_in(counted[1])},
             {"breaks", count_breaks_until(day, "state = 'open'")},
@@ -213,7 +215,7 @@ class Bookkeeping {
             {"fundings", fundings},
             {"own_transfers", std::ranges::count_if(read_own_transfers(tx_, SettlementId{}), is_earlier)},
             {"payments", number_in(counted[0])},
-            {"entries", std::ranges::count(records_->proposals(), journal_entry_type.name, &Record::kind)}};
+            {"entries", std::ranges::count_if(records_->proposals(), is_entry_until_then)}};
   }
 
   pqxx::work& tx_;

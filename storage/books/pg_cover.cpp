@@ -180,8 +180,9 @@ std::vector<Cover> CoverReader::covers(Days days) {
     until_then = {sums.begin(),
                   std::ranges::find_if(sums, [&](const auto& one) { return one.first.first > day; })};
     for (const Currency currency : currencies(day))
-      if (Cover one = cover(currency, day); one.state() != CoverState::missing ||
-                                            (one.owed() != 0 && is_business_day_(records_, currency, day)))
+      if (Cover one = cover(currency, day);
+          one.state() != CoverState::missing ||
+          (one.lacks_a_statement() && is_business_day_(records_, currency, day)))
         all.push_back(std::move(one));
     sums_.erase(day);
   }

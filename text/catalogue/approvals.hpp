@@ -82,6 +82,8 @@ inline constexpr auto approval_catalogue = std::to_array<Phrase>({
      "Pour {account} : le niveau {tier}, au lieu de {before}."},
     {"terms_number", "Give {account} the number {number} at its bank, in place of {before}.",
      "Pour {account} : le numéro {number} à sa banque, au lieu de {before}."},
+    {"terms_first_number", "Give {account} its first number at its bank: {number}.",
+     "Pour {account} : un premier numéro à sa banque, {number}."},
     // Rights and settings.
     {"a_person", "{name}, a person of {participant} with the role {role}",
      "{name}, une personne de {participant} avec le rôle {role}"},

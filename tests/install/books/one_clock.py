@@ -131,6 +131,12 @@ class OneClock(WeekCase):
         self.approve(entry).ok()
         self.refused(self.awa.post(f"journal-entries/{entry['id']}/reverse", reason="wrong", date=str(MONDAY)), 422, "cannot have an earlier date")
 
+    def test_7b_a_closing_counts_no_entry_that_waits_for_a_later_day(self):
+        entry = self.awa.post("journal-entries", reason="duty", currency="XOF", date=str(MONDAY + DAY),
+                              lines=[{"account": "cost", "debit": "5"}, {"account": "tax", "credit": "5"}]).ok()
+        self.assertNotIn("entries", [one["kind"] for one in self.awa.get(f"closings/{MONDAY}")["open"]])
+        self.awa.post(f"records/journal_entry/{entry['id']}/withdraw", reason="a test").ok()
+
     def test_8_a_far_date_is_refused_by_name(self):
         for path in ("closings/9999-12", "volumes?date=0001-01-01", "volumes?date=1970-01-01", "payments?created_from=0000-01-01",
                      "overview?date=0000-01-01", "activity?created_from=0000-01-01", "cover?from=9999-01-01"):
@@ -140,6 +146,7 @@ class OneClock(WeekCase):
     def test_9_an_accounts_first_number_needs_dual_approval(self):
         account = self.awa.post("accounts", kind="treasury", bank="FILASNDA", currency="GHS", external_id="GH-1").ok()
         self.assertFalse(self.awa.get("accounts/" + account["id"]).get("external_id"))
+        self.assertIn("its first number at its bank: GH-1.", str(self.kofi.get("approval-requests/account_terms:" + account["id"])["words"]))
         self.kofi.approve("account_terms/" + account["id"]).ok()
         self.assertEqual(self.awa.get("accounts/" + account["id"])["external_id"], "GH-1")
 
