@@ -3,6 +3,7 @@
 #include "domain/refusal.hpp"
 #include "security/hmac.hpp"
 #include "security/pem.hpp"
+#include "security/signature_check.hpp"
 #include "security/unsigned_bytes.hpp"
 #include "text/encoding/hex.hpp"
 
@@ -44,8 +45,6 @@ bool is_signed_by(std::string_view text, std::string_view public_key, std::strin
   SignatureBytes bytes{};
   if (!read_hex(public_key, theirs) || !read_hex(signature, bytes)) return false;
   const OwnedKey key(EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, theirs.data(), theirs.size()));
-  const SigningContext context(EVP_MD_CTX_new());
-  return key && EVP_DigestVerifyInit(context.get(), nullptr, nullptr, nullptr, key.get()) == 1 &&
-         EVP_DigestVerify(context.get(), bytes.data(), bytes.size(), unsigned_bytes(text), text.size()) == 1;
+  return has_signed(key.get(), nullptr, text, std::string(bytes.begin(), bytes.end()));
 }
 }  // namespace settled
