@@ -143,13 +143,15 @@ inline constexpr auto decision_catalogue = std::to_array<Phrase>({
      "La banque répond de nouveau depuis {time}. Les paiements partent un à un jusqu'à ce qu'elle en ait "
      "confirmé."},
     {"bank_held",
-     "{person} has paused this connector at {time}: {reason}. Nothing is sent, and no order expires.",
-     "{person} a suspendu ce connecteur à {time} : {reason}. Rien n'est envoyé, et aucun ordre n'expire."},
+     "{person} has paused this connector at {time}: {reason}. Nothing is sent, and no order expires, "
+     "except collections.",
+     "{person} a suspendu ce connecteur à {time} : {reason}. Rien n'est envoyé, et aucun ordre n'expire, "
+     "sauf les encaissements."},
     {"bank_held_silent",
-     "{person} has paused this connector at {time}: {reason}. Nothing is sent, and no order expires. The "
-     "bank does not answer.",
-     "{person} a suspendu ce connecteur à {time} : {reason}. Rien n'est envoyé, et aucun ordre n'expire. La "
-     "banque ne répond pas."},
+     "{person} has paused this connector at {time}: {reason}. Nothing is sent, and no order expires, "
+     "except collections. The bank does not answer.",
+     "{person} a suspendu ce connecteur à {time} : {reason}. Rien n'est envoyé, et aucun ordre n'expire, "
+     "sauf les encaissements. La banque ne répond pas."},
     {"held_already", "{connector} is paused already, by {person} since {time}: {reason}.",
      "{connector} est déjà suspendu, par {person} depuis {time} : {reason}."},
     {"not_held_now", "{connector} is not paused.", "{connector} n'est pas suspendu."},

@@ -114,9 +114,9 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"restored_right", "The books of this copy balance.", "Les comptes de cette copie sont équilibrés."},
     {"quarantine_follows",
      "settled will start in quarantine, because the banks may have made payments that this database lacks. "
-     "Follow the runbook, A backup was restored.",
+     "Start it, and follow docs/operate/recovery.md.",
      "settled démarrera en quarantaine, car les banques ont pu exécuter des paiements qui manquent à cette "
-     "base. Suivez le guide d'exploitation, Une sauvegarde a été restaurée."},
+     "base. Démarrez-le, et suivez docs/operate/recovery.md."},
     {"no_quarantine_follows",
      "You have stated that nothing is lost. settled will send payments at once, unless its data folder has "
      "seen later events. If you are not sure, run settlectl server quarantine first.",
@@ -125,10 +125,10 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"marked", "The database is marked. A settled that runs on it now still sends payments: restart it.",
      "La base est marquée. Un settled qui tourne déjà sur elle envoie encore des paiements : redémarrez-le."},
     {"quarantine_stands",
-     "This database is already marked or in quarantine, and this command does not undo that. Follow the "
-     "runbook, A backup was restored.",
-     "Cette base est déjà marquée ou en quarantaine, et cette commande n'y change rien. Suivez le guide "
-     "d'exploitation, Une sauvegarde a été restaurée."},
+     "This database is already marked or in quarantine, and this command does not undo that. Follow "
+     "docs/operate/recovery.md.",
+     "Cette base est déjà marquée ou en quarantaine, et cette commande n'y change rien. Suivez "
+     "docs/operate/recovery.md."},
     {"no_ledger_to_mark",
      "This database has no ledger, and was not marked. Check --config or --database-url.",
      "Cette base n'a pas de grand livre, et n'a pas été marquée. Vérifiez --config ou --database-url."},

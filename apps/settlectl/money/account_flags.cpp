@@ -95,8 +95,13 @@ void add_accounts(CLI::App& app, Line& line) {
               "  settlectl account statement acc_01j9… --date 2026-12-17 --csv > statement.csv\n");
   statement->add_option("ID", t.id, "The account's id, acc_…")->required();
   auto* date = statement->add_option("--date", t.date, "The day, in UTC (default: today)");
-  statement->add_option("--from", t.from, "Instead of a day: from this time on")->excludes(date);
-  statement->add_option("--to", t.to, "Instead of a day: before this time")->excludes(date);
+  statement
+      ->add_option("--from", t.from, "For a longer period: its first day, or the time at which it begins")
+      ->excludes(date);
+  statement
+      ->add_option("--to", t.to,
+                   "The last day of that period, which is included, or the time at which it ends")
+      ->excludes(date);
   statement->add_flag("--csv", t.csv, "Write CSV for a spreadsheet, in your language");
   statement->callback([&, options] { line.run = [&] { return account_statement(line.context, t); }; });
 }

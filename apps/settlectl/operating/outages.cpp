@@ -221,10 +221,11 @@ void add_bank(CLI::App& app, Line& line) {
   const struct {
     const char *name, *what, *more;
     bool reason;
-  } levers[] = {{"check", "Ask the bank now about a payment", "", false},
-                {"hold", "Pause a connector: send nothing to its bank, and let none of its orders expire",
-                 " --reason 'the bank changes its servers'", true},
-                {"release", "Resume a paused connector", " --reason 'the bank is ready'", true}};
+  } levers[] = {
+      {"check", "Ask the bank now about a payment", "", false},
+      {"hold", "Pause a connector: send nothing to its bank. Its orders wait; only collections expire",
+       " --reason 'the bank changes its servers'", true},
+      {"release", "Resume a paused connector", " --reason 'the bank is ready'", true}};
   for (const auto& lever : levers) {
     const auto o = std::make_shared<OutageFlags>();
     auto* c = command(*bank, lever.name, lever.what,

@@ -123,7 +123,7 @@ Resource connector_resource() {
                .read = reset_circuit<true>},
               {.method = "POST",
                .pattern = "/api/v1/connectors/{name}/hold",
-               .summary = "Send nothing over this connector, and let none of its orders expire",
+               .summary = "Send nothing over this connector. Its orders wait; only collections expire",
                .needs = Scope::operations_write,
                .control = Control::free,
                .body = "Reason",
