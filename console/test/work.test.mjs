@@ -99,22 +99,6 @@ test("two signatures close 200 breaks of one kind", async () => {
   assert.deepEqual(await queue("approval"), []);
 });
 
-test("a break is offered no closing until its statement is accepted", async () => {
-  const { id: account } = await post("accounts", { kind: "nostro", bank: "UPLDSNDA", currency: "XOF" });
-  const upload = await fetch(`${door.url}/api/v1/bank-statements?account=${account}`, {
-    method: "POST",
-    headers: { "X-API-Key": keys.accounting },
-    body: `Date,Debit,Credit,Description\n${new Date().toISOString().slice(0, 10)},,4321,Stranger\n`,
-  });
-  const { id: file } = await upload.json();
-  const itsBreak = async () => (await queue("break", keys.accounting)).find(({ sums }) => sums[0]?.amount === "4321");
-  const waiting = await until("the credit is a break", itsBreak);
-  assert.deepEqual([waiting.actions, waiting.page], [[], `statements/${file}`]);
-  const { results } = await post("work/decide", { decision: "accept", ids: [file], reason: "As in the portal" }, keys.accounting);
-  await approve(await preview([results[0].approval]));
-  await until("it can be closed", async () => (await itsBreak()).actions.includes("close"));
-});
-
 test("the list of approvals names the person of a false positive", async () => {
   const id = await requestClearing(await newMatch());
   const page = await openPage(browser, door.url, keys.approver);

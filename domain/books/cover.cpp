@@ -110,8 +110,7 @@ bool Cover::may_count(const OwnTransfer& transfer) const {
 void Cover::count_in_transit(const OwnTransfer& transfer, Total unexplained) {
   const auto gone = amount_gone(transfer.settlement);
   if (!is_all_but_charges(as_balance(unexplained), gone))
-    in_transit.push_back(
-        {transfer.settlement->id, gone - as_balance(unexplained), transfer.debit_shown.value()});
+    in_transit.push_back({transfer.settlement->id, gone - as_balance(unexplained), transfer.debit_shown});
 }
 
 void Cover::count_once(const OwnTransfer& transfer) {

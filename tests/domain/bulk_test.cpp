@@ -10,10 +10,13 @@
 namespace settled {
 BOOST_AUTO_TEST_SUITE(bulk_test)
 namespace {
-const Currency xof = *currency_from("XOF");
-const Operator mtn{.code = "MTN-CI", .title = "MTN", .currency = xof, .country = "225", .prefixes = {"05"}};
-const Operator orange{
-    .code = "ORANGE-CI", .title = "Orange", .currency = xof, .country = "225", .prefixes = {"07"}};
+Currency xof() { return *currency_from("XOF"); }
+Operator mtn() {
+  return {.code = "MTN-CI", .title = "MTN", .currency = xof(), .country = "225", .prefixes = {"05"}};
+}
+Operator orange() {
+  return {.code = "ORANGE-CI", .title = "Orange", .currency = xof(), .country = "225", .prefixes = {"07"}};
+}
 
 BulkCells cells(std::int64_t number, const std::string& payee, const std::string& amount,
                 const std::string& currency = "") {
@@ -26,7 +29,8 @@ BulkCells cells(std::int64_t number, const std::string& payee, const std::string
 }
 
 struct Checked {
-  BulkCheck check{{.currency = xof, .country = "221", .limits = {}, .operators = {{mtn, 10}, {orange, 20}}}};
+  BulkCheck check{
+      {.currency = xof(), .country = "221", .limits = {}, .operators = {{mtn(), 10}, {orange(), 20}}}};
 
   BulkRow add(BulkCells row, PayeeWallet wallet = PayeeWallet::here) {
     auto read = check.read(std::move(row));
@@ -72,9 +76,9 @@ BOOST_FIXTURE_TEST_CASE(each_error_of_a_row_is_named_with_its_column_value_and_r
 
 BOOST_AUTO_TEST_CASE(a_row_is_paid_at_the_provider_that_it_names_or_is_wrong) {
   const Operator aggregator{
-      .code = "PAWA-SN", .title = "pawaPay", .currency = xof, .country = "221", .prefixes = {"7"}};
+      .code = "PAWA-SN", .title = "pawaPay", .currency = xof(), .country = "221", .prefixes = {"7"}};
   Checked checked{BulkCheck(
-      {.currency = xof, .country = "", .limits = {}, .operators = {{mtn}, {orange}, {aggregator}}})};
+      {.currency = xof(), .country = "", .limits = {}, .operators = {{mtn()}, {orange()}, {aggregator}}})};
   const auto with = [&](const std::string& phone, const std::string& method,
                         PayeeWallet wallet = PayeeWallet::none) {
     auto row = cells(2, phone, "5");
@@ -82,7 +86,7 @@ BOOST_AUTO_TEST_CASE(a_row_is_paid_at_the_provider_that_it_names_or_is_wrong) {
     return checked.add(std::move(row), wallet);
   };
   const auto provider_paid = [&](auto&&... cells) {
-    return order_of({.currency = xof}, with(cells...)).payee.provider;
+    return order_of({.currency = xof()}, with(cells...)).payee.provider;
   };
   BOOST_TEST(provider_paid("+221770000001", "Wave") == "wave");
   BOOST_TEST(provider_paid("+221760000001", "Orange Money") == "orange");
@@ -97,7 +101,7 @@ BOOST_AUTO_TEST_CASE(a_row_is_paid_at_the_provider_that_it_names_or_is_wrong) {
     BOOST_TEST(problems_of(with("+221770000001", any)) == "", any);
   BOOST_TEST(with("+221770000001", "OM").operator_code == "PAWA-SN");
   BOOST_TEST(with("+221770000001", "Mobile money", PayeeWallet::here).operator_code == in_house);
-  BOOST_TEST(order_of({.currency = xof}, with("+2250500000001", "Orange Money")).payee.bank == "ORANGE-CI");
+  BOOST_TEST(order_of({.currency = xof()}, with("+2250500000001", "Orange Money")).payee.bank == "ORANGE-CI");
 }
 
 BOOST_FIXTURE_TEST_CASE(a_number_without_a_country_code_gets_that_of_the_file, Checked) {
@@ -114,21 +118,21 @@ BOOST_FIXTURE_TEST_CASE(a_number_that_cannot_exist_is_paid_only_if_it_has_a_wall
 
 BOOST_AUTO_TEST_CASE(
     a_payee_with_another_type_of_id_goes_to_the_one_scheme_of_its_country_and_is_never_a_number) {
-  const Operator ivory{.code = "MOJA-CI", .title = "", .currency = xof, .country = "225", .prefixes = {}};
-  const Operator senegal{.code = "MOJA-SN", .title = "", .currency = xof, .country = "221", .prefixes = {}};
+  const Operator ivory{.code = "MOJA-CI", .title = "", .currency = xof(), .country = "225", .prefixes = {}};
+  const Operator senegal{.code = "MOJA-SN", .title = "", .currency = xof(), .country = "221", .prefixes = {}};
   const auto place = [](const char* type, const char* id, const char* country,
                         std::vector<ReachedOperator> rails) {
-    BulkCheck check{{.currency = xof, .country = country, .limits = {}, .operators = std::move(rails)}};
+    BulkCheck check{{.currency = xof(), .country = country, .limits = {}, .operators = std::move(rails)}};
     auto row = check.read({.number = 2, .payee = id, .amount = "500", .id_type = type});
     check.place(row, {});
     BOOST_TEST(!row.payee);
     return row.errors.empty() ? row.party.text() + ' ' + order_of({}, row).payee.bank : problems_of(row);
   };
-  const std::vector<ReachedOperator> both{{mtn}, {ivory, 1, true}, {senegal, 1, true}};
+  const std::vector<ReachedOperator> both{{mtn()}, {ivory, 1, true}, {senegal, 1, true}};
   BOOST_TEST(place("Personal ID", "0505000003", "225", both) == "PERSONAL_ID/0505000003 MOJA-CI");
   BOOST_TEST(place("EMAIL", "awa@example.sn", "221", both) == "EMAIL/awa@example.sn MOJA-SN");
   BOOST_TEST(place("PERSONAL_ID", "0505000003", "", both) == "id_type no_operator");
-  BOOST_TEST(place("PERSONAL_ID", "0505000003", "225", {{mtn}}) == "id_type no_operator");
+  BOOST_TEST(place("PERSONAL_ID", "0505000003", "225", {{mtn()}}) == "id_type no_operator");
   for (const char* type : {"PASSPORT", ""})
     BOOST_TEST(place(type, "0505000003", "225", both) == "id_type invalid_value");
   for (const char* id : {"5.05E+08", "505000003.0", "../transfers", "é"})
@@ -169,11 +173,11 @@ BOOST_FIXTURE_TEST_CASE(a_row_that_pays_the_same_again_names_the_first_one, Chec
 }
 
 BOOST_AUTO_TEST_CASE(fees_that_the_payer_pays_are_part_of_what_a_file_needs) {
-  BulkCheck check{{.currency = xof,
+  BulkCheck check{{.currency = xof(),
                    .country = {},
                    .limits = {},
                    .operators = {},
-                   .in_house_fees = FeeSchedule{.currency = xof, .bands = {{.flat = 7}}}}};
+                   .in_house_fees = FeeSchedule{.currency = xof(), .bands = {{.flat = 7}}}}};
   auto row = check.read(cells(2, "+221771234567", "100"));
   check.place(row, {PayeeWallet::here});
   check.count(row);
@@ -186,7 +190,7 @@ BOOST_AUTO_TEST_CASE(a_row_becomes_one_order_with_a_key_that_no_client_can_send)
   BulkJob job;
   job.id = {make_uuid_v7(1, 2, 3)};
   job.account = {make_uuid_v7(1, 2, 4)};
-  job.currency = xof;
+  job.currency = xof();
   BulkRow row;
   row.number = 17;
   row.payee = *phone_from("+221771234567");
@@ -250,15 +254,14 @@ BOOST_AUTO_TEST_CASE(each_state_has_a_name_a_public_status_and_an_end) {
 
 BOOST_AUTO_TEST_CASE(a_limit_for_one_person_is_an_amount_in_its_currency) {
   Records records;
-  BOOST_TEST(!bulk_alone_max(records, xof, 1).has_value());
-  const auto value = json_value_from(R"({"one_person_max":"10.5"})");
+  BOOST_TEST(!bulk_alone_max(records, xof(), 1).has_value());
+  const auto value = json_value_from(R"({"one_person_max":"10.5"})").value_or(JsonValue{});
   std::vector<Refusal> problems;
-  bulk_limits_type.check(
-      {.name = "XOF", .value = *value, .records = records, .now = 1, .problems = problems});
+  bulk_limits_type.check({.name = "XOF", .value = value, .records = records, .now = 1, .problems = problems});
   BOOST_REQUIRE(problems.size() == 1U);
   BOOST_TEST((problems[0].code == Errc::amount_decimals));
   records.add({.kind = "bulk_limits", .name = "XOF", .version = 1, .value = R"({"one_person_max":"5000"})"});
-  BOOST_TEST(bulk_alone_max(records, xof, 1).value() == 5'000);
+  BOOST_TEST(bulk_alone_max(records, xof(), 1).value() == 5'000);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

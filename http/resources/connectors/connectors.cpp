@@ -61,7 +61,7 @@ template <bool hold>
 Task change_hold(Call& call) {
   auto name = name_in_path(call);
   auto reason = read_body<reason_body>(call);
-  if (!call.errors.empty()) return {};
+  if (!reason || !call.errors.empty()) return {};
   return ask_one(HoldConnector{
       .caller = call.acting(), .name = std::move(name), .reason = std::move(*reason), .hold = hold});
 }

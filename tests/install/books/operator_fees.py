@@ -207,20 +207,21 @@ class Disbursements(OperatorCase):
     def test_a_replay_is_reviewed_if_its_sender_has_paid_by_mobile_money_since(self):
         dead = self.failed_payout(721, "INV-21")
         paid = self.ended("payments/" + self.disburse(721, reference="INV-21")["id"])
-        self.awa.post(f"dead-letters/{dead}/replay").ok()
+        self.shop.post(f"dead-letters/{dead}/replay").ok()
         self.assertTrue(self.is_reviewed_for(paid))
 
     def test_a_replay_is_reviewed_after_the_retry_of_an_equal_disbursement(self):
         old = self.unpaid(722, reference="INV-22")
         dead = self.failed_payout(722, "INV-22")
         paid = self.ended("payments/" + self.shop.post(f"payments/{old['id']}/retry").ok()["id"])
-        self.awa.post(f"dead-letters/{dead}/replay").ok()
+        self.shop.post(f"dead-letters/{dead}/replay").ok()
         self.assertTrue(self.is_reviewed_for(paid))
 
     def test_an_equal_disbursement_is_reviewed_after_a_replay_also_after_a_restart(self):
         for amount, restarts in ((723, False), (724, True)):
             dead = self.failed_payout(amount, f"INV-{amount}")
-            self.awa.post(f"dead-letters/{dead}/replay").ok()
+            self.shop.post(f"dead-letters/{dead}/replay").ok()
+            eventually(lambda dead=dead: self.awa.get("payouts/" + dead.replace("set_", "out_"))["outcome"] == "succeeded")
             if restarts:
                 self.house.start()
             self.assertIn("already sent again", self.why_held(self.disburse(amount, reference=f"INV-{amount}")))

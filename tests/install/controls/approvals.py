@@ -151,6 +151,18 @@ class Approvals(Case):
         shop.transfer(shop.wallet, self.house.wallet(), 5_001).ok(202)
         admin.call("DELETE", "keys/" + shop.key_id).ok(204)
 
+    def test_the_queue_offers_no_closing_of_a_break_until_its_statement_is_accepted(self):
+        account = self.awa.post("accounts", kind="nostro", bank="UPLDSNDA", currency="XOF").ok()
+        file = self.awa.call("POST", "bank-statements?account=" + account["id"], f"Date,Debit,Credit,Description\n{TODAY},,4321,Stranger\n").ok()
+
+        def its_break():
+            return next((one for one in self.awa.get("work?kind=break")["data"] if "4321" in str(one["sums"])), None)
+
+        waiting = eventually(its_break)
+        self.assertEqual((waiting["actions"], waiting["page"]), ([], "/console/statements/" + file["id"]))
+        self.house.accept(file)
+        self.assertEqual(its_break()["actions"], ["close"])
+
 
 if __name__ == "__main__":
     unittest.main()
