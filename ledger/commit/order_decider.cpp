@@ -269,6 +269,7 @@ std::optional<OrdersTried> OrderDecider::try_orders(const TryOrders& asked) {
   }
   if (request.of_order_file) {
     std::vector<NewOrder> rows;
+    rows.reserve(request.orders.size());
     for (const SettlementOrder& order : request.orders) rows.push_back(new_order(order, true));
     for (std::size_t i = 0; const KnownPayment& found : store_.find_equal(rows)) {
       if (auto refused = found.pays ? refuse_repeat(*rows[i].order, found.settlement) : std::nullopt)
@@ -278,7 +279,7 @@ std::optional<OrdersTried> OrderDecider::try_orders(const TryOrders& asked) {
   }
   auto tried = check_payroll(book_.checks, request, pairs.empty() ? pairs : store_.find_new_pairs(pairs));
   for (std::size_t i = 0; i < unpayable.size(); ++i)
-    if (unpayable[i]) tried.verdicts[i].refusal = std::move(*unpayable[i]);
+    if (auto& why = unpayable[i]) tried.verdicts[i].refusal = std::move(*why);
   return tried;
 }
 
