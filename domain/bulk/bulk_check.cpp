@@ -54,11 +54,19 @@ bool pays_row(const ReachedOperator& reached, const BulkRow& row) {
   return !reached.provider_of || reached.provider_of(row.payee) != "";
 }
 
+/// A result file says in its column of operators how we have tried to pay, which is no choice of the clerk.
+bool is_from_result_file(std::string_view cell) {
+  if (cell.empty()) return false;
+  const Text inside = say_file("in_the_house");
+  return operator_code(cell) || cell == in_house || cell == at_a_bank || cell == inside.in(Lang::en) ||
+         cell == inside.in(Lang::fr);
+}
+
 /// The method says where a wallet is paid, or else the provider's own column does. Words that we do not
 /// understand may name another provider than the one that we would choose, so they make the row wrong.
 void read_provider(const BulkCells& cells, BulkRow& row) {
-  // A result file has the operator's code in that column.
-  const std::string_view own_column = operator_code(cells.provider) ? std::string_view() : cells.provider;
+  const std::string_view own_column =
+      is_from_result_file(cells.provider) ? std::string_view() : cells.provider;
   for (const std::string_view text : {std::string_view(cells.method), own_column}) {
     if (names_any_wallet(text)) continue;
     row.provider = provider_named(text);
