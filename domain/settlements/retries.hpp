@@ -13,6 +13,11 @@ namespace settled {
 /// reference. They may be of different kinds, such as a disbursement and a payout to a bank account.
 bool may_be_same_payment(const SettlementOrder& order, AccountId payer, const Settlement& other);
 
+/// Returns true if `other` may be the same payment as `unpaid`. If `other` was ordered first, it must also be
+/// less than a week older and have the same reference, because a payee is often paid the same amount again.
+/// It must not have gone to another phone number, because one reference, such as "Bonus", often pays many.
+bool may_pay_debt_of(const Settlement& other, const Settlement& unpaid);
+
 /// Returns true for a disbursement that somebody has ordered again, but not for its try at another operator.
 bool is_retried_disbursement(const SettlementOrder& order);
 

@@ -124,7 +124,7 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
   return opened;
 }
 
-FoundReasons OrderDecider::equal_payment_since(const Settlement& unpaid) {
+FoundReasons OrderDecider::payment_of_debt(const Settlement& unpaid) {
   const SettlementId first = first_try_of(unpaid);
   // Retries are left to equal_retry, and the payouts that are equal to a payout to `replay`.
   const auto counts = [&](const Settlement& s) {
@@ -134,14 +134,13 @@ FoundReasons OrderDecider::equal_payment_since(const Settlement& unpaid) {
   SettlementPtr found;
   each_pending([&](const RequestBatch& pending) {
     for (const OpenedRow& row : pending.rows.opened)
-      if (const Settlement& s = row.settlement;
-          counts(s) && may_be_same_payment(s.order, s.debit_account, unpaid))
+      if (const Settlement& s = row.settlement; counts(s) && may_pay_debt_of(s, unpaid))
         found = row.settlement;
   });
-  if (!found->id) found = store_.equal_payment_since(unpaid).value_or(SettlementPtr());
+  if (!found->id) found = store_.payment_of_debt(unpaid).value_or(SettlementPtr());
   if (!found->id) return {};
   const auto id = is_slice(found->order) ? found->order.payout.id.text() : found->id.text();
-  return may_repeat(id, say_try("equal_payment_since", id));
+  return may_repeat(id, say_try("may_be_same_payment", id));
 }
 
 FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settlement& unpaid) {
@@ -178,7 +177,7 @@ Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::I
     return record(caller, asked, original);
 
   if (earlier && order.flow == Flow::disbursement && !order.job && likeness.empty())
-    likeness = equal_payment_since(*earlier);
+    likeness = payment_of_debt(*earlier);
   OpenSettlements::Item item = asked;
   std::ranges::move(likeness, std::back_inserter(item.admission.reasons));
   // The facts say whether one that has ended unpaid is still paid at its bank.
@@ -239,7 +238,7 @@ Submission OrderDecider::replay(const Caller& caller, const OpenSettlements::Ite
   // Its sender may have paid in another way, such as by mobile money.
   if (clearance.is_clear() && book_.settings().is_strict("equal_payout")) {
     clearance.review = equal_retry(item.order.order, dead);
-    if (clearance.review.empty()) clearance.review = equal_payment_since(dead);
+    if (clearance.review.empty()) clearance.review = payment_of_debt(dead);
   }
   return open_cleared(caller, item, first, clearance, dead);
 }

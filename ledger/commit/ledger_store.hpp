@@ -172,9 +172,9 @@ class LedgerStore : public BatchStore {
   /// A later payout that pays, and may be meant in place of this dead letter: it has its account, amount and
   /// reference. Without a reference, it also has its beneficiary or that of the replay.
   virtual std::optional<SettlementPtr> payout_since(const Settlement& dead, const PartyId& corrected) = 0;
-  /// A later payment that pays, is no try of this one, and of which `may_be_same_payment` is true. For a dead
-  /// letter, it is no payout and has the same reference.
-  virtual std::optional<SettlementPtr> equal_payment_since(const Settlement& unpaid) = 0;
+  /// A payment that pays, is no try of this one, and of which `may_pay_debt_of` is true. For a dead letter,
+  /// it is no payout and has the same reference.
+  virtual std::optional<SettlementPtr> payment_of_debt(const Settlement& unpaid) = 0;
   /// All settlements that have this one as their first try.
   virtual std::vector<SettlementPtr> tries_of(SettlementId first) = 0;
   /// A collection between banks pays its obligation by its second leg, which names no first try. For an order

@@ -25,8 +25,8 @@ class OrderDecider : BatchView {
   Submission record(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// Sends a dead letter again, once.
   Submission replay(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& dead);
-  /// Returns the reason to review the retry of `unpaid`, if an equal payment was ordered since.
-  FoundReasons equal_payment_since(const Settlement& unpaid);
+  /// Returns the reason to review the retry of `unpaid`, if another payment may pay its debt.
+  FoundReasons payment_of_debt(const Settlement& unpaid);
   /// Returns the reason to review an order, if an equal retry of another payment pays or may pay. `unpaid` is
   /// the payment that the order itself retries, or an empty one.
   FoundReasons equal_retry(const SettlementOrder& order, const Settlement& unpaid);

@@ -188,32 +188,34 @@ std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx) {
   return retries;
 }
 
-// As may_be_same_payment in domain/settlements/retries.cpp.
-std::optional<SettlementPtr> read_equal_payment_since(pqxx::transaction_base& tx, const Settlement& unpaid) {
+// As may_pay_debt_of in domain/settlements/retries.cpp.
+std::optional<SettlementPtr> read_payment_of_debt(pqxx::transaction_base& tx, const Settlement& unpaid) {
   const Party& payee = unpaid.order.payee;
   const bool is_payout = is_slice(unpaid.order);
   // No index has the payee of a payout.
   const auto has_its_payee = is_payout     ? "false"
                              : payee.phone ? fmt::format("payee_msisdn = {}", payee.phone.digits())
                                            : "payee_party = " + tx.quote(payee.id.text());
-  const auto rows = tx.exec_params(
-      fmt::format(R"(
+  const auto rows = tx.exec_params(fmt::format(R"(
         select {} from (
             select * from settlement_transactions where {} and id > $1
           union all
-            select * from settlement_transactions where $6 <> '' and {} and id > $1
+            select * from settlement_transactions where $6 <> '' and {} and id > first_id_at($5::timestamptz - interval '{} days')
+              and (id > $1 or $4::bigint = 0 or coalesce(payee_msisdn, $4) = $4)
           union all  -- A transfer to one of our own wallets does not store its number.
             select s.* from accounts a join ledger_entries e on e.account_id = a.id,
               lateral (select * from settlement_transactions where id = e.journal_id and id > $1 offset 0) s
             where a.kind = 'wallet' and a.msisdn = $4 and e.amount < 0 and e.version > version_before(a.id, $5::timestamptz::date)) t
-        where first_try is distinct from $1 and debit_account = $2 and $3 = case when payout is null then amount else payout_amount end
+        where coalesce(first_try, id) <> $1 and debit_account = $2 and $3 = case when payout is null then amount else payout_amount end
           and not (flow = 'disbursement' and exists (  -- It is the retry of a payment that was open beside this one.
             select from settlement_transactions retry where first_try = t.first_try and parent is null and first_try < first_id_at($7::timestamptz)))
           and not ($8 and payout is not null) and {} limit 1)",
-                  settlement_columns, has_its_payee, has_obligation("$6::text"), still_pays),
-      to_string(first_try_of(unpaid).uuid), to_string(unpaid.debit_account.uuid), whole_amount(unpaid.order),
-      payee.phone.digits(), rfc3339(time_of_id(first_try_of(unpaid).uuid)), unpaid.order.obligation_id,
-      rfc3339(unpaid.finalized_at), is_payout);
+                                               settlement_columns, has_its_payee, has_obligation("$6::text"),
+                                               RecentRetries::days, still_pays),
+                                   to_string(first_try_of(unpaid).uuid), to_string(unpaid.debit_account.uuid),
+                                   whole_amount(unpaid.order), payee.phone.digits(),
+                                   rfc3339(time_of_id(first_try_of(unpaid).uuid)), unpaid.order.obligation_id,
+                                   rfc3339(unpaid.finalized_at), is_payout);
   return rows.empty() ? std::nullopt : std::optional<SettlementPtr>(settlement_from_row(rows[0]));
 }
 

@@ -26,8 +26,8 @@ class PgLookUps : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_payout_since(tx, dead, corrected); });
   }
 
-  std::optional<SettlementPtr> equal_payment_since(const Settlement& unpaid) override {
-    return look_up([&](pqxx::transaction_base& tx) { return read_equal_payment_since(tx, unpaid); });
+  std::optional<SettlementPtr> payment_of_debt(const Settlement& unpaid) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_payment_of_debt(tx, unpaid); });
   }
 
   std::vector<SettlementPtr> tries_of(SettlementId first) override {

@@ -399,7 +399,9 @@ class MemoryLedgerStore final : public LedgerStore {
     for (const auto& [id, beneficiary] : books_.refused_slices)
       snapshot.refused_slices.emplace_back(beneficiary, id);
     for (const auto& [id, row] : books_.settlements)
-      if (is_retried_disbursement(row.settlement->order)) snapshot.recent_retries.push_back(row.settlement);
+      if (const SettlementOrder& order = row.settlement->order;
+          is_retried_disbursement(order) || (is_replay(order) && row.request_digest != Digest{}))
+        snapshot.recent_retries.push_back(row.settlement);
     snapshot.in_transit = books_.in_transit();
     snapshot.after_restore = books_.statements.after_restore;
     for (const auto& [key, sum] : books_.daily_sums) snapshot.daily_sums.push_back(sum);
@@ -456,7 +458,7 @@ class MemoryLedgerStore final : public LedgerStore {
     return found;
   }
 
-  std::optional<SettlementPtr> equal_payment_since(const Settlement& unpaid) override {
+  std::optional<SettlementPtr> payment_of_debt(const Settlement& unpaid) override {
     settings_.on_read();
     const auto is_of_its_kinds = [&](const SettlementOrder& order) {
       return !is_slice(unpaid.order) || (!is_slice(order) && !order.obligation_id.empty() &&
@@ -464,9 +466,9 @@ class MemoryLedgerStore final : public LedgerStore {
     };
     for (const auto& [id, row] : books_.settlements)
       if (const Settlement& s = row.settlement;
-          id > first_try_of(unpaid) && first_try_of(s) != first_try_of(unpaid) && is_of_its_kinds(s.order) &&
+          first_try_of(s) != first_try_of(unpaid) && is_of_its_kinds(s.order) &&
           !(is_retried_disbursement(s.order) && time_of_id(s.order.first_try.uuid) < unpaid.finalized_at) &&
-          may_be_same_payment(s.order, s.debit_account, unpaid) && books_.pays(id))
+          may_pay_debt_of(s, unpaid) && books_.pays(id))
         return row.settlement;
     return std::nullopt;
   }

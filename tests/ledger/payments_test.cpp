@@ -172,6 +172,19 @@ BOOST_AUTO_TEST_CASE(an_order_is_compared_with_a_retry_for_one_week) {
   BOOST_TEST(retries.equal_to(retry->order, shop, after(7)).empty());
 }
 
+BOOST_AUTO_TEST_CASE(an_earlier_payment_may_pay_the_same_debt_only_by_its_reference_and_for_one_week) {
+  ends(collect(1'000), true);
+  Settlement earlier = taken(pay(500)), unpaid = taken(pay(500));
+  unpaid.order.obligation_id = "order 8";
+  BOOST_TEST(may_pay_debt_of(unpaid, earlier));
+  BOOST_TEST(!may_pay_debt_of(earlier, unpaid));
+  earlier.order.obligation_id = "order 8";
+  earlier.created_at = time_of_id(unpaid.id.uuid) - micros(std::chrono::days(6));
+  BOOST_TEST(may_pay_debt_of(earlier, unpaid));
+  earlier.created_at -= micros(std::chrono::days(1));
+  BOOST_TEST(!may_pay_debt_of(earlier, unpaid));
+}
+
 BOOST_AUTO_TEST_CASE(no_other_operator_is_tried_if_the_client_has_named_one) {
   ends(collect(1'000), true);
   const auto payout = taken(send({.payer = {.account = shop},

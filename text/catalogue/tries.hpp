@@ -121,11 +121,11 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
     {"kind_has_no_retry",
      "{id} cannot be sent again. That is possible only for an order between banks, and for a disbursement.",
      "{id} ne peut pas être renvoyé. Seuls un ordre entre banques et un décaissement peuvent l'être."},
-    {"equal_payment_since",
-     "{id} was ordered since, with the same amount and the same payee or reference. Its sender may have "
-     "meant it in place of this payment.",
-     "{id} a été ordonné depuis, avec le même montant et le même bénéficiaire ou la même référence. Son "
-     "émetteur l'a peut-être voulu à la place de ce paiement."},
+    {"may_be_same_payment",
+     "{id} has the same amount, and the same payee or reference. Its sender may have meant both payments "
+     "for one debt.",
+     "{id} a le même montant, et le même bénéficiaire ou la même référence. Son émetteur a peut-être "
+     "destiné les deux paiements à une seule dette."},
     {"equal_to_retry",
      "This order may be a duplicate. An earlier payment ended unpaid, and was already sent again as {id}, "
      "with the same amount and the same payee or reference. The sender may not know that.",

@@ -33,7 +33,7 @@ class CoreStore final : public LedgerStore {
     return std::vector<KnownPayment>(orders.size());
   }
   std::optional<SettlementPtr> payout_since(const Settlement&, const PartyId&) override { return {}; }
-  std::optional<SettlementPtr> equal_payment_since(const Settlement&) override { return {}; }
+  std::optional<SettlementPtr> payment_of_debt(const Settlement&) override { return {}; }
   std::vector<SettlementPtr> tries_of(SettlementId) override { return {}; }
   std::optional<KnownFunding> find_funding(const std::string&, const std::string&) override { return {}; }
   std::optional<KnownFunding> find_funding(AccountId, const std::string&) override { return {}; }

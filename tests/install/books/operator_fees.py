@@ -145,7 +145,7 @@ class Disbursements(OperatorCase):
         self.assertEqual((self.shop.get("payments/" + old["id"])["outcome"], self.house.balance(self.shop.wallet)), ("failed", 100_000 - 7_001))
         self.assertNotIn(old["id"], json.dumps(self.awa.get("settlements?still_owed=true")))
 
-    def test_it_is_reviewed_if_its_sender_has_ordered_an_equal_payment_since(self):
+    def test_it_is_reviewed_if_its_sender_has_ordered_an_payment_of_debt(self):
         old = self.unpaid(7_002)
         equal = self.ended("payments/" + self.disburse(7_002)["id"])
         self.assertIn(equal["id"], self.why_held(self.awa.post(f"settlements/{old['id']}/retry").ok()))
@@ -171,6 +171,25 @@ class Disbursements(OperatorCase):
         old = self.unpaid(7_007, reference="INV-7")
         equal = self.disburse(7_007, "+221773000003", reference="INV-7")
         self.assertIn(equal["id"], self.why_held(self.awa.post(f"payments/{old['id']}/retry").ok()))
+
+    def test_it_is_reviewed_if_its_sender_had_paid_its_reference_to_a_bank_account_before(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        equal = self.payout(731, "INV-31")
+        old = self.unpaid(731, reference="INV-31")
+        self.assertIn(equal["id"], self.why_held(self.shop.post(f"payments/{old['id']}/retry").ok()))
+
+    def test_it_is_reviewed_if_its_sender_had_paid_its_reference_to_its_payee_before(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        equal = self.ended("payments/" + self.disburse(732, reference="INV-32")["id"])
+        old = self.unpaid(732, reference="INV-32")
+        self.assertIn(equal["id"], self.why_held(self.shop.post(f"payments/{old['id']}/retry").ok()))
+
+    def test_it_is_paid_if_earlier_payments_had_another_reference_or_another_number(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        self.ended("payments/" + self.disburse(733, reference="May")["id"])
+        self.ended("payments/" + self.disburse(733, "+221773000003", reference="June")["id"])
+        old = self.unpaid(733, reference="June")
+        self.assertEqual(self.ended("payments/" + self.shop.post(f"payments/{old['id']}/retry").ok()["id"])["outcome"], "succeeded")
 
     def test_it_is_reviewed_if_a_payroll_has_paid_its_payee_since(self):
         old = self.unpaid(7_008)
@@ -208,6 +227,12 @@ class Disbursements(OperatorCase):
         dead = self.failed_payout(721, "INV-21")
         paid = self.ended("payments/" + self.disburse(721, reference="INV-21")["id"])
         self.shop.post(f"dead-letters/{dead}/replay").ok()
+        self.assertTrue(self.is_reviewed_for(paid))
+
+    def test_a_replay_is_reviewed_if_its_sender_had_paid_by_mobile_money_before(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        paid = self.ended("payments/" + self.disburse(734, reference="INV-34")["id"])
+        self.shop.post(f"dead-letters/{self.failed_payout(734, 'INV-34')}/replay").ok()
         self.assertTrue(self.is_reviewed_for(paid))
 
     def test_a_replay_is_reviewed_after_the_retry_of_an_equal_disbursement(self):
