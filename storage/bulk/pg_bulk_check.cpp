@@ -148,8 +148,9 @@ PayeesFound find_bulk_payees(pqxx::transaction_base& tx, const FindPayees& q) {
 }
 
 Count keep_bulk_rows(pqxx::transaction_base& tx, const KeepBulkRows& q) {
+  // If this request is a repeat, the lock makes it wait for the end of the first.
   if (tx.exec_params(
-            "select from bulk_jobs where id = $1::uuid and state = 'CHECKING' and checks = $2 for share",
+            "select from bulk_jobs where id = $1::uuid and state = 'CHECKING' and checks = $2 for update",
             to_string(q.job.uuid), q.check)
           .empty())
     return {0};

@@ -13,6 +13,7 @@
 #include "text/json/json_text.hpp"
 #include "text/json/json_value.hpp"
 
+#include <fmt/format.h>
 #include <pqxx/pqxx>
 
 #include <algorithm>
@@ -294,8 +295,12 @@ std::int64_t funds_for_a_file(pqxx::transaction_base& tx, const Account& payer) 
 void insert_bulk_rows(pqxx::transaction_base& tx, const KeepBulkRows& all) {
   std::vector<pqxx::binarystring> arrays;
   const auto table = as_table(of_rows, all.rows, arrays);
-  tx.exec_params0("insert into bulk_rows(job, " + bulk_row_columns + ") select '" + to_string(all.job.uuid) +
-                      "'::uuid, t.* from " + table + " on conflict do nothing",
+  // A portion is stored whole or not at all, so one look at its first row is enough. `on conflict` would
+  // look for each row.
+  tx.exec_params0(fmt::format(R"(
+      insert into bulk_rows(job, {0}) select '{1}'::uuid, t.* from {2}
+      where not exists (select from bulk_rows where job = '{1}' and n = {3}))",
+                              bulk_row_columns, to_string(all.job.uuid), table, all.rows.at(0).number),
                   pqxx::prepare::make_dynamic_params(arrays));
 }
 
