@@ -8,6 +8,7 @@
 #include <algorithm>
 #include <bit>
 #include <numeric>
+#include <ranges>
 #include <utility>
 
 namespace settled {
@@ -70,6 +71,15 @@ std::vector<IndexKey> index_keys(const NameWords& words) {
   std::ranges::sort(keys);
   keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
   return keys;
+}
+
+/// Returns a number of keys that `index_keys` does not exceed.
+std::size_t index_keys_max(const NameWords& words) {
+  std::size_t count = 1;
+  for (const NameWord& word : words | std::views::take(part_words_max))
+    count +=
+        3 + std::min(word.text.size(), slipping_word_max) + std::min(word.sound.size(), slipping_word_max);
+  return count;
 }
 
 /// How many words of a name may have a partner, and how many have none.
@@ -171,7 +181,15 @@ ScreeningList::ScreeningList(ListEntries entries) : entries_(std::move(entries))
     for (const auto& alias : entries_[i].aliases) add(alias, i, true, false);
     for (const auto& alias : entries_[i].weak_aliases) add(alias, i, true, true);
   }
-  places_.shrink_to_fit();
+  // A vector that grows would need up to three times its memory for a moment.
+  std::size_t places_max = 0;
+  for (const Name& name : names_) places_max += index_keys_max(name.words);
+  places_.reserve(places_max);
+  for (std::uint32_t i = 0; i < names_.size(); ++i) {
+    const auto all_words = bits_of(names_[i].words);
+    for (const IndexKey& key : index_keys(names_[i].words))
+      places_.push_back({key.hash, i, key.words, all_words});
+  }
   std::ranges::sort(places_, {}, &Place::hash);
   const auto bits = static_cast<unsigned>(std::bit_width(places_.size() / 4 + 1));
   shift_ = 32 - bits;
@@ -186,9 +204,6 @@ void ScreeningList::add(std::string_view text, std::size_t entry, bool is_alias,
       text.ends_with(')') && bracket != text.npos && text.find(' ') < bracket)
     add(text.substr(0, bracket), entry, is_alias, weak);
   NameWords words = name_words(text);
-  const auto all_words = bits_of(words);
-  for (const IndexKey& key : index_keys(words))
-    places_.push_back({key.hash, static_cast<std::uint32_t>(names_.size()), key.words, all_words});
   // With its legal form, one word is a company's whole name.
   const bool one_word = words.size() == 1 && !words.front().exact && text.find(' ') == text.npos;
   const bool says_little = is_alias && (one_word || is_title_and_common_name(words));
