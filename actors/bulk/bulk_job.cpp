@@ -163,7 +163,11 @@ void keep(JobSelf self) {
 void change(JobSelf self, BulkStep step, const Text& note = {}) {
   auto& state = self->state;
   state.changing = true;
-  ChangeBulk request{.job = state.job.id, .step = step, .caller = {}, .note = note};
+  ChangeBulk request{.job = state.job.id,
+                     .step = step,
+                     .caller = {},
+                     .note = note,
+                     .leaves_out_paid_rows = state.settings.leaves_out_paid_rows};
   self->request(state.settings.store, caf::infinite, std::move(request))
       .then(
           [self](const BulkFound& changed) {

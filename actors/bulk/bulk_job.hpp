@@ -40,6 +40,8 @@ struct BulkJobSettings {
   IntakeActor intake;
   /// REQUIRES: the process had taken over the ledger by then.
   Micros process_start = 0;
+  /// A re-run does not send the rows that their sender has since paid by a single payment.
+  bool leaves_out_paid_rows = false;
   int portion = 1'000;  // rows in one question to the intake
   /// The same if an error stops the job: the rest of such a portion is still paid.
   int careful_portion = 100;

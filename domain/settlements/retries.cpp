@@ -6,28 +6,28 @@
 #include <chrono>
 
 namespace settled {
-namespace {
+
 bool is_recent(const Settlement& s, Micros now) {
   return std::chrono::microseconds(now - s.created_at) < std::chrono::days(RecentRetries::days);
 }
-}  // namespace
+
+bool have_same_payee(const SettlementOrder& a, const SettlementOrder& b) {
+  return (a.payee.phone && a.payee.phone == b.payee.phone) || (a.payee.id && a.payee.id == b.payee.id);
+}
 
 bool may_be_same_payment(const SettlementOrder& order, AccountId payer, const Settlement& other) {
   const SettlementOrder& known = other.order;
   if (payer != other.debit_account || whole_amount(order) != whole_amount(known)) return false;
-  return (order.payee.phone && order.payee.phone == known.payee.phone) ||
-         (order.payee.id && order.payee.id == known.payee.id) ||
+  return have_same_payee(order, known) ||
          (!order.obligation_id.empty() && order.obligation_id == known.obligation_id);
 }
 
 bool may_pay_debt_of(const Settlement& other, const Settlement& unpaid) {
   if (!may_be_same_payment(other.order, other.debit_account, unpaid)) return false;
   const SettlementId first = first_try_of(unpaid);
-  if (other.id > first) return true;
-  const PhoneNumber paid = other.order.payee.phone, owed = unpaid.order.payee.phone;
   const auto& reference = unpaid.order.obligation_id;
-  return is_recent(other, time_of_id(first.uuid)) && !reference.empty() &&
-         reference == other.order.obligation_id && (!paid || !owed || paid == owed);
+  return other.id > first || (is_recent(other, time_of_id(first.uuid)) && !reference.empty() &&
+                              reference == other.order.obligation_id);
 }
 
 bool is_retried_disbursement(const SettlementOrder& order) {

@@ -15,8 +15,15 @@ bool may_be_same_payment(const SettlementOrder& order, AccountId payer, const Se
 
 /// Returns true if `other` may be the same payment as `unpaid`. If `other` was ordered first, it must also be
 /// less than a week older and have the same reference, because a payee is often paid the same amount again.
-/// It must not have gone to another phone number, because one reference, such as "Bonus", often pays many.
 bool may_pay_debt_of(const Settlement& other, const Settlement& unpaid);
+
+bool have_same_payee(const SettlementOrder& a, const SettlementOrder& b);
+
+/// A reference that a sender gives to more payees than this, such as "Bonus", is *shared*, and names no debt.
+inline constexpr std::size_t payees_of_one_debt_max = 3;
+
+/// Returns true if it was ordered less than `RecentRetries::days` before that moment, or after it.
+bool is_recent(const Settlement& s, Micros now);
 
 /// Returns true for a disbursement that somebody has ordered again, but not for its try at another operator.
 bool is_retried_disbursement(const SettlementOrder& order);

@@ -13,6 +13,7 @@
 #include "text/time.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace settled {
 namespace {
@@ -124,7 +125,22 @@ Submission OrderDecider::settle_merchant(const Caller& caller, const OpenSettlem
   return opened;
 }
 
-FoundReasons OrderDecider::payment_of_debt(const Settlement& unpaid) {
+bool OrderDecider::is_reference_shared(const Settlement& of) {
+  if (of.order.obligation_id.empty()) return false;
+  std::set<std::pair<std::uint64_t, std::string>> payees;
+  each_pending([&](const RequestBatch& pending) {
+    for (const OpenedRow& row : pending.rows.opened) {
+      if (payees.size() > payees_of_one_debt_max) return;
+      if (const Settlement& s = row.settlement;
+          s.debit_account == of.debit_account && s.order.obligation_id == of.order.obligation_id)
+        payees.emplace(s.order.payee.phone.digits(), s.order.payee.id.text());
+    }
+  });
+  return payees.size() > payees_of_one_debt_max || store_.is_reference_shared(of);
+}
+
+FoundReasons OrderDecider::payment_of_debt(Settlement unpaid) {
+  if (is_reference_shared(unpaid)) unpaid.order.obligation_id.clear();
   const SettlementId first = first_try_of(unpaid);
   // Retries are left to equal_retry, and the payouts that are equal to a payout to `replay`.
   const auto counts = [&](const Settlement& s) {
@@ -149,7 +165,13 @@ FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settl
   if (const auto* wallet = book_.facts.core.accounts().wallet(order.payer.phone, order.amount.currency);
       wallet && !payer)
     payer = wallet->id;
-  for (const SettlementPtr& retry : book_.retries.equal_to(order, payer, book_.settings().clock())) {
+  auto retries = book_.retries.equal_to(order, payer, book_.settings().clock());
+  // Those that pay somebody else all have the reference of this order.
+  const auto pays_another = [&](const Settlement& retry) { return !have_same_payee(order, retry.order); };
+  if (const auto one = std::ranges::find_if(retries, pays_another);
+      one != retries.end() && is_reference_shared(*one))
+    std::erase_if(retries, pays_another);
+  for (const SettlementPtr& retry : retries) {
     // A replay is compared with payments of other kinds only, because equal payouts are tries of it.
     if (is_slice(retry->order) && (is_slice(order) || !book_.settings().is_strict("equal_payout"))) continue;
     // Two payments that were open at the same time are two debts, however alike they are.
@@ -203,6 +225,11 @@ Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::I
   if (paying->id) {
     if (auto refused = refuse_repeat(order, paying)) return std::move(*refused);
     item.order.order.repeats = paying->order.payout.id;
+    // The approver of a payroll is shown the other payrolls that pay the same, but no single payout.
+    if (const auto payout = paying->order.payout.id.text();
+        order.job && !paying->order.job && is_recent(paying, book_.settings().clock()) &&
+        book_.settings().is_strict("equal_payout") && clearance.is_clear())
+      clearance.review = may_repeat(payout, say_try("may_be_same_payment", payout));
   }
   return open_cleared(caller, std::move(item), first, clearance, original);
 }

@@ -175,6 +175,9 @@ class LedgerStore : public BatchStore {
   /// A payment that pays, is no try of this one, and of which `may_pay_debt_of` is true. For a dead letter,
   /// it is no payout and has the same reference.
   virtual std::optional<SettlementPtr> payment_of_debt(const Settlement& unpaid) = 0;
+  /// True if its account has given its reference to more than `payees_of_one_debt_max` payees, since a week
+  /// before its first try.
+  virtual bool is_reference_shared(const Settlement& s) = 0;
   /// All settlements that have this one as their first try.
   virtual std::vector<SettlementPtr> tries_of(SettlementId first) = 0;
   /// A collection between banks pays its obligation by its second leg, which names no first try. For an order

@@ -26,7 +26,9 @@ class OrderDecider : BatchView {
   /// Sends a dead letter again, once.
   Submission replay(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& dead);
   /// Returns the reason to review the retry of `unpaid`, if another payment may pay its debt.
-  FoundReasons payment_of_debt(const Settlement& unpaid);
+  FoundReasons payment_of_debt(Settlement unpaid);
+  /// As in LedgerStore, but also by the orders that are not durable yet.
+  bool is_reference_shared(const Settlement& of);
   /// Returns the reason to review an order, if an equal retry of another payment pays or may pay. `unpaid` is
   /// the payment that the order itself retries, or an empty one.
   FoundReasons equal_retry(const SettlementOrder& order, const Settlement& unpaid);

@@ -178,6 +178,8 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
     return shown();
   }
   if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
+  if (q.step == BulkStep::begin && job->rerun_of && q.leaves_out_paid_rows)
+    job->refused += refuse_bulk_rows(tx, job->id, rows_paid_since(tx, *job));
   if (q.step == BulkStep::stop) stop_job(tx, *job, q.caller);
   job->state = *to;
   job->note = q.note;

@@ -1,7 +1,11 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 
+#include "domain/bulk/bulk_check.hpp"
+#include "domain/settlements/retries.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/pg/pg_results.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/time.hpp"
 
 #include <pqxx/pqxx>
@@ -78,6 +82,48 @@ std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& j
   std::stable_sort(twins.begin(), twins.end(),
                    [](const BulkJob::Twin& a, const BulkJob::Twin& b) { return a.rows > b.rows; });
   return twins;
+}
+
+std::vector<BulkRow> rows_paid_since(pqxx::transaction_base& tx, const BulkJob& rerun) {
+  const BulkJob original = original_of(tx, rerun);
+  // No index has the payments of an account, so the ended ones are found by its entries. Both sides are then
+  // grouped, as in rows_with_payment, because the server has no statistics of a new job.
+  const auto found =
+      tx.exec_params(R"(
+      with singles as (
+        select * from (
+            select s.* from ledger_entries e, lateral (select * from settlement_transactions where id = e.journal_id offset 0) s
+            where e.account_id = $3 and e.version > (select version_before($3, $4::timestamptz::date))
+          union all
+            select * from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')) t
+        where id > $2 and job is null and debit_account = $3 and status not in ('FAILED','ROLLED_BACK')
+          and compensated_by is null and returned < amount),
+      shared as (select reference from bulk_rows where job = $2 group by 1 having count(*) > $5),
+      marks(amount, mark, n, payment) as (
+          select amount, unnest(array[msisdn::text, party, case when reference not in (select * from shared)
+                                                                then '#' || nullif(reference, '') end]), n, null::uuid
+          from bulk_rows where job = $1 and errors = ''
+        union all
+          select case when payout is null then amount else payout_amount end,
+                 unnest(array[coalesce(payee_msisdn, (select msisdn from accounts where id = credit_account))::text,
+                              payee_party, '#' || obligation_id]), null, id
+          from singles)
+      select distinct on (n) n, payment from (
+        select unnest(array_remove(array_agg(n), null)) as n, (array_remove(array_agg(payment), null))[1] as payment
+        from marks where mark <> '' group by amount, mark having count(payment) > 0) paid)",
+                     to_string(rerun.id.uuid), to_string(original.id.uuid), to_string(rerun.account.uuid),
+                     rfc3339(original.uploaded_at), payees_of_one_debt_max);
+  std::vector<BulkRow> rows;
+  rows.reserve(found.size());
+  for (const auto& one : found) {
+    BulkRow& row = rows.emplace_back();
+    row.number = one[0].as<std::int64_t>();
+    row.errors = {cell_error(
+        "", "",
+        {Errc::obligation_exists, "", say_try("row_paid_since", SettlementId{uuid_in(one[1])}.text()),
+         say_try("row_in_new_file")})};
+  }
+  return rows;
 }
 
 std::vector<BulkJob> drafts_corrected_by(pqxx::transaction_base& tx, const BulkJob& job) {

@@ -13,6 +13,11 @@ namespace settled {
 /// reference. A row that has provably paid nothing does not count.
 std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& job);
 
+/// The rows of a re-run that a single payment of the same account has paid or may pay, each with its number
+/// and an error that names the payment. That payment was ordered after the upload of the original file. It
+/// has the row's amount, and its payee or a reference that is not shared (domain/settlements/retries.hpp).
+std::vector<BulkRow> rows_paid_since(pqxx::transaction_base& tx, const BulkJob& rerun);
+
 /// The older drafts of the same account of which this file is evidently the correction: it has more than half
 /// of their payments. If both have the same name, the amount of a payment with a reference may differ. A
 /// draft without errors that pays exactly the same is not among them, because it may be due once more.

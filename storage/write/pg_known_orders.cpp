@@ -201,7 +201,6 @@ std::optional<SettlementPtr> read_payment_of_debt(pqxx::transaction_base& tx, co
             select * from settlement_transactions where {} and id > $1
           union all
             select * from settlement_transactions where $6 <> '' and {} and id > first_id_at($5::timestamptz - interval '{} days')
-              and (id > $1 or $4::bigint = 0 or coalesce(payee_msisdn, $4) = $4)
           union all  -- A transfer to one of our own wallets does not store its number.
             select s.* from accounts a join ledger_entries e on e.account_id = a.id,
               lateral (select * from settlement_transactions where id = e.journal_id and id > $1 offset 0) s
@@ -217,6 +216,18 @@ std::optional<SettlementPtr> read_payment_of_debt(pqxx::transaction_base& tx, co
                                    rfc3339(time_of_id(first_try_of(unpaid).uuid)), unpaid.order.obligation_id,
                                    rfc3339(unpaid.finalized_at), is_payout);
   return rows.empty() ? std::nullopt : std::optional<SettlementPtr>(settlement_from_row(rows[0]));
+}
+
+bool read_is_reference_shared(pqxx::transaction_base& tx, const Settlement& s) {
+  // A payroll may have the reference in each of its rows, and a hundred of them say enough.
+  static const auto query = fmt::format(R"(
+      select count(distinct coalesce(payee_msisdn::text, payee_party)) from (
+        select payee_msisdn, payee_party from settlement_transactions
+        where {} and debit_account = $2 and id > first_id_at($3::timestamptz - interval '{} days') limit 100) few)",
+                                        has_obligation("$1::text"), RecentRetries::days);
+  const auto payees = tx.exec_params1(query, s.order.obligation_id, to_string(s.debit_account.uuid),
+                                      rfc3339(time_of_id(first_try_of(s).uuid)));
+  return payees[0].as<std::size_t>() > payees_of_one_debt_max;
 }
 
 std::optional<SettlementPtr> read_payout_since(pqxx::transaction_base& tx, const Settlement& dead,

@@ -30,6 +30,10 @@ class PgLookUps : public LedgerStore {
     return look_up([&](pqxx::transaction_base& tx) { return read_payment_of_debt(tx, unpaid); });
   }
 
+  bool is_reference_shared(const Settlement& s) override {
+    return look_up([&](pqxx::transaction_base& tx) { return read_is_reference_shared(tx, s); });
+  }
+
   std::vector<SettlementPtr> tries_of(SettlementId first) override {
     return look_up([&](pqxx::transaction_base& tx) { return read_tries(tx, first); });
   }

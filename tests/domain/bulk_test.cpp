@@ -97,7 +97,8 @@ BOOST_AUTO_TEST_CASE(a_row_is_paid_at_the_provider_that_it_names_or_is_wrong) {
   for (const char* unclear : {"Wawe", "wav", "Oragne Money", "WaveMoney", "O.M.", "Wari", "Kpay mobile",
                               "Wave (numéro Orange)", "Wave / OM"})
     BOOST_TEST(problems_of(with("+221770000001", unclear)) == "provider invalid_value", unclear);
-  for (const char* any : {"", "-", "Virement", "Paiement mobile", "MoMo", "E-wallet", "Téléphone", "mojaloop", "GSMA"})
+  for (const char* any :
+       {"", "-", "Virement", "Paiement mobile", "MoMo", "E-wallet", "Téléphone", "mojaloop", "GSMA"})
     BOOST_TEST(problems_of(with("+221770000001", any)) == "", any);
   BOOST_TEST(with("+221770000001", "OM").operator_code == "PAWA-SN");
   BOOST_TEST(with("+221770000001", "Mobile money", PayeeWallet::here).operator_code == in_house);

@@ -473,6 +473,17 @@ class MemoryLedgerStore final : public LedgerStore {
     return std::nullopt;
   }
 
+  bool is_reference_shared(const Settlement& of) override {
+    settings_.on_read();
+    std::set<std::pair<std::uint64_t, std::string>> payees;
+    for (const auto& [id, row] : books_.settlements)
+      if (const Settlement& s = row.settlement; s.order.obligation_id == of.order.obligation_id &&
+                                                s.debit_account == of.debit_account &&
+                                                is_recent(s, time_of_id(first_try_of(of).uuid)))
+        payees.emplace(s.order.payee.phone.digits(), s.order.payee.id.text());
+    return payees.size() > payees_of_one_debt_max;
+  }
+
   std::optional<SettlementPtr> payout_since(const Settlement& dead, const PartyId& corrected) override {
     settings_.on_read();
     const SettlementOrder& first = books_.settlements.at({dead.order.payout.id.uuid}).settlement->order;

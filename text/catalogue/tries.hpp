@@ -9,8 +9,8 @@ namespace settled {
 
 inline constexpr auto try_catalogue = std::to_array<Phrase>({
     // Why a try is refused.
-    {"other_try_pays", "{id} pays the same obligation: it is open, or was paid",
-     "{id} règle la même obligation : il est en cours, ou a été payé"},
+    {"other_try_pays", "the payment {id} pays the same obligation: it is open, or was paid",
+     "le paiement {id} règle la même obligation : il est en cours, ou a été payé"},
     {"bank_paid_after_all", "its bank says that it has paid {id} after all",
      "sa banque dit avoir finalement payé {id}"},
     {"see_its_break", "the booking of the payment by closing its break, with dual approval",
@@ -122,14 +122,23 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "{id} cannot be sent again. That is possible only for an order between banks, and for a disbursement.",
      "{id} ne peut pas être renvoyé. Seuls un ordre entre banques et un décaissement peuvent l'être."},
     {"may_be_same_payment",
-     "{id} has the same amount, and the same payee or reference. Its sender may have meant both payments "
+     "The payment {id} has the same amount, and the same payee or reference. Its sender may have meant both "
+     "payments "
      "for one debt.",
-     "{id} a le même montant, et le même bénéficiaire ou la même référence. Son émetteur a peut-être "
+     "Le paiement {id} a le même montant, et le même bénéficiaire ou la même référence. Son émetteur a "
+     "peut-être "
      "destiné les deux paiements à une seule dette."},
+    {"row_paid_since",
+     "The payment {id} was ordered after the payroll. It has this row's amount, and its payee or reference, "
+     "so the row is not sent again.",
+     "Le paiement {id} a été ordonné après la paie. Il a le montant de cette ligne, et son bénéficiaire ou "
+     "sa référence : la ligne n'est donc pas renvoyée."},
+    {"row_in_new_file", "a new file with this row, if it is still owed",
+     "un nouveau fichier avec cette ligne, si elle reste due"},
     {"equal_to_retry",
-     "This order may be a duplicate. An earlier payment ended unpaid, and was already sent again as {id}, "
+     "This order may be a duplicate. An earlier payment ended unpaid, and was already ordered again as {id}, "
      "with the same amount and the same payee or reference. The sender may not know that.",
-     "Cet ordre est peut-être un doublon. Un paiement resté impayé a déjà été renvoyé sous {id}, avec le "
+     "Cet ordre est peut-être un doublon. Un paiement resté impayé a déjà été réordonné sous {id}, avec le "
      "même montant et le même bénéficiaire ou la même référence. L'émetteur l'ignore peut-être."},
     {"retry_needs_scope", "Only a client that may order this payment can send it again.",
      "Seul un client autorisé à ordonner ce paiement peut le renvoyer."},

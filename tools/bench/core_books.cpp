@@ -34,6 +34,7 @@ class CoreStore final : public LedgerStore {
   }
   std::optional<SettlementPtr> payout_since(const Settlement&, const PartyId&) override { return {}; }
   std::optional<SettlementPtr> payment_of_debt(const Settlement&) override { return {}; }
+  bool is_reference_shared(const Settlement&) override { return false; }
   std::vector<SettlementPtr> tries_of(SettlementId) override { return {}; }
   std::optional<KnownFunding> find_funding(const std::string&, const std::string&) override { return {}; }
   std::optional<KnownFunding> find_funding(AccountId, const std::string&) override { return {}; }

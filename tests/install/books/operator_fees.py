@@ -129,10 +129,11 @@ class Disbursements(OperatorCase):
         return self.shop.post("payouts", account=self.shop.wallet["id"], amount=str(amount), currency="XOF", reference=reference,
                               beneficiary={"name": "Aminata Sow", "iban": IBAN, "bank": "DAKRSNDA"}).ok()
 
-    def payroll(self, row):
-        job = self.shop.call("POST", "bulk?account=" + self.shop.wallet["id"], f"msisdn,amount\n{row}\n", Content_Type="text/csv").ok()
+    def payroll(self, rows, titles="msisdn,amount"):
+        job = self.shop.call("POST", "bulk?account=" + self.shop.wallet["id"], f"{titles}\n{rows}\n", Content_Type="text/csv").ok()
         if self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"]).status == 200:
             self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"])
+        return job
 
     def test_it_is_a_new_payment_that_names_the_old_one_and_is_paid_once(self):
         old = self.unpaid(7_001)
@@ -184,12 +185,20 @@ class Disbursements(OperatorCase):
         old = self.unpaid(732, reference="INV-32")
         self.assertIn(equal["id"], self.why_held(self.shop.post(f"payments/{old['id']}/retry").ok()))
 
-    def test_it_is_paid_if_earlier_payments_had_another_reference_or_another_number(self):
+    def test_it_is_paid_if_an_earlier_payment_to_its_payee_had_another_reference(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         self.ended("payments/" + self.disburse(733, reference="May")["id"])
-        self.ended("payments/" + self.disburse(733, "+221773000003", reference="June")["id"])
         old = self.unpaid(733, reference="June")
         self.assertEqual(self.ended("payments/" + self.shop.post(f"payments/{old['id']}/retry").ok()["id"])["outcome"], "succeeded")
+
+    def test_a_reference_of_four_payees_names_no_debt_but_each_payee_still_does(self):
+        failed = [self.unpaid(735, number=f"+22177300010{i}", reference="Bonus") for i in range(4)]
+        equal = self.ended("payments/" + self.disburse(735, "+221773000103", reference="Bonus")["id"])
+        for old in failed[:3]:
+            self.assertEqual(self.ended("payments/" + self.shop.post(f"payments/{old['id']}/retry").ok()["id"])["outcome"], "succeeded")
+        self.assertEqual(self.ended("payments/" + self.disburse(735, "+221773000104", reference="Bonus")["id"])["outcome"], "succeeded")
+        self.assertIn(equal["id"], self.why_held(self.shop.post(f"payments/{failed[3]['id']}/retry").ok()))
+        self.assertIn("already ordered again", self.why_held(self.disburse(735, "+221773000100", reference="Bonus")))
 
     def test_it_is_reviewed_if_a_payroll_has_paid_its_payee_since(self):
         old = self.unpaid(7_008)
@@ -249,7 +258,7 @@ class Disbursements(OperatorCase):
             eventually(lambda dead=dead: self.awa.get("payouts/" + dead.replace("set_", "out_"))["outcome"] == "succeeded")
             if restarts:
                 self.house.start()
-            self.assertIn("already sent again", self.why_held(self.disburse(amount, reference=f"INV-{amount}")))
+            self.assertIn("already ordered again", self.why_held(self.disburse(amount, reference=f"INV-{amount}")))
 
     def test_equal_payments_that_were_open_together_are_all_retried_without_a_review(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
@@ -284,6 +293,34 @@ class Disbursements(OperatorCase):
         self.payroll("+221773000011,7004")
         (row,) = eventually(lambda: self.awa.get("settlements?status=ROLLED_BACK&amount=7004&currency=XOF")["data"])
         self.refused(self.awa.post(f"settlements/{row['id']}/retry"), 409, "re-run")
+
+    def test_a_rerun_leaves_out_the_rows_that_their_sender_has_paid_since(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        # The fourth row is paid by nobody else, although its amount and its shared reference are.
+        references = ["Pay", "Pay", "Pay", "Pay", "INV-44"]
+        for _ in references:
+            self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
+        job = self.payroll("\n".join(f"+22177300020{i},741,{one}" for i, one in enumerate(references)), "msisdn,amount,reference")
+        eventually(lambda: self.awa.get("bulk/" + job["id"])["state"] == "DONE")
+        rerun = self.awa.post(f"bulk/{job['id']}/rerun").ok()
+        payee = self.awa.post("accounts", kind="wallet", currency="XOF", msisdn="+221773000201").ok()
+        singles = [self.ended("payments/" + self.disburse(741, "+221773000200", reference="Pay")["id"])["id"],
+                   self.shop.transfer(self.shop.wallet, payee, 741).ok()["id"],
+                   self.disburse(741, "+221773000202")["id"],
+                   slice_of(self.payout(741, "INV-44")["id"])]
+        self.kofi.post(f"bulk/{rerun['id']}/approve", digest=rerun["digest"]).ok()
+        eventually(lambda: self.awa.get("bulk/" + rerun["id"])["state"] == "DONE")
+        rows = sorted(self.awa.get(f"bulk/{rerun['id']}/rows")["data"], key=lambda row: row["row"])
+        self.assertEqual(rows.pop(3)["status"], "COMPLETED")
+        for row, single in zip(rows, singles, strict=True):
+            self.assertIn(single, row["errors"][0]["reason"])
+        eventually(lambda: self.house.balance(self.shop.wallet) == 100_000 - 5 * 741)
+
+    def test_a_payrolls_row_is_reviewed_after_an_equal_single_payout(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        single = self.payout(742, "INV-45")
+        self.payroll(f"{IBAN},DAKRSNDA,Aminata Sow,742,INV-45", "iban,bic,name,amount,reference")
+        eventually(lambda: self.is_reviewed_for(single))
 
 
 unittest.main()
