@@ -102,9 +102,8 @@ bool is_provider_name(std::string_view text) {
 bool names_any_wallet(std::string_view text) {
   constexpr std::string_view words_for_any =
       "a account by compte credit de depot e electronique emoney ewallet gsm gsma mm mobile mobilemoney "
-      "mojaloop "
-      "momo money monnaie msisdn n par paiement payment phone portefeuille sur tel telephone to transfer "
-      "transfert via vir virement wallet";
+      "mojaloop momo money monnaie msisdn n par paiement payment phone portefeuille sur tel telephone to "
+      "transfer transfert via vir virement wallet";
   return text.size() <= text_bytes_max &&
          std::ranges::all_of(folded_words(text), std::bind_front(has_word, words_for_any));
 }

@@ -123,11 +123,9 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "{id} ne peut pas être renvoyé. Seuls un ordre entre banques et un décaissement peuvent l'être."},
     {"may_be_same_payment",
      "The payment {id} has the same amount, and the same payee or reference. Its sender may have meant both "
-     "payments "
-     "for one debt.",
+     "payments for one debt.",
      "Le paiement {id} a le même montant, et le même bénéficiaire ou la même référence. Son émetteur a "
-     "peut-être "
-     "destiné les deux paiements à une seule dette."},
+     "peut-être destiné les deux paiements à une seule dette."},
     {"row_paid_since",
      "The payment {id} was ordered after the payroll. It has this row's amount, and its payee or reference, "
      "so the row is not sent again.",
