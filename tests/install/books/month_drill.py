@@ -156,10 +156,12 @@ class Month:
         """Waits until each order has ended, or has been paid by a bank that says nothing."""
         def is_calm():
             waiting = self.awa.get(f"settlements?status={OPEN}&limit=200")["data"]
-            refunds = self.awa.get("refunds?outcome=pending")["data"]  # The list of settlements leaves them out.
+            # The list of settlements leaves refunds out.
+            refunds = [one for outcome in ("pending", "in_doubt") for one in self.awa.get("refunds?outcome=" + outcome)["data"]]
+            held = {one["settlement"] for one in self.house.held()} if refunds else ()
             self.read_log()
             return (all(one["reference"] in self.paid and one["connector"] == "files" for one in waiting)
-                    and all(one["status"] == "VALIDATING" for one in refunds))
+                    and all(one["id"] in held for one in refunds))
 
         eventually(is_calm)
 
@@ -207,6 +209,7 @@ class Month:
             self.staff.import_statements((self.operator, self.bank))
             self.awa.post("jobs/treasury/run").ok()
             self.staff.clear_desk()
+            self.wait_for_banks()  # The clock must not jump while a released payment is being sent.
         if self.is_silent:
             self.house.bank_does_next("silent")
         self.move_to(day, 9)
