@@ -30,7 +30,7 @@ struct BulkView {
   std::int64_t alone_max = 0;
   /// Only in the answer to BeginBulk, and only if a wallet pays.
   std::optional<std::int16_t> payer_tier = {};
-  /// For the person who approves: rows that pay the same payee. Only of a draft.
+  /// Of a draft: rows that pay the same payee. Of a job that has ended: its re-runs.
   std::vector<Text> remarks = {};
   std::string payer_owner = {};  // only in the answer to BeginBulk
   struct Signature {
@@ -81,7 +81,7 @@ struct ChangeBulk {
   /// Returns what an operator may charge for a payment. The supervisor sets it if there are prices.
   std::function<std::int64_t(const PricedPayment&)> operators_fee = {};
   Text note = {};                     // why the program itself pauses the job
-  bool leaves_out_paid_rows = false;  // to begin a re-run: see BulkJobSettings
+  bool leaves_out_paid_rows = false;  // see BulkJobSettings
 };
 
 /// Makes a new job of all rows that have provably paid nothing and were not sent again before. A person has

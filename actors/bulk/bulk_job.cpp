@@ -35,7 +35,8 @@ std::string trace_of(BulkId job) {
 // Reads ahead, so that the intake does not wait for the database.
 void read(JobSelf self) {
   auto& state = self->state;
-  const bool careful = state.job.policy != BulkPolicy::go_on;
+  // The ledger looks up the earlier tries of each row of a re-run, and other orders wait meanwhile.
+  const bool careful = state.job.policy != BulkPolicy::go_on || state.job.rerun_of;
   const int limit = careful ? state.settings.careful_portion : state.settings.portion;
   state.reading = true;
   self->request(state.settings.store, caf::infinite, ReadUnsentRows{state.job.id, state.last_read, limit})

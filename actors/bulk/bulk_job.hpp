@@ -43,7 +43,7 @@ struct BulkJobSettings {
   /// A re-run does not send the rows that their sender has since paid by a single payment.
   bool leaves_out_paid_rows = false;
   int portion = 1'000;  // rows in one question to the intake
-  /// The same if an error stops the job: the rest of such a portion is still paid.
+  /// The same for a re-run, or if an error stops the job: the rest of such a portion is still paid.
   int careful_portion = 100;
   std::int64_t open_max = 2'000;
   std::chrono::milliseconds retry_after{500};

@@ -69,6 +69,10 @@ bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {
   return lacks_own_signature(records, job.uploaded_for, job.uploaded_by, job.first_person);
 }
 
+std::vector<BulkRow> rows_to_leave_out(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+  return job.rerun_of && q.leaves_out_paid_rows ? rows_paid_since(tx, job) : std::vector<BulkRow>();
+}
+
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
@@ -93,7 +97,8 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
   if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
   const auto payer = read_paying_account(tx, job);
   const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
-  if (has < needed.minor)
+  // Without some of its rows it needs less, and it pauses if the money runs out after all.
+  if (has < needed.minor && rows_to_leave_out(tx, job, q).empty())
     return Refusal{Errc::insufficient_funds, "",
                    say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),
                    say_bulk("bulk_fund")};
@@ -178,8 +183,11 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
     return shown();
   }
   if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
-  if (q.step == BulkStep::begin && job->rerun_of && q.leaves_out_paid_rows)
-    job->refused += refuse_bulk_rows(tx, job->id, rows_paid_since(tx, *job));
+  if (q.step == BulkStep::begin) {
+    const auto left_out = refuse_bulk_rows(tx, job->id, rows_to_leave_out(tx, *job, q));
+    job->refused += left_out;
+    job->failures_seen += left_out;  // No policy pauses for them.
+  }
   if (q.step == BulkStep::stop) stop_job(tx, *job, q.caller);
   job->state = *to;
   job->note = q.note;

@@ -60,7 +60,7 @@ std::optional<Refusal> refuse_short_float(pqxx::transaction_base& tx, const Bulk
                                           const ChangeBulk& approval) {
   const auto shown = [&](Total minor) { return format_for_people(as_balance(minor), job.currency); };
   for (const BulkTotal& total : job.totals) {
-    if (total.operator_code == in_house) continue;
+    if (total.operator_code == in_house || total.operator_code == at_a_bank) continue;  // They have no float.
     Total there = 0, fees = fees_of_rows(tx, job, total.operator_code, approval);
     // Without fees our books know the float, and the job pauses before it is empty. For a later day, the
     // float is not needed yet.

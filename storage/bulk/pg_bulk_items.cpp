@@ -2,6 +2,7 @@
 #include "domain/account.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/pg/pg_columns.hpp"
+#include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
 
@@ -16,15 +17,18 @@ namespace {
 using Of = PgArray::Of;
 
 /// With the parameters of `rows_with_payment`: the rows that have a problem now.
-const std::string with_trouble =
-    "with trouble as (select n from bulk_rows where job = $1::uuid and errors <> '' union select n from (" +
-    rows_with_payment("status in ('FAILED','ROLLED_BACK') or unknown_since is not null or returned > 0") +
-    ") paid) ";
+std::string with_trouble() {
+  return "with trouble as (select n from bulk_rows where job = $1::uuid and errors <> '' union select n from "
+         "(" +
+         rows_with_payment(
+             "status in ('FAILED','ROLLED_BACK') or unknown_since is not null or returned > 0") +
+         ") paid) ";
+}
 /// As the index open_settlements has it.
-const std::string payment_is_open =
+constexpr const char* payment_is_open =
     "status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')";
 /// A portion without a process only records a doubt: nothing of it will reach the ledger.
-const std::string portions_on_their_way = "select job from bulk_portions where process_start is not null";
+constexpr const char* portions_on_their_way = "select job from bulk_portions where process_start is not null";
 /// Cursors from here on are of rows without a problem.
 constexpr std::int64_t second_part = 1'000'000'000'000;
 
@@ -50,6 +54,19 @@ std::vector<Text> remarks_on_payees(pqxx::transaction_base& tx, const BulkJob& j
 /// The books cannot know what a restore has lost, so no count of theirs says that a row is unpaid.
 Text warning_of_lost_rows(pqxx::transaction_base& tx, const BulkJob& job) {
   return job.ended_at != 0 && is_from_a_backup(tx, job) ? say_bulk("bulk_rows_may_be_paid") : Text();
+}
+
+/// The uploader of a payroll may not be the one who has re-run it, and cannot see the re-run.
+std::vector<Text> remarks_on_reruns(pqxx::transaction_base& tx, const BulkJob& job) {
+  if (job.ended_at == 0) return {};
+  const auto reruns = tx.exec_params(R"(
+      select id from bulk_jobs where rerun_of = $1 and (state = 'CHECKED' or approved_by <> '') order by id)",
+                                     to_string(job.id.uuid));
+  std::vector<Text> remarks;
+  remarks.reserve(reruns.size());
+  for (const auto& row : reruns)
+    remarks.push_back(say_bulk("bulk_has_rerun", BulkId{uuid_in(row[0])}.text()));
+  return remarks;
 }
 }  // namespace
 
@@ -97,7 +114,10 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
     view.counts.failed -= booked[0].as<std::int64_t>();
     view.counts.paid_amount += booked[1].as<std::int64_t>();
   }
-  if (view.counts.paid < view.job.rows) warn();
+  if (view.counts.paid < view.job.rows) {
+    warn();
+    view.remarks = remarks_on_reruns(tx, view.job);
+  }
   return view;
 }
 
@@ -110,16 +130,16 @@ OpenBulkPayments read_open_bulk_payments(pqxx::transaction_base& tx, BulkId id) 
   open.stopped_by.client = job->stopped_by.empty() ? std::string(runtime_client) : job->stopped_by;
   open.stopped_by.key = job->stopped_with;
   open.more_may_come =
-      !tx.exec_params(portions_on_their_way + " and job = $1::uuid", to_string(id.uuid)).empty();
+      !tx.exec_params(std::string(portions_on_their_way) + " and job = $1::uuid", to_string(id.uuid)).empty();
   for (const auto& row : tx.exec_params("select id from settlement_transactions where job = $1::uuid and " +
-                                            payment_is_open + " order by id",
+                                            std::string(payment_is_open) + " order by id",
                                         to_string(id.uuid)))
     open.payments.push_back({uuid_from(row[0].c_str()).value()});
   return open;
 }
 
 std::vector<BulkJob> read_stopping_bulk_jobs(pqxx::transaction_base& tx) {
-  return read_bulk_jobs(tx, "state = 'STOPPED' and id in (" + portions_on_their_way +
+  return read_bulk_jobs(tx, "state = 'STOPPED' and id in (" + std::string(portions_on_their_way) +
                                 " union select job from settlement_transactions where " + payment_is_open +
                                 ')');
 }
@@ -134,9 +154,10 @@ BulkRows rows_of_page(pqxx::transaction_base& tx, const ReadBulkItems& q, std::i
     next = part + rows.back().number;
   };
   if (!q.problems_first) {
-    auto page = bulk_rows_from(tx.exec_params(
-        "select " + bulk_row_columns + " from bulk_rows where job = $1::uuid and n > $2 order by n limit $3",
-        job, q.after, q.limit + 1));
+    auto page = bulk_rows_from(
+        tx.exec_params("select " + bulk_row_columns() +
+                           " from bulk_rows where job = $1::uuid and n > $2 order by n limit $3",
+                       job, q.after, q.limit + 1));
     cut(page.rows, 0);
     return page;
   }
@@ -144,7 +165,7 @@ BulkRows rows_of_page(pqxx::transaction_base& tx, const ReadBulkItems& q, std::i
   BulkRows page;
   if (q.after < second_part) {
     page = bulk_rows_from(
-        tx.exec_params(with_trouble + "select " + bulk_row_columns +
+        tx.exec_params(with_trouble() + "select " + bulk_row_columns() +
                            " from bulk_rows where job = $1::uuid and n > $3 and n in (select n from "
                            "trouble) order by n limit $4",
                        job, key_start, q.after, q.limit + 1));
@@ -152,7 +173,7 @@ BulkRows rows_of_page(pqxx::transaction_base& tx, const ReadBulkItems& q, std::i
     if (next != 0) return page;
   }
   auto others = bulk_rows_from(
-      tx.exec_params(with_trouble + "select " + bulk_row_columns +
+      tx.exec_params(with_trouble() + "select " + bulk_row_columns() +
                          " from bulk_rows where job = $1::uuid and n > $3 and n not in (select n "
                          "from trouble) order by n limit $4",
                      job, key_start, std::max<std::int64_t>(0, q.after - second_part), q.limit + 1));
@@ -213,8 +234,8 @@ void add_payee_fees(pqxx::transaction_base& tx, std::vector<BulkItem>& items) {
   std::vector<BulkItem*> paid_outside;
   for (BulkItem& item : items) {
     if (item.row.operator_code == in_house || item.status() != BulkItemStatus::COMPLETED) continue;
-    ids.uuid((*item.payment)->id.uuid);
-    references.text((*item.payment)->bank_reference);
+    ids.uuid(item.payment.value()->id.uuid);
+    references.text(item.payment.value()->bank_reference);
     paid_outside.push_back(&item);
   }
   if (paid_outside.empty()) return;

@@ -65,32 +65,32 @@ Text text_kept(const std::string& kept) {
 using J = BulkJob;
 using PgColumnOfJob = PgColumn<J>;
 
-const PgColumnOfJob digest_column{
+constexpr PgColumnOfJob digest_column{
     "digest", Of::bytea, [](PgArray& values, const J& j) { values.bytea(j.digest); },
     [](J& j, PgText text) {
       constexpr std::string_view as_hex = "\\x";
       ensure(text && text->starts_with(as_hex) && read_hex(text->substr(as_hex.size()), j.digest),
              "a file has its digest");
     }};
-const PgColumnOfJob totals_column{"totals", Of::text,
-                                  [](PgArray& values, const J& j) {
-                                    values.text(json_array(j.totals, [](const BulkTotal& total) {
-                                      return JsonObject{}
-                                          .text("operator", total.operator_code)
-                                          .number("payments", total.payments)
-                                          .number("amount", total.amount)
-                                          .number("fee", total.fee)
-                                          .done();
-                                    }));
-                                  },
-                                  [](J& j, PgText text) {
-                                    for (const JsonValue& one : items_of(text))
-                                      j.totals.push_back({.operator_code = text_member(one, "operator"),
-                                                          .payments = number_member(one, "payments"),
-                                                          .amount = number_member(one, "amount"),
-                                                          .fee = number_member(one, "fee")});
-                                  }};
-const PgColumnOfJob twins_column{
+constexpr PgColumnOfJob totals_column{"totals", Of::text,
+                                      [](PgArray& values, const J& j) {
+                                        values.text(json_array(j.totals, [](const BulkTotal& total) {
+                                          return JsonObject{}
+                                              .text("operator", total.operator_code)
+                                              .number("payments", total.payments)
+                                              .number("amount", total.amount)
+                                              .number("fee", total.fee)
+                                              .done();
+                                        }));
+                                      },
+                                      [](J& j, PgText text) {
+                                        for (const JsonValue& one : items_of(text))
+                                          j.totals.push_back({.operator_code = text_member(one, "operator"),
+                                                              .payments = number_member(one, "payments"),
+                                                              .amount = number_member(one, "amount"),
+                                                              .fee = number_member(one, "fee")});
+                                      }};
+constexpr PgColumnOfJob twins_column{
     "twins", Of::text,
     [](PgArray& values, const J& j) {
       values.text(json_array(j.twins, [](const J::Twin& twin) {
@@ -106,24 +106,24 @@ const PgColumnOfJob twins_column{
         if (const auto id = BulkId::from(text_member(one, "job")))
           j.twins.push_back({*id, number_member(one, "rows"), text_member(one, "lost") == "true"});
     }};
-const PgColumnOfJob note_column{
+constexpr PgColumnOfJob note_column{
     "note", Of::text, [](PgArray& values, const J& j) { values.text(j.note.empty() ? "" : kept(j.note)); },
     [](J& j, PgText text) {
       if (text && !text->empty()) j.note = text_kept(std::string(*text));
     }};
 
-const PgColumnOfJob choices_column{
+constexpr PgColumnOfJob choices_column{
     "choices", Of::text, [](PgArray& values, const J& j) { values.text(json_of(j.choices)); },
     [](J& j, PgText text) { j.choices = file_choices_from(text.value_or("")); }};
-const PgColumnOfJob layout_column{"layout", Of::text,
-                                  [](PgArray& values, const J& j) { values.text(json_of(j.layout)); },
-                                  [](J& j, PgText text) { j.layout = file_layout_from(text.value_or("")); }};
+constexpr PgColumnOfJob layout_column{
+    "layout", Of::text, [](PgArray& values, const J& j) { values.text(json_of(j.layout)); },
+    [](J& j, PgText text) { j.layout = file_layout_from(text.value_or("")); }};
 
-const PgColumnOfJob names_column{"name_checks", Of::text,
-                                 [](PgArray& values, const J& j) { values.text(json_of(j.names)); },
-                                 [](J& j, PgText text) { j.names = name_checks_from(text.value_or("")); }};
+constexpr PgColumnOfJob names_column{
+    "name_checks", Of::text, [](PgArray& values, const J& j) { values.text(json_of(j.names)); },
+    [](J& j, PgText text) { j.names = name_checks_from(text.value_or("")); }};
 
-const std::array job_columns{
+constexpr std::array job_columns{
     column::of<J, &J::id>("id"),
     column::of<J, &J::state>("state"),
     column::of<J, &J::policy>("policy"),
@@ -178,7 +178,7 @@ std::string errors_text(const R& row) {
         .done();
   });
 }
-const PgColumn<R> errors_column{
+constexpr PgColumn<R> errors_column{
     "errors", Of::text, [](PgArray& values, const R& row) { values.text(errors_text(row)); },
     [](R& row, PgText text) {
       for (const JsonValue& one : items_of(text))
@@ -189,7 +189,7 @@ const PgColumn<R> errors_column{
                               .suggestion = text_kept(text_member(one, "suggestion"))});
     }};
 
-const std::array row_columns{
+constexpr std::array row_columns{
     column::of<R, &R::number>("n"),
     column::phone<R, &R::payee>("msisdn"),
     column::of<R, &R::amount>("amount"),
@@ -209,8 +209,8 @@ const std::array row_columns{
     column::of<R, &R::birth_date>("birth_date"),
 };
 
-const std::span<const PgColumn<J>> of_jobs(job_columns);
-const std::span<const PgColumn<R>> of_rows(row_columns);
+constexpr std::span<const PgColumn<J>> of_jobs(job_columns);
+constexpr std::span<const PgColumn<R>> of_rows(row_columns);
 
 /// "unnest($2::bigint[], $3::text[]) t(n, errors)": the rows as a table. `arrays` gets the parameters.
 template <class Row>
@@ -229,7 +229,7 @@ std::string as_table(std::span<const PgColumn<Row>> columns, const std::vector<R
 
 }  // namespace
 
-const std::string bulk_row_columns = column_names(of_rows);
+std::string bulk_row_columns() { return column_names(of_rows); }
 
 BulkRows bulk_rows_from(const pqxx::result& found) {
   BulkRows rows;
@@ -300,12 +300,12 @@ void insert_bulk_rows(pqxx::transaction_base& tx, const KeepBulkRows& all) {
   tx.exec_params0(fmt::format(R"(
       insert into bulk_rows(job, {0}) select '{1}'::uuid, t.* from {2}
       where not exists (select from bulk_rows where job = '{1}' and n = {3}))",
-                              bulk_row_columns, to_string(all.job.uuid), table, all.rows.at(0).number),
+                              bulk_row_columns(), to_string(all.job.uuid), table, all.rows.at(0).number),
                   pqxx::prepare::make_dynamic_params(arrays));
 }
 
 BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadUnsentRows& q) {
-  return bulk_rows_from(tx.exec_params("select " + bulk_row_columns +
+  return bulk_rows_from(tx.exec_params("select " + bulk_row_columns() +
                                            " from bulk_rows where job = $1::uuid and n > $2 and errors = '' "
                                            "order by n limit $3",
                                        to_string(q.job.uuid), q.after, q.limit));
@@ -351,7 +351,7 @@ pqxx::result select_unpaid(pqxx::transaction_base& tx, const BulkJob& job, const
 BulkRows read_bulk_rows(pqxx::transaction_base& tx, const ReadFailedRows& q) {
   const auto job = read_bulk_job(tx, q.job);
   if (!job) return {};
-  return bulk_rows_from(select_unpaid(tx, *job, bulk_row_columns,
+  return bulk_rows_from(select_unpaid(tx, *job, bulk_row_columns(),
                                       "and rerun_in is null and n > " + std::to_string(q.after) +
                                           " order by n limit " + std::to_string(q.limit)));
 }

@@ -34,7 +34,7 @@ std::optional<Account> read_paying_account(pqxx::transaction_base& tx, const Bul
 std::int64_t funds_for_a_file(pqxx::transaction_base& tx, const Account& payer);
 
 /// The column list of a select from bulk_rows, and its rows.
-extern const std::string bulk_row_columns;
+std::string bulk_row_columns();
 BulkRows bulk_rows_from(const pqxx::result& found);
 /// A parameter for $1::bigint[].
 pqxx::binarystring bulk_row_numbers(const std::vector<std::int64_t>& rows);

@@ -1,7 +1,6 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 
 #include "domain/bulk/bulk_check.hpp"
-#include "domain/settlements/retries.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
@@ -44,8 +43,8 @@ std::int64_t rows_in_both(pqxx::transaction_base& tx, BulkId job, BulkId other, 
   return counted[0].as<std::int64_t>();
 }
 
-const std::string same_amount = "theirs.amount = ours.amount";
-const std::string references_agree = "theirs.reference = ours.reference and ours.reference <> ''";
+constexpr const char* same_amount = "theirs.amount = ours.amount";
+constexpr const char* references_agree = "theirs.reference = ours.reference and ours.reference <> ''";
 
 bool has_references(pqxx::transaction_base& tx, BulkId job) {
   return !tx.exec_params("select from bulk_rows where job = $1::uuid and reference <> '' limit 1",
@@ -61,14 +60,14 @@ std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& j
                     " and (ended_at is null or ended_at > " + tx.quote(rfc3339(original.uploaded_at)) +
                     "::timestamptz - interval '" + twins_within + "')";
   if (!has_references(tx, job.id)) candidates += " and account = '" + to_string(job.account.uuid) + '\'';
-  const auto also_references = same_amount + " and " + references_agree;
+  const auto also_references = std::string(same_amount) + " and " + references_agree;
   auto twins = job.rerun_of ? std::vector<BulkJob::Twin>() : lost_twins_of(tx, job);
   for (const BulkJob& other : read_bulk_jobs(tx, candidates + " order by id")) {
     // The approval of the original has decided about its own rows, and about all files before it.
     if (job.rerun_of &&
         (other.approved_at <= original.approved_at || original_of(tx, other).id == original.id))
       continue;
-    const auto& same = other.account == job.account ? same_amount : also_references;
+    const std::string same = other.account == job.account ? same_amount : also_references;
     auto rows = rows_in_both(tx, job.id, other.id, same);
     if (rows == 0) continue;
     if (const auto unpaid = unpaid_bulk_rows(tx, other); !unpaid.empty())
@@ -88,8 +87,7 @@ std::vector<BulkRow> rows_paid_since(pqxx::transaction_base& tx, const BulkJob& 
   const BulkJob original = original_of(tx, rerun);
   // No index has the payments of an account, so the ended ones are found by its entries. Both sides are then
   // grouped, as in rows_with_payment, because the server has no statistics of a new job.
-  const auto found =
-      tx.exec_params(R"(
+  const auto found = tx.exec_params(R"(
       with singles as (
         select * from (
             select s.* from ledger_entries e, lateral (select * from settlement_transactions where id = e.journal_id offset 0) s
@@ -98,7 +96,7 @@ std::vector<BulkRow> rows_paid_since(pqxx::transaction_base& tx, const BulkJob& 
             select * from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')) t
         where id > $2 and job is null and debit_account = $3 and status not in ('FAILED','ROLLED_BACK')
           and compensated_by is null and returned < amount),
-      shared as (select reference from bulk_rows where job = $2 group by 1 having count(*) > $5),
+      shared as (select reference from bulk_rows where job = $2 group by 1 having count(*) > 1),
       marks(amount, mark, n, payment) as (
           select amount, unnest(array[msisdn::text, party, case when reference not in (select * from shared)
                                                                 then '#' || nullif(reference, '') end]), n, null::uuid
@@ -111,8 +109,8 @@ std::vector<BulkRow> rows_paid_since(pqxx::transaction_base& tx, const BulkJob& 
       select distinct on (n) n, payment from (
         select unnest(array_remove(array_agg(n), null)) as n, (array_remove(array_agg(payment), null))[1] as payment
         from marks where mark <> '' group by amount, mark having count(payment) > 0) paid)",
-                     to_string(rerun.id.uuid), to_string(original.id.uuid), to_string(rerun.account.uuid),
-                     rfc3339(original.uploaded_at), payees_of_one_debt_max);
+                                    to_string(rerun.id.uuid), to_string(original.id.uuid),
+                                    to_string(rerun.account.uuid), rfc3339(original.uploaded_at));
   std::vector<BulkRow> rows;
   rows.reserve(found.size());
   for (const auto& one : found) {

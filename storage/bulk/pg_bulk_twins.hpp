@@ -15,7 +15,7 @@ std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& j
 
 /// The rows of a re-run that a single payment of the same account has paid or may pay, each with its number
 /// and an error that names the payment. That payment was ordered after the upload of the original file. It
-/// has the row's amount, and its payee or a reference that is not shared (domain/settlements/retries.hpp).
+/// has the row's amount, and its payee or a reference that no other row of that file has.
 std::vector<BulkRow> rows_paid_since(pqxx::transaction_base& tx, const BulkJob& rerun);
 
 /// The older drafts of the same account of which this file is evidently the correction: it has more than half

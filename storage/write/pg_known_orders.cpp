@@ -206,7 +206,7 @@ std::optional<SettlementPtr> read_payment_of_debt(pqxx::transaction_base& tx, co
               lateral (select * from settlement_transactions where id = e.journal_id and id > $1 offset 0) s
             where a.kind = 'wallet' and a.msisdn = $4 and e.amount < 0 and e.version > version_before(a.id, $5::timestamptz::date)) t
         where coalesce(first_try, id) <> $1 and debit_account = $2 and $3 = case when payout is null then amount else payout_amount end
-          and not (flow = 'disbursement' and exists (  -- It is the retry of a payment that was open beside this one.
+          and not (flow = 'disbursement' and job is null and exists (  -- It is the retry of a payment that was open beside this one.
             select from settlement_transactions retry where first_try = t.first_try and parent is null and first_try < first_id_at($7::timestamptz)))
           and not ($8 and payout is not null) and {} limit 1)",
                                                settlement_columns, has_its_payee, has_obligation("$6::text"),
@@ -233,15 +233,15 @@ bool read_is_reference_shared(pqxx::transaction_base& tx, const Settlement& s) {
 std::optional<SettlementPtr> read_payout_since(pqxx::transaction_base& tx, const Settlement& dead,
                                                const PartyId& corrected) {
   const SettlementOrder& order = dead.order;
-  const auto rows = tx.exec_params(
-      fmt::format(R"(
+  const auto rows =
+      tx.exec_params(fmt::format(R"(
         select {} from settlement_transactions t
-        where {} and payout > $2 and own_account = $3 and ($1 <> '' or payee_party in ($4, $5))
+        where {} and payout > $2 and own_account = $3 and ($1::text <> '' or payee_party in ($4, $5))
           and payout_amount in ($6, (select payout_amount from settlement_transactions where id = $2)) and {} limit 1)",
-                  settlement_columns,
-                  order.obligation_id.empty() ? "obligation_id = $1" : has_obligation("$1"), still_pays),
-      order.obligation_id, to_string(order.payout.id.uuid), to_string(dead.debit_account.uuid),
-      order.payee.id.text(), corrected.text(), order.amount.minor);
+                                 settlement_columns,
+                                 order.obligation_id.empty() ? "true" : has_obligation("$1"), still_pays),
+                     order.obligation_id, to_string(order.payout.id.uuid), to_string(dead.debit_account.uuid),
+                     order.payee.id.text(), corrected.text(), order.amount.minor);
   return rows.empty() ? std::nullopt : std::optional<SettlementPtr>(settlement_from_row(rows[0]));
 }
 

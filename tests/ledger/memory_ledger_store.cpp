@@ -490,9 +490,8 @@ class MemoryLedgerStore final : public LedgerStore {
     for (const auto& [id, row] : books_.settlements) {
       const SettlementOrder& order = row.settlement->order;
       const bool same_payee = order.payee.id == dead.order.payee.id || order.payee.id == corrected;
-      if (order.payout.id > dead.order.payout.id && order.obligation_id == dead.order.obligation_id &&
-          row.settlement->debit_account == dead.debit_account &&
-          (same_payee || !order.obligation_id.empty()) &&
+      if (order.payout.id > dead.order.payout.id && row.settlement->debit_account == dead.debit_account &&
+          (dead.order.obligation_id.empty() ? same_payee : order.obligation_id == dead.order.obligation_id) &&
           (order.payout.amount == dead.order.amount.minor || order.payout.amount == first.payout.amount) &&
           books_.pays(id))
         return row.settlement;

@@ -159,7 +159,7 @@ BOOST_AUTO_TEST_CASE(a_disbursement_that_the_next_operator_has_paid_cannot_be_or
   const Try refused{recorded(first)};
   const auto found = clearance_to_repeat(refused, rivals_of(refused, {refused, {recorded(second)}}));
   BOOST_TEST_REQUIRE(found.refusal.has_value());
-  BOOST_TEST(to_string(found.refusal->code) == "already_resolved");
+  BOOST_TEST(to_string(found.refusal.value().code) == "already_resolved");
 }
 
 BOOST_AUTO_TEST_CASE(an_order_is_compared_with_a_retry_for_one_week) {
@@ -235,7 +235,7 @@ BOOST_AUTO_TEST_CASE(a_payment_that_is_approved_after_its_end_goes_back_by_itsel
 
 BOOST_AUTO_TEST_CASE(only_a_customers_payment_is_given_up_without_a_verdict) {
   const auto order = open("o", 100);
-  BOOST_REQUIRE(book.steps.advance({.id = order->id, .path = {Event::accept}}, batch)->advanced);
+  BOOST_REQUIRE(book.steps.advance({.id = order->id, .path = {Event::accept}}, batch).value().advanced);
   commit();
   BOOST_CHECK_THROW(book.steps.advance({.id = order->id, .path = {Event::abandon}}, batch), std::logic_error);
 }
@@ -279,11 +279,10 @@ BOOST_AUTO_TEST_CASE(the_choice_is_an_event_that_gives_the_same_choice_again) {
     return one.second.row.kind == "settlement.routed";
   });
   BOOST_REQUIRE((routed != disk.events.end()));
-  auto choice = route_choice_from(routed->second.row.payload);
-  BOOST_REQUIRE(choice);
-  choice->choose();
-  BOOST_TEST(choice->ways.at(*choice->chosen).connector == payment->connector);
-  auto again = explained(*choice);
+  auto choice = route_choice_from(routed->second.row.payload).value();
+  choice.choose();
+  BOOST_TEST(choice.ways.at(choice.chosen.value()).connector == payment->connector);
+  auto again = explained(choice);
   again.insert(again.size() - 1, R"(,"client":"settled")");
   BOOST_TEST(again == routed->second.row.payload);
 }
@@ -375,7 +374,7 @@ BOOST_AUTO_TEST_CASE(ways_are_planned_for_payments_that_nobody_has_sent) {
       book.ways.plan_routes({{{.payee = {.phone = kwame}, .amount = {5, ghs}, .flow = Flow::disbursement}}});
   auto choice = route_choice_from(found.choices.at(0).choice).value();
   choice.choose();
-  BOOST_TEST(choice.ways.at(*choice.chosen).connector == "telecel");
+  BOOST_TEST(choice.ways.at(choice.chosen.value()).connector == "telecel");
 }
 
 BOOST_AUTO_TEST_CASE(a_draining_connector_gives_back_what_it_has_collected) {

@@ -14,7 +14,7 @@ BOOST_FIXTURE_TEST_CASE(a_portion_that_comes_twice_is_stored_once, tests::House)
   job.id = {uuid_from("01900000-0000-7000-8000-000000000001").value()};
   job.account = {job.id.uuid};
   job.currency = *currency_from("XOF");
-  job.uploaded_at = now();
+  job.uploaded_at = wall_time();
   write_bulk_job(tx, job);
   const auto keep = [&](std::int64_t first) {
     std::vector<BulkRow> rows(2);

@@ -18,6 +18,11 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
     {"bulk_never_approved",
      "It was not approved in time, and nothing was paid. If it is still due, upload it again.",
      "Il n'a pas été approuvé à temps, et rien n'a été payé. S'il est encore dû, envoyez-le à nouveau."},
+    {"bulk_has_rerun",
+     "The re-run {job} sends unpaid rows of this payroll again. Do not pay them in another way as well.",
+     "La relance {job} renvoie des lignes impayées de cette paie. Ne les payez pas aussi autrement."},
+    {"bulk_row_in_rerun", "The re-run {job} sends this row again, and may have paid it.",
+     "La relance {job} renvoie cette ligne, et l'a peut-être payée."},
     {"bulk_rows_may_be_paid",
      "A backup was restored, so a row that does not show as paid here may have been paid. Check the "
      "statements before you upload it again. If it went to one of our own wallets, the restore has taken it "

@@ -987,6 +987,7 @@ export const all = {
   file_problems: ["Rows that are not paid", "Lignes non payées"],
   file_template: ["Download an empty workbook", "Télécharger un classeur vide"],
   file_country: ["Country code of numbers without one", "Indicatif des numéros qui n'en ont pas"],
+  file_reruns: ["Re-runs", "Relances"],
   file_remarks: ["Check before you approve", "À vérifier avant d'approuver"],
   file_country_hint: ["Empty: each number must have its own.", "Vide : chaque numéro doit avoir le sien."],
   file_policy: ["If a row cannot be paid", "Si une ligne ne peut pas être payée"],

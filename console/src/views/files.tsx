@@ -109,7 +109,7 @@ function OneFile({ job, again }: { job: Job; again: () => void }) {
       <Verbs job={job} payer={payer} again={again} />
       <Problems job={job} rows={rows.rows} />
       <Remarks title={t("file_names")} all={job.names.words} />
-      <Remarks title={t("file_remarks")} all={job.remarks} />
+      <Remarks title={t(job.approved_by ? "file_reruns" : "file_remarks")} all={job.remarks} />
       <div class="two">
         <Facts
           rows={[

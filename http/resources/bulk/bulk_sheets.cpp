@@ -112,6 +112,8 @@ void write_result_row(CsvFile& result, const BulkJob& job, const BulkItem& item,
   std::string why = failed ? detail_in(lang, *payment, payment->failure_detail) : "";
   if (payment && payment->returned != 0) why = return_in_words(*payment).in(lang);
   for (const BulkError& error : row.errors) why += (why.empty() ? "" : " ") + message_of(error, job, lang);
+  if (row.rerun_in)
+    why = say_bulk("bulk_row_in_rerun", row.rerun_in.text()).in(lang) + (why.empty() ? "" : " ") + why;
   if (!job.note.empty() && item.status() != BulkItemStatus::COMPLETED)
     why = job.note.in(lang) + (why.empty() ? "" : " ") + why;
   csv.text(why);

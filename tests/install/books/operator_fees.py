@@ -129,8 +129,8 @@ class Disbursements(OperatorCase):
         return self.shop.post("payouts", account=self.shop.wallet["id"], amount=str(amount), currency="XOF", reference=reference,
                               beneficiary={"name": "Aminata Sow", "iban": IBAN, "bank": "DAKRSNDA"}).ok()
 
-    def payroll(self, rows, titles="msisdn,amount"):
-        job = self.shop.call("POST", "bulk?account=" + self.shop.wallet["id"], f"{titles}\n{rows}\n", Content_Type="text/csv").ok()
+    def payroll(self, rows, titles="msisdn,amount", query=""):
+        job = self.shop.call("POST", "bulk?account=" + self.shop.wallet["id"] + query, f"{titles}\n{rows}\n", Content_Type="text/csv").ok()
         if self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"]).status == 200:
             self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"])
         return job
@@ -297,11 +297,7 @@ class Disbursements(OperatorCase):
     def test_a_rerun_leaves_out_the_rows_that_their_sender_has_paid_since(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         # The fourth row is paid by nobody else, although its amount and its shared reference are.
-        references = ["Pay", "Pay", "Pay", "Pay", "INV-44"]
-        for _ in references:
-            self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
-        job = self.payroll("\n".join(f"+22177300020{i},741,{one}" for i, one in enumerate(references)), "msisdn,amount,reference")
-        eventually(lambda: self.awa.get("bulk/" + job["id"])["state"] == "DONE")
+        job = self.failed_payroll([f"+22177300020{i},741,{one}" for i, one in enumerate(["Pay", "Pay", "Pay", "Pay", "INV-44"])])
         rerun = self.awa.post(f"bulk/{job['id']}/rerun").ok()
         payee = self.awa.post("accounts", kind="wallet", currency="XOF", msisdn="+221773000201").ok()
         singles = [self.ended("payments/" + self.disburse(741, "+221773000200", reference="Pay")["id"])["id"],
@@ -315,6 +311,55 @@ class Disbursements(OperatorCase):
         for row, single in zip(rows, singles, strict=True):
             self.assertIn(single, row["errors"][0]["reason"])
         eventually(lambda: self.house.balance(self.shop.wallet) == 100_000 - 5 * 741)
+
+    def failed_payroll(self, rows, query=""):
+        """Each row is a number, an amount and a reference."""
+        for _ in rows:
+            self.house.bank_does_next("refuse", op="SEND", bank="PAWA-SN")
+        job = self.payroll("\n".join(rows), "msisdn,amount,reference", query)
+        eventually(lambda: self.awa.get("bulk/" + job["id"])["failed"] == len(rows))
+        if self.awa.get("bulk/" + job["id"])["policy"] != "continue":
+            eventually(lambda: self.awa.get("bulk/" + job["id"])["state"] == "PAUSED")
+            self.awa.post(f"bulk/{job['id']}/stop").ok()
+        eventually(lambda: self.awa.get("bulk/" + job["id"])["ended_at"])
+        return job
+
+    def rerun(self, job):
+        rerun = self.awa.post(f"bulk/{job['id']}/rerun").ok()
+        self.kofi.post(f"bulk/{rerun['id']}/approve", digest=rerun["digest"]).ok()
+        eventually(lambda: self.awa.get("bulk/" + rerun["id"])["state"] == "DONE")
+        return rerun
+
+    def test_a_rerun_neither_needs_money_nor_pauses_for_a_row_that_it_leaves_out(self):
+        self.house.fund(self.shop.wallet, 3 * 743, self.name)
+        job = self.failed_payroll([f"+22177300030{i},743,January" for i in range(3)], "&policy=stop_on_error")
+        self.ended("payments/" + self.disburse(743, "+221773000300", reference="January")["id"])
+        self.assertEqual((self.awa.get("bulk/" + self.rerun(job)["id"])["paid"], self.house.balance(self.shop.wallet)), (2, 0))
+
+    def test_a_payroll_and_its_result_file_tell_the_merchant_of_its_rerun(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        job = self.failed_payroll(["+221773000310,744,INV-47"])
+        rerun = self.rerun(job)
+        self.assertIn(rerun["id"], self.shop.get("bulk/" + job["id"])["remarks"][0]["message"])
+        self.assertIn(rerun["id"], self.shop.download(f"bulk/{job['id']}/result").decode())
+
+    def test_it_is_reviewed_if_a_rerun_has_paid_its_payee_since(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        job = self.failed_payroll(["+221773000320,745,INV-48"])
+        old = self.unpaid(745, number="+221773000320")
+        (row,) = self.awa.get(f"bulk/{self.rerun(job)['id']}/rows")["data"]
+        self.assertIn(row["transfer_id"], self.why_held(self.shop.post(f"payments/{old['id']}/retry").ok()))
+
+    def test_a_replay_without_a_reference_is_reviewed_after_any_equal_payout_to_its_beneficiary(self):
+        dead = self.failed_payout(746, None)
+        equal = self.payout(746, "INV-49")
+        self.shop.post(f"dead-letters/{dead}/replay").ok()
+        self.assertTrue(self.is_reviewed_for(equal))
+
+    def test_a_payroll_of_all_or_nothing_pays_a_row_to_a_bank(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        job = self.payroll(f"{IBAN},DAKRSNDA,Aminata Sow,747", "iban,bic,name,amount", "&policy=all_or_nothing")
+        eventually(lambda: self.awa.get("bulk/" + job["id"])["paid"] == 1)
 
     def test_a_payrolls_row_is_reviewed_after_an_equal_single_payout(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
