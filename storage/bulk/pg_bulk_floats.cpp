@@ -5,6 +5,8 @@
 #include "storage/rows/pg_settlement_row.hpp"
 #include "text/catalogue/bulk.hpp"
 
+#include <fmt/format.h>
+
 namespace settled {
 namespace {
 // The payments of the account $1 that no statement has shown, and those in flight. An account without
@@ -60,21 +62,26 @@ std::optional<Refusal> refuse_short_float(pqxx::transaction_base& tx, const Bulk
                                           const ChangeBulk& approval) {
   const auto shown = [&](Total minor) { return format_for_people(as_balance(minor), job.currency); };
   for (const BulkTotal& total : job.totals) {
-    if (total.operator_code == in_house || total.operator_code == at_a_bank) continue;  // They have no float.
+    if (total.operator_code == in_house) continue;
     Total there = 0, fees = fees_of_rows(tx, job, total.operator_code, approval);
     // Without fees our books know the float, and the job pauses before it is empty. For a later day, the
     // float is not needed yet.
     if ((fees == 0 || job.choices.pay_at != 0) && job.policy != BulkPolicy::all_or_nothing) continue;
-    for (const auto& row : tx.exec_params(
-             "select " + account_columns +
-                 " from accounts where kind = 'nostro' and status = 'open' and bank = $1 and currency = $2",
-             total.operator_code, std::string(job.currency.code()))) {
+    const bool to_banks = total.operator_code == at_a_bank;
+    const auto pays_them =
+        to_banks ? "kind = 'treasury'" : "kind = 'nostro' and bank = " + tx.quote(total.operator_code);
+    for (const auto& row :
+         tx.exec_params(fmt::format("select {} from accounts where {} and status = 'open' and currency = $1",
+                                    account_columns, pays_them),
+                        std::string(job.currency.code()))) {
       const Account account = account_from_row(row);
       there += available(account);
       fees += unbooked_fees(tx, account, approval);
     }
     if (there >= total.amount + fees) continue;
-    const Text lack = say_bulk("bulk_short", shown(total.amount + fees), total.operator_code, shown(there));
+    const auto needed = shown(total.amount + fees);
+    const Text lack = to_banks ? say_bulk("bulk_short_at_banks", needed, shown(there))
+                               : say_bulk("bulk_short", needed, total.operator_code, shown(there));
     return Refusal{Errc::insufficient_funds, "",
                    fees == 0 ? lack : and_also(lack, say_bulk("bulk_with_operators_fees", shown(fees))),
                    say_bulk("bulk_fund")};

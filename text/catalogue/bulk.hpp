@@ -106,6 +106,8 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "une approbation plus tard, ou un fichier corrigé"},
     {"bulk_short", "the file needs {needed}, and the account {account} has {available}",
      "le fichier demande {needed}, et le compte {account} a {available}"},
+    {"bulk_short_at_banks", "the rows to banks need {needed}, and the treasury accounts have {available}",
+     "les lignes vers des banques demandent {needed}, et les comptes de trésorerie ont {available}"},
     {"bulk_fund", "more money on the account, or a smaller file",
      "plus d'argent sur le compte, ou un fichier plus petit"},
     {"bulk_nothing_failed", "no row of {job} is provably unpaid and waits to be sent again",

@@ -361,6 +361,14 @@ class Disbursements(OperatorCase):
         job = self.payroll(f"{IBAN},DAKRSNDA,Aminata Sow,747", "iban,bic,name,amount", "&policy=all_or_nothing")
         eventually(lambda: self.awa.get("bulk/" + job["id"])["paid"] == 1)
 
+    def test_a_payroll_of_all_or_nothing_needs_the_treasurys_money_for_all_its_rows_to_banks(self):
+        part = self.house.balance(self.house.treasury) // 100
+        self.house.fund(self.shop.wallet, 102 * part, self.name)
+        rows = "".join(f"{IBAN},DAKRSNDA,Aminata Sow,{part},R{i}\n" for i in range(102))
+        job = self.shop.call("POST", "bulk?policy=all_or_nothing&account=" + self.shop.wallet["id"], "iban,bic,name,amount,reference\n" + rows,
+                             Content_Type="text/csv").ok()
+        self.refused(self.awa.post(f"bulk/{job['id']}/approve", digest=job["digest"]), 422, "treasury accounts have")
+
     def test_a_payrolls_row_is_reviewed_after_an_equal_single_payout(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         single = self.payout(742, "INV-45")
