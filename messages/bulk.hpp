@@ -80,8 +80,8 @@ struct ChangeBulk {
   bool awaits_sign_off = false;    // the same
   /// Returns what an operator may charge for a payment. The supervisor sets it if there are prices.
   std::function<std::int64_t(const PricedPayment&)> operators_fee = {};
-  Text note = {};                     // why the program itself pauses the job
-  bool leaves_out_paid_rows = false;  // see BulkJobSettings
+  Text note = {};                       // why the program itself pauses the job
+  bool checks_single_payments = false;  // see BulkJobSettings
 };
 
 /// Makes a new job of all rows that have provably paid nothing and were not sent again before. A person has

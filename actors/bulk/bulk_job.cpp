@@ -111,7 +111,8 @@ void send(JobSelf self, std::int64_t portion) {
                                .order = order_of(state.job, row),
                                .trace_id = trace_of(state.job.id),
                                .earlier_try = row.earlier_try,
-                               .of_order_file = is_order_file(state.job)});
+                               .of_order_file = is_order_file(state.job),
+                               .of_rerun = static_cast<bool>(state.job.rerun_of)});
   const auto sent = std::make_shared<std::vector<BulkRow>>(std::move(rows));
   // A repeat is safe: whatever was recorded is found again under its key.
   self->request(state.settings.intake, state.settings.answer_max, std::move(question))
@@ -168,12 +169,13 @@ void change(JobSelf self, BulkStep step, const Text& note = {}) {
                      .step = step,
                      .caller = {},
                      .note = note,
-                     .leaves_out_paid_rows = state.settings.leaves_out_paid_rows};
+                     .checks_single_payments = state.settings.checks_single_payments};
   self->request(state.settings.store, caf::infinite, std::move(request))
       .then(
           [self](const BulkFound& changed) {
             auto& s = self->state;
             s.changing = false;
+            s.has_begun = true;
             if (changed.found) {
               s.job = changed.found->job;
               self->send(s.supervisor, BulkMoved{*changed.found});
@@ -236,7 +238,7 @@ void go_on(JobSelf self) {
     return;
   }
   if (state.settings.clock() < state.job.choices.pay_at) return;  // each look leads here again
-  if (state.job.state == BulkState::APPROVED) return change(self, BulkStep::begin);
+  if (!state.has_begun) return change(self, BulkStep::begin);
   if (!state.trouble.empty()) {
     if (!busy) change(self, BulkStep::pause, state.trouble);
     return;

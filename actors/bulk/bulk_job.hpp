@@ -40,8 +40,8 @@ struct BulkJobSettings {
   IntakeActor intake;
   /// REQUIRES: the process had taken over the ledger by then.
   Micros process_start = 0;
-  /// A re-run does not send the rows that their sender has since paid by a single payment.
-  bool leaves_out_paid_rows = false;
+  /// A row that a single payment has paid is sent only if its approver has allowed that.
+  bool checks_single_payments = false;
   int portion = 1'000;  // rows in one question to the intake
   /// The same for a re-run, or if an error stops the job: the rest of such a portion is still paid.
   int careful_portion = 100;
@@ -62,6 +62,7 @@ struct BulkJobState {
   std::deque<std::vector<BulkRow>> ready;  // portions that can be sent, in the order of the file
   std::deque<KeepBulkPortion> to_keep;     // portions that were sent
   bool reading = false, sending = false, keeping = false, looking = false, changing = false;
+  bool has_begun = false;             // the store has answered this actor's `BulkStep::begin`
   bool waits = false;                 // for `retry_after`
   bool read_all = false;              // no row is left to read
   bool held = false;                  // it does not run any more

@@ -173,7 +173,8 @@ FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settl
     std::erase_if(retries, pays_another);
   for (const SettlementPtr& retry : retries) {
     // A replay is compared with payments of other kinds only, because equal payouts are tries of it.
-    if (is_slice(retry->order) && (is_slice(order) || !book_.settings().is_strict("equal_payout"))) continue;
+    if (is_replay(retry->order) && is_slice(order)) continue;
+    if (!is_retried_disbursement(retry->order) && !book_.settings().is_strict("equal_payout")) continue;
     // Two payments that were open at the same time are two debts, however alike they are.
     const auto other = recorded(first_try_of(retry));
     if (other && unpaid.id && were_open_together(*other, unpaid)) continue;
@@ -225,11 +226,6 @@ Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::I
   if (paying->id) {
     if (auto refused = refuse_repeat(order, paying)) return std::move(*refused);
     item.order.order.repeats = paying->order.payout.id;
-    // The approver of a payroll is shown the other payrolls that pay the same, but no single payout.
-    if (const auto payout = paying->order.payout.id.text();
-        order.job && !paying->order.job && is_recent(paying, book_.settings().clock()) &&
-        book_.settings().is_strict("equal_payout") && clearance.is_clear())
-      clearance.review = may_repeat(payout, say_try("may_be_same_payment", payout));
   }
   return open_cleared(caller, std::move(item), first, clearance, original);
 }

@@ -77,7 +77,7 @@ struct LedgerSnapshot {
   std::vector<Incident> open_incidents = {};
   /// Those of the last 24 hours that rules against fraud count. Empty if there is no such rule.
   std::vector<RiskPayment> recent_payments = {};
-  /// At least the disbursements that were ordered again within `RecentRetries::days`.
+  /// At least the retries, the replays and the rows of re-runs within `RecentRetries::days`.
   std::vector<SettlementPtr> recent_retries = {};
   std::vector<DailySumRow> daily_sums = {};
   TransitLegs in_transit = {};

@@ -116,7 +116,7 @@ void start_bulk(PartContext& context) {
       .job = {.store = store,
               .intake = context.actors.intake,
               .process_start = context.clock(),
-              .leaves_out_paid_rows = is_strict(context.config, "equal_payout")},
+              .checks_single_payments = is_strict(context.config, "equal_payout")},
       .alone_max = [&context](Currency currency) { return payroll_alone_max(context, currency); },
       .operators_fee = std::bind_front(operators_fee, std::ref(context)),
       .doubts_lost_files = is_strict(context.config, "restore"),

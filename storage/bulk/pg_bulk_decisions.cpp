@@ -8,6 +8,7 @@
 #include "storage/bulk/pg_bulk_events.hpp"
 #include "storage/bulk/pg_bulk_floats.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/bulk/pg_bulk_singles.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -15,6 +16,7 @@
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/recovery.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/time.hpp"
 
 #include <pqxx/pqxx>
@@ -58,6 +60,13 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
     if (q.repeat_of && std::ranges::count(*q.repeat_of, twin.job) == 0)
       return Refusal{Errc::obligation_exists, "/repeat_of", why, say_bulk("bulk_repeat_of")};
   }
+  // A re-run cannot be corrected, so it leaves such rows out when it begins.
+  if (q.checks_single_payments && !q.allow_repeat && !job.rerun_of)
+    if (const auto paid = rows_paid_singly(tx, job); !paid.empty())
+      return Refusal{
+          Errc::obligation_exists, "/allow_repeat",
+          say_try("rows_may_be_paid", paid.front().row, paid.front().payment.text(), std::ssize(paid)),
+          say_try("drop_or_allow_repeat")};
   return std::nullopt;
 }
 
@@ -69,8 +78,8 @@ bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {
   return lacks_own_signature(records, job.uploaded_for, job.uploaded_by, job.first_person);
 }
 
-std::vector<BulkRow> rows_to_leave_out(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
-  return job.rerun_of && q.leaves_out_paid_rows ? rows_paid_since(tx, job) : std::vector<BulkRow>();
+bool will_leave_out_rows(pqxx::transaction_base& tx, const BulkJob& draft, const ChangeBulk& q) {
+  return draft.rerun_of && q.checks_single_payments && !rows_paid_singly(tx, draft).empty();
 }
 
 std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
@@ -98,7 +107,7 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
   const auto payer = read_paying_account(tx, job);
   const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
   // Without some of its rows it needs less, and it pauses if the money runs out after all.
-  if (has < needed.minor && rows_to_leave_out(tx, job, q).empty())
+  if (has < needed.minor && !will_leave_out_rows(tx, job, q))
     return Refusal{Errc::insufficient_funds, "",
                    say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),
                    say_bulk("bulk_fund")};
@@ -172,6 +181,8 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   auto job = read_bulk_job(tx, q.job, true);
   if (!job || !job->shown() || !job->is_seen_by(q.caller.participant)) return no_bulk_job(tx, q.job);
   const auto shown = [&] { return BulkFound{.found = view_bulk_job(tx, std::move(*job)), .refusals = {}}; };
+  // The job's actor also asks to begin when the job goes on after a pause or a restart.
+  if (q.step == BulkStep::begin && q.checks_single_payments) leave_out_rows_paid_singly(tx, *job);
   const auto to = next(job->state, q.step);
   if (!to)
     return done_before(*job, q) ? shown()
@@ -183,11 +194,6 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
     return shown();
   }
   if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
-  if (q.step == BulkStep::begin) {
-    const auto left_out = refuse_bulk_rows(tx, job->id, rows_to_leave_out(tx, *job, q));
-    job->refused += left_out;
-    job->failures_seen += left_out;  // No policy pauses for them.
-  }
   if (q.step == BulkStep::stop) stop_job(tx, *job, q.caller);
   job->state = *to;
   job->note = q.note;

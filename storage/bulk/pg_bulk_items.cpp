@@ -1,6 +1,7 @@
 // What has become of the rows of a file: their settlements.
 #include "domain/account.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/bulk/pg_bulk_singles.hpp"
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
@@ -75,7 +76,10 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   view.available.currency = view.job.currency;
   if (const auto payer = read_paying_account(tx, view.job))
     view.available.minor = funds_for_a_file(tx, *payer);
-  if (view.job.awaits_people()) view.remarks = remarks_on_payees(tx, view.job);
+  if (view.job.awaits_people()) {
+    view.remarks = remarks_on_rows_paid_singly(tx, view.job);
+    std::ranges::move(remarks_on_payees(tx, view.job), std::back_inserter(view.remarks));
+  }
   const auto warn = [&] { view.job.note = and_also(view.job.note, warning_of_lost_rows(tx, view.job)); };
   if (view.job.approved_by.empty()) {
     warn();

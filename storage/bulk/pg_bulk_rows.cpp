@@ -273,6 +273,12 @@ std::optional<BulkJob> read_bulk_job(pqxx::transaction_base& tx, BulkId id, bool
   return jobs.empty() ? std::nullopt : std::optional(std::move(jobs.front()));
 }
 
+BulkJob read_original_job(pqxx::transaction_base& tx, BulkJob job) {
+  while (auto earlier = job.rerun_of ? read_bulk_job(tx, job.rerun_of) : std::nullopt)
+    job = *std::move(earlier);
+  return job;
+}
+
 BulkFound bulk_refused(Refusal why) { return {.found = {}, .refusals = {std::move(why)}}; }
 BulkFound no_bulk_job(pqxx::transaction_base& tx, BulkId id) {
   if (is_archived_id(tx, id.uuid)) return bulk_refused(in_the_archive());

@@ -24,6 +24,8 @@ void write_bulk_job(pqxx::transaction_base& tx, const BulkJob& job);
 std::optional<BulkJob> read_bulk_job(pqxx::transaction_base& tx, BulkId id, bool to_change = false);
 /// The jobs that match a condition in SQL, such as "state = 'CHECKED' order by id".
 std::vector<BulkJob> read_bulk_jobs(pqxx::transaction_base& tx, const std::string& which);
+/// Returns the job itself, or for a re-run the uploaded file whose rows it sends again.
+BulkJob read_original_job(pqxx::transaction_base& tx, BulkJob job);
 /// Since the backup, it may have paid any row, or have been stopped and replaced.
 bool is_from_a_backup(pqxx::transaction_base& tx, const BulkJob& job);
 

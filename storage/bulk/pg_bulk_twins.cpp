@@ -1,10 +1,7 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 
-#include "domain/bulk/bulk_check.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
-#include "storage/pg/pg_results.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
-#include "text/catalogue/tries.hpp"
 #include "text/time.hpp"
 
 #include <pqxx/pqxx>
@@ -13,16 +10,6 @@
 
 namespace settled {
 namespace {
-/// Salaries are the same each month, so older files say nothing.
-constexpr const char* twins_within = "10 days";
-
-/// The file itself, or the file whose rows this re-run sends again.
-BulkJob original_of(pqxx::transaction_base& tx, BulkJob job) {
-  while (auto earlier = job.rerun_of ? read_bulk_job(tx, job.rerun_of) : std::nullopt)
-    job = *std::move(earlier);
-  return job;
-}
-
 /// Counts the good rows of `job` for which `other` has a good row for the same payee. `same` is a further
 /// condition about the rows `ours` and `theirs`. The rows `left_out` of `other` do not count.
 std::int64_t rows_in_both(pqxx::transaction_base& tx, BulkId job, BulkId other, const std::string& same,
@@ -54,18 +41,18 @@ bool has_references(pqxx::transaction_base& tx, BulkId job) {
 }  // namespace
 
 std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& job) {
-  const BulkJob original = original_of(tx, job);
+  const BulkJob original = read_original_job(tx, job);
   // Counted from the upload, so that a forgotten draft does not lose its twins.
   auto candidates = "approved_by <> '' and currency = " + tx.quote(std::string(job.currency.code())) +
-                    " and (ended_at is null or ended_at > " + tx.quote(rfc3339(original.uploaded_at)) +
-                    "::timestamptz - interval '" + twins_within + "')";
+                    " and (ended_at is null or ended_at > " +
+                    tx.quote(rfc3339(original.uploaded_at - repeat_days * one_day)) + ')';
   if (!has_references(tx, job.id)) candidates += " and account = '" + to_string(job.account.uuid) + '\'';
   const auto also_references = std::string(same_amount) + " and " + references_agree;
   auto twins = job.rerun_of ? std::vector<BulkJob::Twin>() : lost_twins_of(tx, job);
   for (const BulkJob& other : read_bulk_jobs(tx, candidates + " order by id")) {
     // The approval of the original has decided about its own rows, and about all files before it.
     if (job.rerun_of &&
-        (other.approved_at <= original.approved_at || original_of(tx, other).id == original.id))
+        (other.approved_at <= original.approved_at || read_original_job(tx, other).id == original.id))
       continue;
     const std::string same = other.account == job.account ? same_amount : also_references;
     auto rows = rows_in_both(tx, job.id, other.id, same);
@@ -83,53 +70,12 @@ std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& j
   return twins;
 }
 
-std::vector<BulkRow> rows_paid_since(pqxx::transaction_base& tx, const BulkJob& rerun) {
-  const BulkJob original = original_of(tx, rerun);
-  // No index has the payments of an account, so the ended ones are found by its entries. Both sides are then
-  // grouped, as in rows_with_payment, because the server has no statistics of a new job.
-  const auto found = tx.exec_params(R"(
-      with singles as (
-        select * from (
-            select s.* from ledger_entries e, lateral (select * from settlement_transactions where id = e.journal_id offset 0) s
-            where e.account_id = $3 and e.version > (select version_before($3, $4::timestamptz::date))
-          union all
-            select * from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')) t
-        where id > $2 and job is null and debit_account = $3 and status not in ('FAILED','ROLLED_BACK')
-          and compensated_by is null and returned < amount),
-      shared as (select reference from bulk_rows where job = $2 group by 1 having count(*) > 1),
-      marks(amount, mark, n, payment) as (
-          select amount, unnest(array[msisdn::text, party, case when reference not in (select * from shared)
-                                                                then '#' || nullif(reference, '') end]), n, null::uuid
-          from bulk_rows where job = $1 and errors = ''
-        union all
-          select case when payout is null then amount else payout_amount end,
-                 unnest(array[coalesce(payee_msisdn, (select msisdn from accounts where id = credit_account))::text,
-                              payee_party, '#' || obligation_id]), null, id
-          from singles)
-      select distinct on (n) n, payment from (
-        select unnest(array_remove(array_agg(n), null)) as n, (array_remove(array_agg(payment), null))[1] as payment
-        from marks where mark <> '' group by amount, mark having count(payment) > 0) paid)",
-                                    to_string(rerun.id.uuid), to_string(original.id.uuid),
-                                    to_string(rerun.account.uuid), rfc3339(original.uploaded_at));
-  std::vector<BulkRow> rows;
-  rows.reserve(found.size());
-  for (const auto& one : found) {
-    BulkRow& row = rows.emplace_back();
-    row.number = one[0].as<std::int64_t>();
-    row.errors = {cell_error(
-        "", "",
-        {Errc::obligation_exists, "", say_try("row_paid_since", SettlementId{uuid_in(one[1])}.text()),
-         say_try("row_in_new_file")})};
-  }
-  return rows;
-}
-
 std::vector<BulkJob> drafts_corrected_by(pqxx::transaction_base& tx, const BulkJob& job) {
   if (job.rerun_of) return {};
   auto drafts = read_bulk_jobs(tx, "state = 'CHECKED' and rerun_of is null and account = '" +
                                        to_string(job.account.uuid) + "' and id < '" + to_string(job.id.uuid) +
-                                       "' and uploaded_at > now() - interval '" + twins_within +
-                                       "' order by id for update");
+                                       "' and uploaded_at > now() - interval '" +
+                                       std::to_string(repeat_days) + " days' order by id for update");
   std::erase_if(drafts, [&](const BulkJob& draft) {
     const auto due = [&](const BulkJob& one) {
       return std::max(one.choices.pay_at, job.approved_at) / one_day;

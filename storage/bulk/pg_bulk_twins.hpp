@@ -8,15 +8,13 @@
 
 namespace settled {
 
+/// Salaries are the same each month, so a payment that is older than this says nothing about a row.
+inline constexpr int repeat_days = 10;
+
 /// The approved files that have paid rows of this one since ten days before its upload, or still may pay
 /// them. Two rows pay the same if number and amount are equal, and also the paying account or else the
 /// reference. A row that has provably paid nothing does not count.
 std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& job);
-
-/// The rows of a re-run that a single payment of the same account has paid or may pay, each with its number
-/// and an error that names the payment. That payment was ordered after the upload of the original file. It
-/// has the row's amount, and its payee or a reference that no other row of that file has.
-std::vector<BulkRow> rows_paid_since(pqxx::transaction_base& tx, const BulkJob& rerun);
 
 /// The older drafts of the same account of which this file is evidently the correction: it has more than half
 /// of their payments. If both have the same name, the amount of a payment with a reference may differ. A

@@ -24,4 +24,20 @@ inline std::string has_an_obligation() {
   return flow_where([](const FlowRow& row) { return row.pays_obligation; });
 }
 
+/// Of the settlement `t`. One that was rolled back counts if its bank says that it paid; one whose money went
+/// back does not.
+inline constexpr const char* still_pays = R"((
+    compensated_by is null and returned < amount
+    and (status not in ('FAILED', 'ROLLED_BACK')
+         or exists (select from breaks b where b.settlement_id = t.id and b.state = 'open' and b.kind = 'late_success')
+         or (select sum(amount) from payment_facts f where f.settlement_id = t.id and f.kind = 'set_aside') <> 0 is true)
+    and not (kind = 'collection' and exists (
+      with recursive legs as (
+        select id, kind, status from settlement_transactions where parent = t.id union all
+        select next.* from legs, lateral (select id, kind, status from settlement_transactions where parent = legs.id offset 0) next)
+      select from legs where kind = 'reversal' and status = 'COMPLETED' and not exists (
+        select from legs late where kind = 'payout'
+          and (exists (select from breaks b where b.settlement_id = late.id and b.state = 'open' and b.kind = 'late_success')
+               or (select sum(amount) from payment_facts f where f.settlement_id = late.id and f.kind = 'set_aside') < 0))))))";
+
 }  // namespace settled

@@ -17,22 +17,6 @@
 
 namespace settled {
 namespace {
-/// Of the settlement `t`. One that was rolled back counts if its bank says that it paid; one whose money went
-/// back does not.
-constexpr const char* still_pays = R"((
-    compensated_by is null and returned < amount
-    and (status not in ('FAILED', 'ROLLED_BACK')
-         or exists (select from breaks b where b.settlement_id = t.id and b.state = 'open' and b.kind = 'late_success')
-         or (select sum(amount) from payment_facts f where f.settlement_id = t.id and f.kind = 'set_aside') <> 0 is true)
-    and not (kind = 'collection' and exists (
-      with recursive legs as (
-        select id, kind, status from settlement_transactions where parent = t.id union all
-        select next.* from legs, lateral (select id, kind, status from settlement_transactions where parent = legs.id offset 0) next)
-      select from legs where kind = 'reversal' and status = 'COMPLETED' and not exists (
-        select from legs late where kind = 'payout'
-          and (exists (select from breaks b where b.settlement_id = late.id and b.state = 'open' and b.kind = 'late_success')
-               or (select sum(amount) from payment_facts f where f.settlement_id = late.id and f.kind = 'set_aside') < 0))))))";
-
 // As is_equal in domain/settlements/tries.cpp. If the statistics know no payout, each index of payouts seems
 // empty, and any of them may be read whole. Only `equal_payouts` has the order that is asked for here, so it
 // is chosen while sorting is off. With `=` in place of `= any`, the planner would drop that order.
@@ -178,11 +162,16 @@ std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const 
 std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx) {
   std::vector<SettlementPtr> retries;
   for (const auto& row : tx.exec(fmt::format(R"(
-         select {} from settlement_transactions
-         where first_try is not null and id > first_id_at(now() - interval '{} days')
+         select {0} from settlement_transactions
+         where first_try is not null and id > first_id_at(now() - interval '{1} days')
            and (flow = 'disbursement' and parent is null and job is null
                 -- A slice that has gone on to the next bank by itself has no request.
-                or payout is not null and parent is not null and btrim(request_digest, '\x00') <> ''))",
+                or payout is not null and parent is not null and btrim(request_digest, '\x00') <> '')
+         union all
+         select s.* from bulk_jobs j, lateral (
+           select {0} from settlement_transactions
+           where job = j.id and id > first_id_at(now() - interval '{1} days') and parent is null offset 0) s
+         where j.rerun_of is not null)",
                                              settlement_columns, RecentRetries::days)))
     retries.emplace_back(settlement_from_row(row));
   return retries;

@@ -172,6 +172,26 @@ BOOST_AUTO_TEST_CASE(an_order_is_compared_with_a_retry_for_one_week) {
   BOOST_TEST(retries.equal_to(retry->order, shop, after(7)).empty());
 }
 
+BOOST_AUTO_TEST_CASE(each_row_of_a_large_rerun_is_found_by_a_single_payment_and_by_no_other_row) {
+  ends(collect(1'000), true);
+  Settlement row = taken(pay(500));
+  row.order.job = BulkId{row.id.uuid};
+  row.order.obligation_id = "January";
+  const SettlementOrder first = row.order;
+  RecentRetries retries({SettlementPtr(row)});
+  for (std::uint64_t i = 0; i < 1'000; ++i) {
+    row.order.payee.phone = PhoneNumber(233'240'000'000 + i);
+    retries.add(SettlementPtr(row));
+  }
+  SettlementOrder single = first;
+  single.job = {};
+  single.obligation_id.clear();
+  const auto found = retries.equal_to(single, shop, row.created_at);
+  BOOST_TEST_REQUIRE(found.size() == 1U);
+  BOOST_TEST((found[0]->order.payee.phone == first.payee.phone));
+  BOOST_TEST(retries.equal_to(first, shop, row.created_at).empty());
+}
+
 BOOST_AUTO_TEST_CASE(an_earlier_payment_may_pay_the_same_debt_only_by_its_reference_and_for_one_week) {
   ends(collect(1'000), true);
   Settlement earlier = taken(pay(500)), unpaid = taken(pay(500));

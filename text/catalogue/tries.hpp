@@ -126,11 +126,26 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "payments for one debt.",
      "Le paiement {id} a le même montant, et le même bénéficiaire ou la même référence. Son émetteur a "
      "peut-être destiné les deux paiements à une seule dette."},
+    {"row_may_be_paid",
+     "Row {row} may be paid already: the single payment {id} has its amount, and its payee or reference.",
+     "La ligne {row} est peut-être déjà payée : le paiement isolé {id} a son montant, et son bénéficiaire ou "
+     "sa référence."},
+    {"more_rows_may_be_paid", "Further rows that a single payment may have paid ({count}): {rows}.",
+     "Autres lignes qu'un paiement isolé a peut-être payées ({count}) : {rows}."},
+    {"rows_may_be_paid",
+     "Row {row} may be paid already: the single payment {id} has its amount, and its payee or reference. "
+     "Rows like this: {count}. The file's remarks list them.",
+     "La ligne {row} est peut-être déjà payée : le paiement isolé {id} a son montant, et son bénéficiaire ou "
+     "sa référence. Lignes dans ce cas : {count}. Les remarques du fichier les énumèrent."},
+    {"drop_or_allow_repeat",
+     "a corrected file without the rows that are paid; or \"allow_repeat\": true, if they are due once more",
+     "un fichier corrigé sans les lignes déjà payées ; ou « allow_repeat » : true, si elles sont dues une "
+     "fois de plus"},
     {"row_paid_since",
-     "The payment {id} was ordered after the payroll. It has this row's amount, and its payee or reference, "
-     "so the row is not sent again.",
-     "Le paiement {id} a été ordonné après la paie. Il a le montant de cette ligne, et son bénéficiaire ou "
-     "sa référence : la ligne n'est donc pas renvoyée."},
+     "The payment {id} was ordered after the payroll's approval. It has this row's amount, and its payee or "
+     "reference, so the row is not sent.",
+     "Le paiement {id} a été ordonné après l'approbation de la paie. Il a le montant de cette ligne, et son "
+     "bénéficiaire ou sa référence : la ligne n'est donc pas envoyée."},
     {"row_in_new_file", "a new file with this row, if it is still owed",
      "un nouveau fichier avec cette ligne, si elle reste due"},
     {"equal_to_retry",

@@ -252,7 +252,8 @@ void add_restore_flags(CLI::App& c, BulkFlags& o) {
 
 void add_approval_flags(CLI::App& c, BulkFlags& o) {
   c.add_flag("--no-wait", o.no_wait, "Return once it is approved, without waiting for the payments");
-  c.add_flag("--allow-repeat", o.allow_repeat, "Approve it although an approved file pays the same rows");
+  c.add_flag("--allow-repeat", o.allow_repeat,
+             "Approve it although an approved file or a single payment pays the same rows");
   add_restore_flags(c, o);
 }
 

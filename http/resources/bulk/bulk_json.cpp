@@ -140,8 +140,8 @@ void bulk_shape(Shape out, const BulkView& view, Lang lang) {
              },
              {"The names of the good rows, compared with the holders of their wallets."});
   out.list("remarks", view.remarks, [&](const Text& one) { out.text("message", one.in(lang)); },
-           {"Of a draft: rows that pay one number twice, or under different names. Of a job that has ended: "
-            "its re-runs."});
+           {"Of a draft: rows that a single payment may have paid, and rows that pay one number twice or "
+            "under different names. Of a job that has ended: its re-runs."});
   out.number("to_be_held", job.to_be_held,
              {"Payments that a rule would send into review, as the check has found."});
   out.number("payments", job.payments());

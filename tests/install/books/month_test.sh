@@ -11,7 +11,11 @@ test_agreed_fees_need_nobody_and_the_others_are_one_proposal() {
 }
 
 test_an_unpaid_disbursement_can_be_ordered_again_once() {
-  cases operator_fees Disbursements
+  cases second_orders Disbursements
+}
+
+test_a_row_of_a_payroll_and_a_single_payment_do_not_both_pay_one_debt() {
+  cases second_orders Payrolls
 }
 
 test_the_safeguarding_check_follows_the_banks_clock() {
