@@ -61,6 +61,23 @@ std::vector<std::string> aliases_in(std::string_view cell) {
   return all;
 }
 
+std::vector<std::string> aliases_in_note(std::string_view note) {
+  std::vector<std::string> all;
+  for (const auto& clause : parts_between(note, ".,;()\n")) {
+    const auto first = all.size();
+    for (const auto& word : folded_words(clause))
+      if (listed_in("alias aka", word))
+        all.emplace_back();
+      else if (all.size() > first)
+        all.back() += word + ' ';
+  }
+  // A single word is rather prose, as in "alias inconnu".
+  std::erase_if(all, [](const std::string& name) {
+    return std::ranges::count(name, ' ') < 2 || character_count(name) > listed_name_max;
+  });
+  return all;
+}
+
 bool read_phones(std::string_view cell, std::vector<std::string>& aliases) {
   bool is_read = true;
   for (const auto& part : parts_between(with_commas(with_plain_blanks(cell)), ";|,/\n")) {

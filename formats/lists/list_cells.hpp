@@ -13,6 +13,8 @@ bool read_births(std::string_view cell, std::vector<std::string>& born);
 /// Returns the aliases of a cell. A comma may stand between two aliases, or inside one: "TAL, Osman". Both
 /// readings are listed.
 std::vector<std::string> aliases_in(std::string_view cell);
+/// Returns the names that follow the word "alias" or "aka" in a remark.
+std::vector<std::string> aliases_in_note(std::string_view note);
 /// Adds the phone numbers of a cell. A number without a country code is added for each country in which it
 /// can exist. Returns false if the cell has digits that are no number.
 bool read_phones(std::string_view cell, std::vector<std::string>& aliases);

@@ -30,9 +30,32 @@ bool is_a_bare_surname(const std::string& name) {
 /// True for "Nom de combat", and not for "Nom du père".
 bool speaks_of_a_name(std::string_view title) {
   const auto words = folded_words(title);
-  return (any_listed(person_name_titles, words) || any_listed("alias aliases surnom pseudonyme", words)) &&
+  return (any_listed(person_name_titles, words) ||
+          any_listed("alias aliases surnom pseudonyme identites identities", words)) &&
          !any_listed("pere mere parents epoux epouse father mother spouse type quality country list liste",
                      words);
+}
+
+using ColumnPairs = std::vector<std::pair<std::size_t, std::size_t>>;
+
+/// Returns the pairs of these columns that are no parts of one name. Either a title comes again after
+/// another one, or only one of two titles speaks of a company.
+ColumnPairs columns_of_two_parties(const Heading& heading, const std::vector<std::size_t>& names) {
+  const auto words = [&](std::size_t place) { return folded_words(heading.titles[place]); };
+  const auto is_of_a_company = [&](std::size_t place) {
+    const auto title = words(place);
+    // "Nom ou raison sociale" is the surname of a person too.
+    return any_listed("business company compagnie entite entity entreprise organisation organization societe",
+                      title) ||
+           (any_listed("sociale", title) && !any_listed(person_name_titles, title));
+  };
+  ColumnPairs pairs;
+  for (const std::size_t one : names)
+    for (const std::size_t other : names)
+      if (one < other && ((words(one) == words(other) && words(one) != words(one + 1)) ||
+                          is_of_a_company(one) != is_of_a_company(other)))
+        pairs.emplace_back(one, other);
+  return pairs;
 }
 
 class ListSheetReader {
@@ -85,6 +108,7 @@ class ListSheetReader {
       return;
     }
     look_at_unread(row, entry.name);
+    ask_about_two_parties(row);
     if (entry.name.empty()) ask_about_names(say_compliance("list_no_name", row.number));
     if (!question_) builder_.add(std::move(entry), row.number);
   }
@@ -104,6 +128,7 @@ class ListSheetReader {
                     .name = cell(row, "name", ' '),
                     .aliases = aliases_in(cell(row, "aliases")),
                     .note = cell(row, "reason")};
+    std::ranges::move(aliases_in_note(entry.note), std::back_inserter(entry.aliases));
     std::ranges::move(other_forms_of(entry), std::back_inserter(entry.aliases));
     if (const auto born = cell(row, "birth_date"); !read_births(born, entry.born))
       bad_birth_.keep_first(born, row.number);
@@ -157,6 +182,21 @@ class ListSheetReader {
                                   listed({read.begin(), read.end()}))};
   }
 
+  /// Columns of names are joined. But two tables may stand side by side, or a company beside its owner.
+  void ask_about_two_parties(const SheetRow& row) {
+    if (question_ || heading_.chosen.contains("name")) return;
+    if (!two_parties_) two_parties_ = columns_of_two_parties(heading_, places("name"));
+    const auto is_filled = [&](std::size_t place) {
+      return place < row.cells.size() && !plain_cell(row.cells[place].text).empty();
+    };
+    for (const auto& [one, other] : two_parties_.value())
+      if (!question_ && is_filled(one) && is_filled(other))
+        question_ = {Errc::file_refused, "name_column",
+                     say_compliance("list_two_parties", column_named(heading_, one),
+                                    column_named(heading_, other), row.number),
+                     say_compliance("list_one_party", column_letters(one), column_letters(other))};
+  }
+
   void ask_about_column(const std::string& field, std::size_t place, const CellExample& example) {
     if (question_ || example.row == 0 || heading_.chosen.contains(field)) return;
     std::string read;
@@ -197,6 +237,7 @@ class ListSheetReader {
       if (!heading_.is_read(place) && !heading_.titles[place].empty())
         warnings_.push_back(say_compliance("list_column_left_out", excerpt(heading_.titles[place])));
     unread_.clear();
+    two_parties_.reset();
     entries_ = single_words_ = 0;
     single_word_ = bad_birth_ = bad_number_ = {};
   }
@@ -209,6 +250,7 @@ class ListSheetReader {
   std::size_t last_full_row_ = 0;  // not empty, and no heading of one cell
   // Of the table that is being read.
   std::vector<LeftColumn> unread_;
+  std::optional<ColumnPairs> two_parties_;
   std::vector<CellExample> headings_;
   bool counts_in_first_column_ = false;
   std::size_t entries_ = 0, single_words_ = 0;

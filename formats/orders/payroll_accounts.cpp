@@ -60,7 +60,8 @@ std::string_view field_of_number(std::string_view title, std::string_view cell, 
   const auto words = folded_words(title);
   const bool names_wallet =
       any_listed("airtel flooz momo money moov mtn om orange telecel tmoney wallet wave", words) ||
-      (any_listed("paiement payment", words) && any_listed("n no num number numero", words));
+      (any_listed("paiement payment nouveau new corrige corrected", words) &&
+       (any_listed("n no num number numero", words) || any_listed(phone_titles, words)));
   if (names_wallet && cell.find_first_not_of("0123456789+ .") == cell.npos) return "msisdn";
   const bool names_account = any_listed("acc account acct bank banque compte cpte domiciliation", words) ||
                              (any_listed("a", words) && any_listed("c", words));

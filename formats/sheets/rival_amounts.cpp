@@ -62,6 +62,7 @@ class TermSearch {
 /// How clearly a title says that its column is what is paid: "Reste à payer" more than "Net".
 int finality_of(const std::vector<std::string>& title) {
   if (any_listed("brut gross base basic imposable taxable cout cost", title)) return -1;
+  if (any_listed("corrige corrigee rectifie rectifiee revise revisee corrected revised", title)) return 5;
   if (any_listed("reste restant reliquat solde remaining outstanding balance", title)) return 4;
   // As a title's first word, "payer" is the English noun.
   if (any_listed("verser percevoir percu payable paid home due", title) ||
@@ -156,6 +157,15 @@ RivalAmounts::Terms RivalAmounts::as_product(const Column& column) const {
   return is_of_its_size && is_proportional(amount) ? Terms(std::in_place) : std::nullopt;
 }
 
+/// A net of a tax that the sheet does not show, or a rounded rest, follows from no arithmetic that we can
+/// see.
+bool RivalAmounts::is_near_the_amount(const Column& column) const {
+  return column.place > amount_ && holds_in_most(column.differing, [&](const Figures& row) {
+           const double share = row[column.place] / row[amount_];
+           return share > 0.5 && share < 1.25;
+         });
+}
+
 /// The gross follows from the net as well. But a sheet computes from left to right, and its titles say which
 /// figure is the last one.
 bool RivalAmounts::comes_before_the_amount(const Column& column, const std::vector<std::size_t>& terms,
@@ -177,6 +187,8 @@ std::optional<Refusal> RivalAmounts::question(const FoundTable& table, const Tab
     if (column.differing.empty()) continue;
     auto terms = as_sum(column);
     if (!terms) terms = as_product(column);
+    if (!terms && finality(amount_) <= 1 && finality(column.place) >= 0 && is_near_the_amount(column))
+      terms.emplace();
     // "Reste à payer" needs no arithmetic that we can follow, but "Solde de congés" counts days, and
     // "Paid by" has a phone number.
     const bool says_so =

@@ -40,8 +40,8 @@ class TableReader {
   std::vector<std::string> new_headings() { return std::exchange(headings_, {}); }
   /// Complete after the last row.
   const FileLayout& layout() const { return layout_; }
-  /// The currency in the title of the amount; may be empty.
-  const std::string& unit() const { return heading_.unit; }
+  /// The currency in the title of the amount, or else in the last heading that names one; may be empty.
+  const std::string& unit() const { return heading_.unit.empty() ? unit_above_ : heading_.unit; }
   bool is_workbook() const { return sheet_.delimiter == 0; }
   /// The columns of the sheet that have this one of the form.
   const std::vector<std::size_t>& places(std::size_t column) const { return heading_.places[column]; }
@@ -89,6 +89,7 @@ class TableReader {
   std::unique_ptr<SheetRows> rows_;
   FileLayout layout_;
   std::vector<std::string> headings_;
+  std::string unit_above_;
   std::vector<bool> noted_;           // by column of the sheet: it is read, or named as left out
   bool words_follow_amount_ = false;  // so a missing cell cannot shift a number into the amount
   std::optional<char> thousands_;  // the sign that the column of amounts proves, or 0; nothing: not asked yet

@@ -86,6 +86,14 @@ bool says_scale(std::string_view cell) {
          std::ranges::adjacent_find(words, names_a_unit) != words.end();
 }
 
+std::string unit_in_heading(std::string_view cell) {
+  if (cell.size() > title_bytes_max) return {};
+  const auto words = folded_words(cell);
+  const bool names_one =
+      words.size() > 1 && listed_in("en in", words[words.size() - 2]) && is_currency_word(words.back());
+  return names_one ? words.back() : "";
+}
+
 std::size_t TableForm::place(std::string_view field) const {
   return static_cast<std::size_t>(std::ranges::find(columns, field, &TableColumn::field) - columns.begin());
 }

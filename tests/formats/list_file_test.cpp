@@ -108,6 +108,23 @@ BOOST_AUTO_TEST_CASE(a_column_whose_title_speaks_of_names_is_read_or_is_a_questi
       stops("Nom;Observations\nUthman Talmoudi;Tél: +221 77 000 91 99\n", "+221770009199", TextKind::code));
 }
 
+BOOST_AUTO_TEST_CASE(two_parties_in_one_row_are_not_joined_into_one_name) {
+  const std::string side_by_side = "Nom;Né le;;Nom;Né le\nUthman Talmoudi;;;Malam Korvatz;\n";
+  is_refused(side_by_side, "two different parties in row 2");
+  is_refused("Nom;Raison sociale\nUthman Talmoudi;Korvatz Lines\n", "two different parties");
+  BOOST_TEST(stops("Nom;Raison sociale\nUthman Talmoudi;\n;Korvatz Lines\n", "Korvatz Lines"));
+  BOOST_TEST(stops("Nom ou raison sociale;Prénoms\nTalmoudi;Uthman\n", "Uthman Talmoudi"));
+  BOOST_TEST(only_entry("Name;Name\nUthman;Talmoudi\n").name == "Uthman Talmoudi");
+  BOOST_TEST(!!read_lists({FileBytes(side_by_side)}, {.columns = {{"name", "A, D"}}}));
+}
+
+BOOST_AUTO_TEST_CASE(an_alias_in_a_remark_is_listed) {
+  const std::string file = "Nom;Observations\nUthman Talmoudi;Armes, alias Malam Korvatz. Alias inconnu\n";
+  BOOST_TEST(stops(file, "Malam Korvatz"));
+  BOOST_TEST(only_entry(file).aliases.size() == 1U);
+  is_refused("Nom;Autres identités\nUthman Talmoudi;Malam Korvatz\n", "may be listed too");
+}
+
 BOOST_AUTO_TEST_CASE(a_second_table_below_the_first_is_read_with_its_own_titles) {
   BOOST_TEST(
       stops("Nom;Pays\nUthman Talmoudi;Mali\n\nPays;Dénomination\nNiger;Korvatz Lines\n", "Korvatz Lines"));

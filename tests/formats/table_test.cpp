@@ -85,7 +85,8 @@ BOOST_AUTO_TEST_CASE(an_unread_column_that_follows_from_the_amount_is_a_question
              "+2250505000001 75000, +2250505000002 60000");
   for (const auto& file : {with("Prime;Impôt;Zz", "9000;1500;87500", "0;700;59300"),
                            with("Jours;Zz", "3;240000", "2;120000"), with("Jours;Zz", "15;40000", "10;20000"),
-                           with("Zz", "80000", "45000"), with("Reste à payer", "71300", "41900")})
+                           with("Zz", "80000", "45000"), with("Reste à payer", "71300", "41900"),
+                           with("After tax", "69100", "55800"), with("Montant corrigé", "", "20000")})
     BOOST_TEST(read_payroll(file).refusal.field == "amount_column", file);
   BOOST_TEST(read_payroll(with("Ancienneté;Poste", "12;Chef", "3;Aide")).refusal.field == "");
   BOOST_TEST(read_payroll(with("payer_identifier", "7700001", "7700001")).refusal.field == "");
@@ -103,6 +104,18 @@ BOOST_AUTO_TEST_CASE(amounts_in_thousands_refuse_a_payroll_wherever_the_sheet_sa
                            "Unité : 1 000 FCFA\n" + table, table + "Montants en KFCFA;;\n"})
     BOOST_TEST(read_payroll(file).says("may not be in whole units"), file);
   BOOST_TEST(read_payroll("SARL au capital de 1 000 000 FCFA\n" + table).text() == both);
+}
+
+BOOST_AUTO_TEST_CASE(a_currency_in_a_heading_is_that_of_the_amounts_below_it) {
+  BOOST_TEST(read_payroll("État des salaires en euros\n" + table).text() == "row 3 is wrong, row 4 is wrong");
+  BOOST_TEST(read_payroll("État des salaires en FCFA\n" + table).text() == both);
+  BOOST_TEST(read_payroll("Salaries in all branches\n" + table).text() == both);
+}
+
+BOOST_AUTO_TEST_CASE(a_column_with_a_new_number_is_a_question) {
+  BOOST_TEST(
+      read_payroll("Téléphone;Montant;Nouveau numéro\n+2250505000001;80000;+2250505000002\n").refusal.field ==
+      "msisdn_column");
 }
 
 BOOST_AUTO_TEST_CASE(titles_may_have_two_rows) {
