@@ -190,6 +190,10 @@ class Demo {
           text(all_pages(client_, "/api/v1/netting-runs?open=true").at(0), "id")});
   }
 
+  bool is_compared(const std::string& account) {
+    return !fetch(client_, "/api/v1/reconciliations?account=" + account).at("data").empty();
+  }
+
   /// Our account at the sandbox's bank that takes files. Empty: this server has no such bank.
   std::string open_treasury() {
     const auto local = read_endpoint(context_);
@@ -199,6 +203,14 @@ class Demo {
     auto treasury = open({"treasury", "SANDSNDA", "XOF", treasury_funds, "Sandbox Bank, Dakar"});
     require(client_.send("PATCH", "/api/v1/accounts/" + treasury, dumped({{"external_id", treasury_number}})),
             client_.url());
+    // The bank books the deposit on the same day as we do.
+    const json deposit{{"id", "demo-1-treasury"},
+                       {"account", treasury_number},
+                       {"amount", treasury_funds},
+                       {"text", "Deposit"}};
+    if (!is_compared(treasury))
+      require(call_url(context_, local->sandbox, "/sandbox/statement-lines", dumped(deposit)),
+              local->sandbox);
     return treasury;
   }
 
@@ -217,20 +229,14 @@ class Demo {
     const auto treasury = open_treasury();
     if (treasury.empty()) return print(say_install("demo_no_sandbox"));
     const std::string sandbox = read_endpoint(context_).value().sandbox;
-    const std::string number = treasury_number, funds = treasury_funds;
     show({"payout", "send", "750000", "XOF", "--account", open({"vostro", "ABIDCIAB", "XOF"}), "--name",
           "Pêcheries de Mbour", "--iban", "SN08SN0100152000048500003035", "--bank", "DAKRSNDA", "--purpose",
           "Facture 2026-117", "--wait", "--key", "demo-1-payout"});
-    const auto compared = [&] {
-      return !fetch(client_, "/api/v1/reconciliations?account=" + treasury).at("data").empty();
-    };
-    if (!compared()) {
-      const json deposit{
-          {"id", "demo-1-treasury"}, {"account", number}, {"amount", funds}, {"text", "Deposit"}};
-      require(call_url(context_, sandbox, "/sandbox/statement-lines", dumped(deposit)), sandbox);
-      require(call_url(context_, sandbox, "/sandbox/files/statements?account=" + number, "{}"), sandbox);
-    }
-    for (int waited = 0; waited < context_.timeout_seconds && !compared(); ++waited)
+    if (!is_compared(treasury))
+      require(call_url(context_, sandbox, std::string("/sandbox/files/statements?account=") + treasury_number,
+                       "{}"),
+              sandbox);
+    for (int waited = 0; waited < context_.timeout_seconds && !is_compared(treasury); ++waited)
       std::this_thread::sleep_for(std::chrono::seconds(1));
     show({"bank", "file", "list"});
     show({"account", "proof", treasury}, exit_failed);
@@ -253,7 +259,7 @@ class Demo {
     if (!local || local->http != client_.url() || local->sandbox.empty())
       return print(say_install("demo_no_sandbox"));
     const auto nostro = open_reconciled_nostro();
-    if (fetch(client_, "/api/v1/reconciliations?account=" + nostro).at("data").empty()) {
+    if (!is_compared(nostro)) {
       constexpr const char* number = "SBX-ACCRGHAC-GHS";
       const json deposit{
           {"id", "demo-1-deposit"}, {"account", number}, {"amount", "5000000.00"}, {"text", "Deposit"}};

@@ -69,6 +69,8 @@ with subprocess.Popen([PROGRAM, "--data-dir", "data", "--http-port", "0", "--grp
         assert {one["of"] for one in json.loads(ctl("--json", "books", "margin", "--from", str(TODAY - datetime.timedelta(days=DAYS))))["rows"] if int(Decimal(one["paid"]))} == {"MTN-CI"}
         assert "COMP-" in ctl("settlement", "netting", "positions", "--bank", "DAKRSNDA")
         assert "out_" in ctl("participant", "merchant", "settlements", "marche-cocody")
+        breaks = [json.loads(line) for line in ctl("--json", "break", "list").splitlines()]
+        assert [one["kind"] for one in breaks] == ["bank_charge"], breaks
         ctl("cover")
         mtn_states_its_balance()
     finally:
