@@ -65,15 +65,15 @@ std::vector<std::string> aliases_in_note(std::string_view note) {
   std::vector<std::string> all;
   for (const auto& clause : parts_between(note, ".,;()\n")) {
     const auto first = all.size();
-    for (const auto& word : folded_words(clause))
-      if (listed_in("alias aka", word))
+    for (const auto& word : parts_between(clause, " :"))
+      if (any_listed("alias aka", folded_words(word)))
         all.emplace_back();
       else if (all.size() > first)
-        all.back() += word + ' ';
+        all.back() += (all.back().empty() ? "" : " ") + word;
   }
-  // A single word is rather prose, as in "alias inconnu".
+  // A single word, or a small first letter, is prose: "alias inconnu", "alias non connu".
   std::erase_if(all, [](const std::string& name) {
-    return std::ranges::count(name, ' ') < 2 || character_count(name) > listed_name_max;
+    return is_one_word(name) || (name[0] >= 'a' && name[0] <= 'z') || character_count(name) > listed_name_max;
   });
   return all;
 }

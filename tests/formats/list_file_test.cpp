@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(two_parties_in_one_row_are_not_joined_into_one_name) {
 }
 
 BOOST_AUTO_TEST_CASE(an_alias_in_a_remark_is_listed) {
-  const std::string file = "Nom;Observations\nUthman Talmoudi;Armes, alias Malam Korvatz. Alias inconnu\n";
+  const std::string file = "Nom;Observations\nUthman Talmoudi;Armes, alias Malam Korvatz. Alias non connu\n";
   BOOST_TEST(stops(file, "Malam Korvatz"));
   BOOST_TEST(only_entry(file).aliases.size() == 1U);
   is_refused("Nom;Autres identités\nUthman Talmoudi;Malam Korvatz\n", "may be listed too");
