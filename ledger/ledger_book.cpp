@@ -32,7 +32,8 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       sums_(snapshot.daily_sums),
       customer_book_(core_.accounts(), std::move(snapshot.customers)),
       reopened_(snapshot.netting_runs),
-      retries(snapshot.recent_retries) {
+      retries(snapshot.recent_retries),
+      payroll_rows(std::move(snapshot.recent_rows)) {
   settings_.has_recovery_hold = [this] { return records_.has_recovery_hold(); };
   compliance.load(snapshot.list_contents, snapshot.epoch);
   for (const SettlementPtr& s : snapshot.open) {

@@ -53,6 +53,7 @@ class LedgerBook {
   LedgerBook& operator=(const LedgerBook&) = delete;
 
   RecentRetries retries;
+  RecentRows payroll_rows;
   Recovery recovery{settings_, core_, records_.records(), open_};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_};

@@ -31,7 +31,7 @@ struct NewSettlement {
   SettlementId earlier_try = {};  // of a retry or a re-run: the settlement that it repeats
   /// It is a transfer of a pain.001, which may also have come as an order between banks.
   bool of_order_file = false;
-  bool of_rerun = false;  // A re-run may also have rows without an earlier try.
+  bool of_staffs_payroll = false;  // A merchant cannot see such a payroll.
   /// What `request_digest` would be with this metadata. It may be empty if the metadata has one member at
   /// most.
   std::function<Digest(const std::string& metadata)> digest_with = {};

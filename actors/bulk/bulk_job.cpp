@@ -112,7 +112,7 @@ void send(JobSelf self, std::int64_t portion) {
                                .trace_id = trace_of(state.job.id),
                                .earlier_try = row.earlier_try,
                                .of_order_file = is_order_file(state.job),
-                               .of_rerun = static_cast<bool>(state.job.rerun_of)});
+                               .of_staffs_payroll = state.job.uploaded_for.empty()});
   const auto sent = std::make_shared<std::vector<BulkRow>>(std::move(rows));
   // A repeat is safe: whatever was recorded is found again under its key.
   self->request(state.settings.intake, state.settings.answer_max, std::move(question))
@@ -172,10 +172,14 @@ void change(JobSelf self, BulkStep step, const Text& note = {}) {
                      .checks_single_payments = state.settings.checks_single_payments};
   self->request(state.settings.store, caf::infinite, std::move(request))
       .then(
-          [self](const BulkFound& changed) {
+          [self, asked_at = self->clock().now()](const BulkFound& changed) {
             auto& s = self->state;
             s.changing = false;
             s.has_begun = true;
+            // The search for single payments takes at most a fiftieth of the job's time.
+            const auto now = self->clock().now();
+            s.begin_again_at =
+                now + std::max<std::chrono::nanoseconds>(std::chrono::seconds(2), 50 * (now - asked_at));
             if (changed.found) {
               s.job = changed.found->job;
               self->send(s.supervisor, BulkMoved{*changed.found});
@@ -184,6 +188,16 @@ void change(JobSelf self, BulkStep step, const Text& note = {}) {
             go_on(self);
           },
           later(self, &BulkJobState::changing));
+}
+
+/// Has the store leave out the rows that were paid by hand meanwhile, and reads the other rows anew.
+/// REQUIRES: a portion is ready, and none is being read or sent.
+void begin_again(JobSelf self) {
+  auto& state = self->state;
+  state.last_read = state.ready.front().front().number - 1;
+  state.ready.clear();
+  state.read_all = state.has_begun = false;
+  change(self, BulkStep::begin);
 }
 
 /// Each row is sent, and the store knows it.
@@ -245,7 +259,11 @@ void go_on(JobSelf self) {
   }
   if (!state.reading && !state.read_all && state.ready.size() < 2) read(self);
   const auto open_max = state.job.policy == BulkPolicy::go_on ? state.settings.open_max : 1;
-  if (!state.sending && !state.ready.empty() && state.open < open_max) begin_portion(self);
+  if (state.sending || state.ready.empty() || state.open >= open_max) return;
+  if (!state.settings.checks_single_payments || self->clock().now() < state.begin_again_at)
+    begin_portion(self);
+  else if (!state.reading && !state.keeping)
+    begin_again(self);
 }
 
 void begin(JobSelf self, BulkId job) {

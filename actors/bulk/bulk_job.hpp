@@ -62,16 +62,17 @@ struct BulkJobState {
   std::deque<std::vector<BulkRow>> ready;  // portions that can be sent, in the order of the file
   std::deque<KeepBulkPortion> to_keep;     // portions that were sent
   bool reading = false, sending = false, keeping = false, looking = false, changing = false;
-  bool has_begun = false;             // the store has answered this actor's `BulkStep::begin`
-  bool waits = false;                 // for `retry_after`
-  bool read_all = false;              // no row is left to read
-  bool held = false;                  // it does not run any more
-  std::int64_t last_read = 0;         // row
-  std::int64_t open = 0;              // payments on their way, about
-  std::int64_t opened = 0;            // all that this actor has put on their way
-  BulkCounts seen;                    // at the last look
-  std::chrono::nanoseconds pause{0};  // until the next one
-  Text trouble;                       // why the job has to pause
+  bool has_begun = false;                       // the store has answered this actor's `BulkStep::begin`
+  bool waits = false;                           // for `retry_after`
+  bool read_all = false;                        // no row is left to read
+  bool held = false;                            // it does not run any more
+  std::int64_t last_read = 0;                   // row
+  std::int64_t open = 0;                        // payments on their way, about
+  std::int64_t opened = 0;                      // all that this actor has put on their way
+  BulkCounts seen;                              // at the last look
+  std::chrono::nanoseconds pause{0};            // until the next one
+  caf::actor_clock::time_point begin_again_at;  // to find the single payments that have come since
+  Text trouble;                                 // why the job has to pause
   static inline const char* name = "bulk_job";
 };
 BulkJobActor::behavior_type bulk_job(BulkJobActor::stateful_pointer<BulkJobState> self,

@@ -2,30 +2,10 @@
 
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/tries.hpp"
-#include "text/time.hpp"
 
-#include <boost/container_hash/hash.hpp>
-
-#include <algorithm>
 #include <chrono>
 
 namespace settled {
-namespace {
-/// Two orders of which `may_be_same_payment` is true have a key in common.
-std::vector<std::size_t> keys_of(const SettlementOrder& order, AccountId payer) {
-  std::vector<std::size_t> keys;
-  const auto add = [&](const auto& payee_or_reference) {
-    std::size_t key = std::hash<AccountId>{}(payer);
-    boost::hash_combine(key, whole_amount(order));
-    boost::hash_combine(key, payee_or_reference);
-    keys.push_back(key);
-  };
-  if (order.payee.phone) add(order.payee.phone.digits());
-  if (order.payee.id) add(order.payee.id.text());
-  if (!order.obligation_id.empty()) add(order.obligation_id);
-  return keys;
-}
-}  // namespace
 
 bool is_recent(const Settlement& s, Micros now) {
   return std::chrono::microseconds(now - s.created_at) < std::chrono::days(RecentRetries::days);
@@ -57,35 +37,20 @@ bool is_retried_disbursement(const SettlementOrder& order) {
 bool is_replay(const SettlementOrder& order) { return is_slice(order) && order.parent; }
 
 RecentRetries::RecentRetries(const std::vector<SettlementPtr>& retries) {
-  for (const SettlementPtr& one : retries) add(one);
+  for (const SettlementPtr& one : retries) by_amount_.emplace(whole_amount(one->order), one);
 }
 
 void RecentRetries::add(const SettlementPtr& retry) {
-  if (const Micros now = retry->created_at; now > pruned_at_ + one_day) {
-    for (auto& [key, alike] : by_key_)
-      std::erase_if(alike, [&](const auto& one) { return !is_recent(one, now); });
-    std::erase_if(by_key_, [](const auto& one) { return one.second.empty(); });
-    pruned_at_ = now;
-  }
-  for (const std::size_t key : keys_of(retry->order, retry->debit_account)) {
-    auto& alike = by_key_[key];
-    if (alike.size() == with_one_key_max) alike.erase(alike.begin());
-    alike.push_back(retry);
-  }
+  std::erase_if(by_amount_, [&](const auto& one) { return !is_recent(one.second, retry->created_at); });
+  by_amount_.emplace(whole_amount(retry->order), retry);
 }
 
 std::vector<SettlementPtr> RecentRetries::equal_to(const SettlementOrder& order, AccountId payer,
                                                    Micros now) const {
   std::vector<SettlementPtr> found;
-  for (const std::size_t key : keys_of(order, payer)) {
-    const auto alike = by_key_.find(key);
-    if (alike == by_key_.end()) continue;
-    for (const SettlementPtr& retry : alike->second)
-      if (!(order.job && retry->order.job) && is_recent(retry, now) &&
-          may_be_same_payment(order, payer, retry) &&
-          !std::ranges::contains(found, retry->id, [](const SettlementPtr& one) { return one->id; }))
-        found.push_back(retry);
-  }
+  for (auto [at, end] = by_amount_.equal_range(whole_amount(order)); at != end; ++at)
+    if (is_recent(at->second, now) && may_be_same_payment(order, payer, at->second))
+      found.push_back(at->second);
   return found;
 }
 

@@ -31,8 +31,8 @@ bool is_retried_disbursement(const SettlementOrder& order);
 /// Returns true if somebody orders a dead letter again with this order.
 bool is_replay(const SettlementOrder& order);
 
-/// The payments that were ordered again lately: retries, replays and the rows of re-runs. They are kept in
-/// memory, so that no new order has to look for them in the database.
+/// The disbursements and payouts that were ordered again lately. They are few, so no new order has to look
+/// for them in the database.
 class RecentRetries {
  public:
   /// After a week, an equal order is taken for the next payment to that payee.
@@ -40,18 +40,12 @@ class RecentRetries {
 
   explicit RecentRetries(const std::vector<SettlementPtr>& retries);
   void add(const SettlementPtr& retry);
-  bool empty() const { return by_key_.empty(); }
-  /// Returns those that may be the same payment as the order, whether they have paid or not. A row of a
-  /// payroll is not compared with other rows, because the approval of its file has done that.
+  bool empty() const { return by_amount_.empty(); }
+  /// Returns those that may be the same payment as the order, whether they have paid or not.
   std::vector<SettlementPtr> equal_to(const SettlementOrder& order, AccountId payer, Micros now) const;
 
  private:
-  /// All rows of a re-run may have the same amount and reference, and the newest of them say enough.
-  static constexpr std::size_t with_one_key_max = 100;
-
-  /// A key is a hash of the payer, the amount, and either the payee or the reference.
-  std::unordered_map<std::size_t, std::vector<SettlementPtr>> by_key_;
-  Micros pruned_at_ = 0;
+  std::unordered_multimap<std::int64_t, SettlementPtr> by_amount_;
 };
 
 }  // namespace settled

@@ -159,13 +159,43 @@ FoundReasons OrderDecider::payment_of_debt(Settlement unpaid) {
   return may_repeat(id, say_try("may_be_same_payment", id));
 }
 
+AccountId OrderDecider::payer_of(const SettlementOrder& order) const {
+  if (order.payer.account) return order.payer.account;
+  const auto* wallet = book_.facts.core.accounts().wallet(order.payer.phone, order.amount.currency);
+  return wallet ? wallet->id : AccountId();
+}
+
+void OrderDecider::remember_row(const NewSettlement& asked, const Settlement& row) {
+  if (row.status == Status::FAILED || !book_.settings().is_strict("equal_payout")) return;
+  const auto& accounts = book_.facts.core.accounts();
+  const bool is_unexpected =
+      row.order.first_try ||
+      (asked.of_staffs_payroll && !accounts.owner(accounts.find(row.debit_account)).empty());
+  if (is_unexpected || !final_status(row.status))
+    book_.payroll_rows.add(asked.order, row.debit_account, {row.id, row.created_at, is_unexpected});
+}
+
+FoundReasons OrderDecider::equal_row(const SettlementOrder& order) {
+  if (book_.payroll_rows.empty() || order.job || !is_spending(order) ||
+      !book_.settings().is_strict("equal_payout"))
+    return {};
+  const auto is_open = [](const Try& one) { return !final_status(one.settlement->status); };
+  for (const auto& found : book_.payroll_rows.equal_to(order, payer_of(order), book_.settings().clock())) {
+    // A row that has ended in this batch is not in the database yet, and counts as on its way.
+    const auto row = recorded(found.id);
+    if (row && !found.has_same_payee && is_reference_shared(*row)) continue;
+    const auto tries = row ? tries_of(first_try_of(*row)) : std::vector<Try>();
+    const auto id = found.id.text();
+    if (!row || std::ranges::any_of(tries, is_open)) return may_repeat(id, say_try("equal_to_open_row", id));
+    if (found.is_unexpected && std::ranges::any_of(tries, may_have_paid))
+      return may_repeat(id, say_try("equal_to_paid_row", id));
+  }
+  return {};
+}
+
 FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settlement& unpaid) {
   if (book_.retries.empty() || !is_spending(order)) return {};
-  AccountId payer = order.payer.account;
-  if (const auto* wallet = book_.facts.core.accounts().wallet(order.payer.phone, order.amount.currency);
-      wallet && !payer)
-    payer = wallet->id;
-  auto retries = book_.retries.equal_to(order, payer, book_.settings().clock());
+  auto retries = book_.retries.equal_to(order, payer_of(order), book_.settings().clock());
   // Those that pay somebody else all have the reference of this order.
   const auto pays_another = [&](const Settlement& retry) { return !have_same_payee(order, retry.order); };
   if (const auto one = std::ranges::find_if(retries, pays_another);
@@ -173,8 +203,7 @@ FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settl
     std::erase_if(retries, pays_another);
   for (const SettlementPtr& retry : retries) {
     // A replay is compared with payments of other kinds only, because equal payouts are tries of it.
-    if (is_replay(retry->order) && is_slice(order)) continue;
-    if (!is_retried_disbursement(retry->order) && !book_.settings().is_strict("equal_payout")) continue;
+    if (is_slice(retry->order) && (is_slice(order) || !book_.settings().is_strict("equal_payout"))) continue;
     // Two payments that were open at the same time are two debts, however alike they are.
     const auto other = recorded(first_try_of(retry));
     if (other && unpaid.id && were_open_together(*other, unpaid)) continue;
@@ -196,6 +225,7 @@ Submission OrderDecider::open_try(const Caller& caller, const OpenSettlements::I
   const auto earlier = asked.order.earlier_try ? recorded(asked.order.earlier_try) : std::nullopt;
   SettlementId first = earlier ? first_try_of(*earlier) : SettlementId();
   FoundReasons likeness = equal_retry(order, earlier.value_or(SettlementPtr()));
+  if (likeness.empty()) likeness = equal_row(order);
   if (!known.settlement->id && !asked.order.earlier_try && likeness.empty())
     return record(caller, asked, original);
 

@@ -9,6 +9,7 @@
 #include "domain/recovery/references.hpp"
 #include "domain/rules/risk.hpp"
 #include "domain/settlements/facts.hpp"
+#include "domain/settlements/recent_rows.hpp"
 #include "domain/settlements/tries.hpp"
 #include "ledger/state/account_table.hpp"
 #include "ledger/state/ledger_batch.hpp"
@@ -77,8 +78,10 @@ struct LedgerSnapshot {
   std::vector<Incident> open_incidents = {};
   /// Those of the last 24 hours that rules against fraud count. Empty if there is no such rule.
   std::vector<RiskPayment> recent_payments = {};
-  /// At least the retries, the replays and the rows of re-runs within `RecentRetries::days`.
+  /// At least the retries and the replays within `RecentRetries::days`.
   std::vector<SettlementPtr> recent_retries = {};
+  /// At least the rows that are unexpected, or whose first attempt is not completed.
+  RecentRows recent_rows = {};
   std::vector<DailySumRow> daily_sums = {};
   TransitLegs in_transit = {};
   /// Slices that banks have refused for compliance, as long as payouts to their beneficiaries are held.

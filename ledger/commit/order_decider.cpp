@@ -230,8 +230,8 @@ Submission OrderDecider::record(const Caller& caller, const OpenSettlements::Ite
     batch_.paid.emplace(obligation_of(s.order), place);
   if (may_have_equal(new_order(s.order, item.order.of_order_file)) && s.status != Status::FAILED)
     batch_.may_be_equal.emplace(s.order.obligation_id, place);
-  if (is_retried_disbursement(s.order) || is_replay(s.order) || item.order.of_rerun)
-    book_.retries.add(result.settlement);
+  if (is_retried_disbursement(s.order) || is_replay(s.order)) book_.retries.add(result.settlement);
+  if (s.order.job) remember_row(item.order, s);
   return result;
 }
 

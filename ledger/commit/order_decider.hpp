@@ -32,6 +32,12 @@ class OrderDecider : BatchView {
   /// Returns the reason to review an order, if an equal retry of another payment pays or may pay. `unpaid` is
   /// the payment that the order itself retries, or an empty one.
   FoundReasons equal_retry(const SettlementOrder& order, const Settlement& unpaid);
+  /// Notes the payment of a payroll's row for `equal_row`.
+  void remember_row(const NewSettlement& asked, const Settlement& row);
+  /// Returns the reason to review a single payment, if an equal row of a payroll is still on its way, or has
+  /// paid although its sender may not know that.
+  FoundReasons equal_row(const SettlementOrder& order);
+  AccountId payer_of(const SettlementOrder& order) const;
   /// Opens an order whose key is new, as far as the other tries of its obligation allow.
   Submission open_try(const Caller& caller, const OpenSettlements::Item& item, const SettlementPtr& original);
   /// Opens it as a try of the obligation that `first` has begun, unless the clearance refuses it.

@@ -60,14 +60,20 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
     if (q.repeat_of && std::ranges::count(*q.repeat_of, twin.job) == 0)
       return Refusal{Errc::obligation_exists, "/repeat_of", why, say_bulk("bulk_repeat_of")};
   }
-  // A re-run cannot be corrected, so it leaves such rows out when it begins.
-  if (q.checks_single_payments && !q.allow_repeat && !job.rerun_of)
-    if (const auto paid = rows_paid_singly(tx, job); !paid.empty())
-      return Refusal{
-          Errc::obligation_exists, "/allow_repeat",
-          say_try("rows_may_be_paid", paid.front().row, paid.front().payment.text(), std::ssize(paid)),
-          say_try("drop_or_allow_repeat")};
   return std::nullopt;
+}
+
+/// A re-run cannot be corrected, so it is not refused. It leaves such rows out when it begins.
+std::optional<Refusal> refuse_rows_paid_singly(pqxx::transaction_base& tx, const BulkJob& job,
+                                               const ChangeBulk& q) {
+  const bool is_allowed = q.allow_repeat && (!q.repeat_of || std::ranges::contains(*q.repeat_of, job.id));
+  if (!q.checks_single_payments || job.rerun_of || is_allowed) return std::nullopt;
+  const auto paid = rows_paid_singly(tx, job);
+  if (paid.empty()) return std::nullopt;
+  return Refusal{
+      Errc::obligation_exists, q.allow_repeat ? "/repeat_of" : "/allow_repeat",
+      say_try("rows_may_be_paid", paid.front().row, paid.front().payment.text(), std::ssize(paid)),
+      q.allow_repeat ? say_try("own_id_in_repeat_of", job.id.text()) : say_try("drop_or_allow_repeat")};
 }
 
 bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {
@@ -103,7 +109,10 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
                    say_bulk("bulk_another_person")};
   if (is_second)
     if (auto refusal = cannot_be_second(q.caller, job.first_person, job.uploaded_at)) return refusal;
-  if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
+  auto of_files = refuse_repeat(tx, job, q), of_singles = refuse_rows_paid_singly(tx, job, q);
+  // One permission can cover both, so the approver must hear of both.
+  if (of_files && of_singles) of_files->detail = and_also(of_files->detail, of_singles->detail);
+  if (of_files || of_singles) return of_files ? of_files : of_singles;
   const auto payer = read_paying_account(tx, job);
   const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
   // Without some of its rows it needs less, and it pauses if the money runs out after all.
@@ -181,7 +190,7 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   auto job = read_bulk_job(tx, q.job, true);
   if (!job || !job->shown() || !job->is_seen_by(q.caller.participant)) return no_bulk_job(tx, q.job);
   const auto shown = [&] { return BulkFound{.found = view_bulk_job(tx, std::move(*job)), .refusals = {}}; };
-  // The job's actor also asks to begin when the job goes on after a pause or a restart.
+  // The job's actor also asks to begin after a pause or a restart, and now and then while the job runs.
   if (q.step == BulkStep::begin && q.checks_single_payments) leave_out_rows_paid_singly(tx, *job);
   const auto to = next(job->state, q.step);
   if (!to)

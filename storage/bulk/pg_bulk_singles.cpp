@@ -12,7 +12,9 @@
 #include <fmt/ranges.h>
 #include <pqxx/pqxx>
 
+#include <algorithm>
 #include <ranges>
+#include <set>
 
 namespace settled {
 
@@ -28,9 +30,11 @@ std::vector<RowPaidSingly> rows_paid_singly(pqxx::transaction_base& tx, const Bu
           select id from settlement_transactions where status in ('PENDING','VALIDATING','FUNDS_LOCKED','EXECUTING','CONFIRMING')
         union all
           select settlement_id from breaks where state = 'open' and kind = 'late_success'),
+      used as (select substring(errors from 'set_[0-9a-z]+') as id from bulk_rows where job = $1 and refused),
       singles as (
         select t.* from candidates c, lateral (select * from settlement_transactions where id = c.id offset 0) t
-        where c.id > first_id_at($4) and job is null and debit_account = $3 and {}),
+        where c.id > first_id_at($4) and job is null and debit_account = $3 and refunded < amount and {}
+          and type_id('set', coalesce(payout, t.id)) not in (select id from used where id is not null)),
       shared as (select reference from bulk_rows where job = $2 group by 1 having count(*) > 1),
       marks(amount, mark, n, payment) as (
           select amount, unnest(array[msisdn::text, party, case when reference not in (select * from shared)
@@ -39,22 +43,31 @@ std::vector<RowPaidSingly> rows_paid_singly(pqxx::transaction_base& tx, const Bu
         union all
           select case when payout is null then amount else payout_amount end,
                  unnest(array[coalesce(payee_msisdn, (select msisdn from accounts where id = credit_account))::text,
-                              payee_party, '#' || obligation_id]), null, id
-          from singles)
-      select distinct on (n) n, payment from (
-        select unnest(array_remove(array_agg(n), null)) as n, (array_remove(array_agg(payment), null))[1] as payment
-        from marks where mark <> '' group by amount, mark having count(payment) > 0) paid
+                              payee_party, '#' || obligation_id]), null, coalesce(payout, id)
+          from singles),
+      alike as (
+        select mark like '#%' as has_reference, array_remove(array_agg(n), null) as numbers, array_remove(array_agg(payment), null) as payments
+        from marks where mark <> '' group by amount, mark having count(payment) > 0)
+      select n, payment from alike, unnest(numbers) n, unnest(payments) payment
       where not exists (select from settlement_keys where caller = $5 and idem_key = $6::text || n offset 0)
-      order by n)",
+      order by has_reference desc, n, payment)",
                                         still_pays);
   const BulkJob original = read_original_job(tx, job);
   const Micros since =
       original.approved_by.empty() ? original.uploaded_at - repeat_days * one_day : original.approved_at;
   std::vector<RowPaidSingly> paid;
-  for (const auto& one :
+  // One payment pays one row, and a row with its reference comes first.
+  std::set<std::int64_t> rows;
+  std::set<SettlementId> payments;
+  for (const auto& pair :
        tx.exec_params(query, to_string(job.id.uuid), to_string(original.id.uuid), to_string(job.account.uuid),
-                      rfc3339(since), job.approved_by, bulk_key_start(job.id)))
-    paid.push_back({.row = one[0].as<std::int64_t>(), .payment = {uuid_in(one[1])}});
+                      rfc3339(since), job.approved_by, bulk_key_start(job.id))) {
+    const RowPaidSingly one{.row = pair[0].as<std::int64_t>(), .payment = {uuid_in(pair[1])}};
+    if (rows.contains(one.row) || !payments.insert(one.payment).second) continue;
+    rows.insert(one.row);
+    paid.push_back(one);
+  }
+  std::ranges::sort(paid, {}, &RowPaidSingly::row);
   return paid;
 }
 
@@ -75,7 +88,7 @@ void leave_out_rows_paid_singly(pqxx::transaction_base& tx, BulkJob& job) {
 }
 
 std::vector<Text> remarks_on_rows_paid_singly(pqxx::transaction_base& tx, const BulkJob& draft) {
-  constexpr int with_payment_max = 10;
+  constexpr int with_payment_max = 30;
   constexpr int further_max = 1'000;  // One correction can drop so many rows.
   const auto paid = rows_paid_singly(tx, draft);
   std::vector<Text> remarks;
@@ -84,7 +97,7 @@ std::vector<Text> remarks_on_rows_paid_singly(pqxx::transaction_base& tx, const 
   if (const auto further = paid | std::views::drop(with_payment_max); !further.empty()) {
     const auto numbers = further | std::views::take(further_max) | std::views::transform(&RowPaidSingly::row);
     remarks.push_back(
-        say_try("more_rows_may_be_paid", std::ssize(further), fmt::format("{}", fmt::join(numbers, ", "))));
+        say_try("more_rows_may_be_paid", std::ssize(further), fmt::format("{}", fmt::join(numbers, ","))));
   }
   return remarks;
 }

@@ -265,6 +265,7 @@ void read_decisions(pqxx::transaction_base& tx, LedgerSnapshot& snapshot) {
        tx.exec("select beneficiary, settlement_id from refused_slices order by settlement_id"))
     snapshot.refused_slices.emplace_back(recorded_party_id(row[0].c_str()), SettlementId{uuid_in(row[1])});
   snapshot.recent_retries = read_recent_retries(tx);
+  snapshot.recent_rows = read_recent_rows(tx);
   read_after_restore(tx, snapshot.after_restore);
   if (snapshot.after_restore.was_restored) read_used_up_references(tx, snapshot.after_restore);
   for (const auto& row : tx.exec(

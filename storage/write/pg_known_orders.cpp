@@ -162,19 +162,38 @@ std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const 
 std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx) {
   std::vector<SettlementPtr> retries;
   for (const auto& row : tx.exec(fmt::format(R"(
-         select {0} from settlement_transactions
-         where first_try is not null and id > first_id_at(now() - interval '{1} days')
+         select {} from settlement_transactions
+         where first_try is not null and id > first_id_at(now() - interval '{} days')
            and (flow = 'disbursement' and parent is null and job is null
                 -- A slice that has gone on to the next bank by itself has no request.
-                or payout is not null and parent is not null and btrim(request_digest, '\x00') <> '')
-         union all
-         select s.* from bulk_jobs j, lateral (
-           select {0} from settlement_transactions
-           where job = j.id and id > first_id_at(now() - interval '{1} days') and parent is null offset 0) s
-         where j.rerun_of is not null)",
+                or payout is not null and parent is not null and btrim(request_digest, '\x00') <> ''))",
                                              settlement_columns, RecentRetries::days)))
     retries.emplace_back(settlement_from_row(row));
   return retries;
+}
+
+// As OrderDecider::remember_row. It reads job by job, so that no answer is larger than one payroll.
+RecentRows read_recent_rows(pqxx::transaction_base& tx) {
+  const auto jobs = tx.exec_params(R"(
+      select j.id, j.uploaded_for = '' and a.owner <> '' from bulk_jobs j join accounts a on a.id = j.account
+      where j.approved_by <> '' and (j.ended_at is null or j.ended_at > now() - $1::int * interval '1 day') order by j.started_at)",
+                                   RecentRetries::days);
+  // A transfer to one of our own wallets does not store its number.
+  const auto rows_of_job = fmt::format(R"(
+      select {}, (select msisdn from accounts a where a.id = credit_account and flow = 'transfer') as wallet
+      from settlement_transactions
+      where job = $1 and parent is null and status <> 'FAILED' and ($2 or first_try is not null or status <> 'COMPLETED'))",
+                                       settlement_columns);
+  RecentRows recent;
+  for (const auto& job : jobs) {
+    const bool is_of_staff = job[1].as<bool>(false);
+    for (const auto& row : tx.exec_params(rows_of_job, job[0].c_str(), is_of_staff)) {
+      Settlement s = settlement_from_row(row);
+      if (!row["wallet"].is_null()) s.order.payee.phone = PhoneNumber(row["wallet"].as<std::uint64_t>());
+      recent.add(s.order, s.debit_account, {s.id, s.created_at, is_of_staff || s.order.first_try});
+    }
+  }
+  return recent;
 }
 
 // As may_pay_debt_of in domain/settlements/retries.cpp.

@@ -17,6 +17,7 @@ std::vector<KnownSettlement> read_known_keys(pqxx::transaction_base& tx, const N
 std::vector<KnownPayment> read_equal_payments(pqxx::transaction_base& tx, const NameFilter* filter,
                                               std::span<const NewOrder> orders);
 std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx);
+RecentRows read_recent_rows(pqxx::transaction_base& tx);
 std::optional<SettlementPtr> read_payment_of_debt(pqxx::transaction_base& tx, const Settlement& unpaid);
 bool read_is_reference_shared(pqxx::transaction_base& tx, const Settlement& s);
 std::optional<SettlementPtr> read_payout_since(pqxx::transaction_base& tx, const Settlement& dead,

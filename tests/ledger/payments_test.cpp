@@ -172,24 +172,19 @@ BOOST_AUTO_TEST_CASE(an_order_is_compared_with_a_retry_for_one_week) {
   BOOST_TEST(retries.equal_to(retry->order, shop, after(7)).empty());
 }
 
-BOOST_AUTO_TEST_CASE(each_row_of_a_large_rerun_is_found_by_a_single_payment_and_by_no_other_row) {
-  ends(collect(1'000), true);
-  Settlement row = taken(pay(500));
-  row.order.job = BulkId{row.id.uuid};
-  row.order.obligation_id = "January";
-  const SettlementOrder first = row.order;
-  RecentRetries retries({SettlementPtr(row)});
-  for (std::uint64_t i = 0; i < 1'000; ++i) {
-    row.order.payee.phone = PhoneNumber(233'240'000'000 + i);
-    retries.add(SettlementPtr(row));
-  }
-  SettlementOrder single = first;
-  single.job = {};
-  single.obligation_id.clear();
-  const auto found = retries.equal_to(single, shop, row.created_at);
-  BOOST_TEST_REQUIRE(found.size() == 1U);
-  BOOST_TEST((found[0]->order.payee.phone == first.payee.phone));
-  BOOST_TEST(retries.equal_to(first, shop, row.created_at).empty());
+BOOST_AUTO_TEST_CASE(a_row_is_found_for_one_week_by_its_payer_its_amount_and_its_payee_or_reference) {
+  SettlementOrder order{.payee = {.phone = kwame}, .amount = {500, ghs}};
+  order.obligation_id = "INV-1";
+  RecentRows rows;
+  rows.add(order, shop, {.id = {}, .sent_at = 2 * one_day});
+  const auto found = [&](AccountId payer, int day) { return rows.equal_to(order, payer, day * one_day); };
+  BOOST_TEST(found(shop, 8).size() == 2U);
+  BOOST_TEST(found(shop, 9).empty());
+  BOOST_TEST(found(mtn, 8).empty());
+  order.payee.phone = ama;
+  BOOST_TEST(!found(shop, 8).at(0).has_same_payee);
+  order.amount.minor = 501;
+  BOOST_TEST(found(shop, 8).empty());
 }
 
 BOOST_AUTO_TEST_CASE(an_earlier_payment_may_pay_the_same_debt_only_by_its_reference_and_for_one_week) {

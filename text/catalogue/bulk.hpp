@@ -19,8 +19,10 @@ inline constexpr auto bulk_catalogue = std::to_array<Phrase>({
      "It was not approved in time, and nothing was paid. If it is still due, upload it again.",
      "Il n'a pas été approuvé à temps, et rien n'a été payé. S'il est encore dû, envoyez-le à nouveau."},
     {"bulk_has_rerun",
-     "The re-run {job} sends unpaid rows of this payroll again. Do not pay them in another way as well.",
-     "La relance {job} renvoie des lignes impayées de cette paie. Ne les payez pas aussi autrement."},
+     "The re-run {job} has taken unpaid rows of this payroll, and may have paid them. Before you pay one in "
+     "another way, look for its payment among those of the paying account.",
+     "La relance {job} a repris des lignes impayées de cette paie, et les a peut-être payées. Avant d'en "
+     "payer une autrement, cherchez son paiement parmi ceux du compte payeur."},
     {"bulk_row_in_rerun", "The re-run {job} sends this row again, and may have paid it.",
      "La relance {job} renvoie cette ligne, et l'a peut-être payée."},
     {"bulk_rows_may_be_paid",

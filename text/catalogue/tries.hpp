@@ -138,9 +138,23 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "La ligne {row} est peut-être déjà payée : le paiement isolé {id} a son montant, et son bénéficiaire ou "
      "sa référence. Lignes dans ce cas : {count}. Les remarques du fichier les énumèrent."},
     {"drop_or_allow_repeat",
-     "a corrected file without the rows that are paid; or \"allow_repeat\": true, if they are due once more",
-     "un fichier corrigé sans les lignes déjà payées ; ou « allow_repeat » : true, si elles sont dues une "
-     "fois de plus"},
+     "a corrected file without the rows that are paid (settlectl bulk set --drop); or \"allow_repeat\": true "
+     "(settlectl: --allow-repeat), if they are due once more",
+     "un fichier corrigé sans les lignes déjà payées (settlectl bulk set --drop) ; ou « allow_repeat » : "
+     "true (settlectl : --allow-repeat), si elles sont dues une fois de plus"},
+    {"own_id_in_repeat_of", "this file's own id {job} in the list too, if these rows are due once more",
+     "aussi l'identifiant de ce fichier, {job}, dans la liste, si ces lignes sont dues une fois de plus"},
+    {"equal_to_open_row",
+     "This order may be a duplicate. The payment {id} of a payroll has the same amount and the same payee or "
+     "reference, and is still on its way. If both are for one debt, cancel one of them.",
+     "Cet ordre est peut-être un doublon. Le paiement {id} d'une paie a le même montant et le même "
+     "bénéficiaire ou la même référence, et il est encore en cours. S'ils règlent une seule dette, annulez "
+     "l'un des deux."},
+    {"equal_to_paid_row",
+     "This order may be a duplicate. The payment {id} of a payroll has already paid the same amount, with "
+     "the same payee or reference. The sender may not know that.",
+     "Cet ordre est peut-être un doublon. Le paiement {id} d'une paie a déjà payé le même montant, avec le "
+     "même bénéficiaire ou la même référence. L'émetteur l'ignore peut-être."},
     {"row_paid_since",
      "The payment {id} was ordered after the payroll's approval. It has this row's amount, and its payee or "
      "reference, so the row is not sent.",

@@ -199,7 +199,7 @@ int bulk(const Context& context, const BulkFlags& o) {
     json approval{{"digest", text(job, "digest")}};
     if (o.allow_repeat) {
       approval["allow_repeat"] = true;
-      approval["repeat_of"] = json::array();
+      approval["repeat_of"] = json::array({text(job, "id")});  // Its own id stands for single payments.
       for (const auto& twin : job.at("pays_again")) approval["repeat_of"].push_back(text(twin, "job"));
     }
     if (o.checked_unpaid) approval["checked_unpaid"] = true;
@@ -243,7 +243,9 @@ int list_files(const Context& context) {
 void add_correction_flags(CLI::App& c, BulkFlags& o) {
   c.add_option("--pay-at", o.pay_at, "Send no row before this day or time, in UTC");
   c.add_option("--set", o.set, "Correct a cell of a draft: --set 7 amount 150000")->allow_extra_args(false);
-  c.add_option("--drop", o.drop, "Leave this row of a draft out")->allow_extra_args(false);
+  c.add_option("--drop", o.drop, "Leave these rows of a draft out: --drop 9,12")
+      ->delimiter(',')
+      ->allow_extra_args(false);
 }
 
 void add_restore_flags(CLI::App& c, BulkFlags& o) {

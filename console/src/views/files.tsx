@@ -426,9 +426,10 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
       ].filter(Boolean)}
       act={async () => {
         try {
+          // The file's own id stands for the single payments that its remarks name.
           await post(`${path}/${job.id}/approve`, {
             digest: job.digest,
-            ...(due ? { allow_repeat: true, repeat_of: seen } : {}),
+            ...(due ? { allow_repeat: true, repeat_of: [...(seen ?? []), job.id] } : {}),
           });
         } catch (error) {
           const refusal = error as Refusal;

@@ -71,7 +71,8 @@ const std::string& title_of(const BulkError& error, const BulkJob& job) {
 std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
   const auto* list =
       in.array("repeat_of", false, say_bulk("bulk_ids"),
-               {"The files of pays_again that the person has seen. allow_repeat then holds for no others."});
+               {"The files of pays_again that the person has seen. allow_repeat then holds for no others. "
+                "The file's own id stands for the single payments that its remarks name."});
   if (!list) return std::nullopt;
   std::vector<BulkId> ids;
   for (const JsonValue& item : *list) {

@@ -2,11 +2,14 @@
 import datetime
 import json
 import re
+import time
 import unittest
 import uuid
 
 from house import IBAN, eventually
 from merchant_case import MerchantCase, slice_of
+
+OUTAGE_SECONDS = 15  # A running payroll looks for single payments more often than this.
 
 
 def soon():
@@ -333,9 +336,9 @@ class Payrolls(OrderCase):
     def test_a_single_payment_is_reviewed_after_a_rerun_has_paid_its_row_also_after_a_restart(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         self.rerun(self.failed_payroll([f"+22177300036{i},752,January" for i in range(5)]))
-        self.assertIn("already ordered again", self.why_held(self.disburse(752, "+221773000360")))
+        self.assertIn("has already paid", self.why_held(self.disburse(752, "+221773000360")))
         self.house.start()
-        self.assertIn("already ordered again", self.why_held(self.disburse(752, "+221773000361", reference="January")))
+        self.assertIn("has already paid", self.why_held(self.disburse(752, "+221773000361", reference="January")))
         self.assertEqual(self.ended("payments/" + self.disburse(752, "+221773000369", reference="January")["id"])["outcome"], "succeeded")
 
     def test_a_single_payout_is_reviewed_after_a_rerun_has_paid_a_row_that_a_stop_left_unsent(self):
@@ -343,7 +346,56 @@ class Payrolls(OrderCase):
         job = self.payroll(f"{IBAN},DAKRSNDA,Aminata Sow,753", "iban,bic,name,amount", soon())
         self.awa.post(f"bulk/{job['id']}/stop").ok()
         self.rerun(job)
-        self.assertIn("already ordered again", self.why_held({"id": slice_of(self.payout(753, None)["id"])}))
+        self.assertIn("has already paid", self.why_held({"id": slice_of(self.payout(753, None)["id"])}))
+
+    def test_a_single_payment_is_reviewed_after_a_file_that_its_merchant_cannot_see_also_after_a_restart(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        payees = [self.awa.post("accounts", kind="wallet", currency="XOF", msisdn=f"+22177300037{i}").ok() for i in range(3)]
+        self.done(self.payroll("+221773000372,754"))
+        job = self.awa.call("POST", "bulk?account=" + self.shop.wallet["id"], "msisdn,amount\n+221773000370,754\n+221773000371,754\n",
+                            Content_Type="text/csv").ok()
+        self.kofi.post(f"bulk/{job['id']}/approve", digest=job["digest"]).ok()
+        self.done(job)
+        self.assertIn("has already paid", self.why_held(self.shop.transfer(self.shop.wallet, payees[0], 754).ok()))
+        self.house.start()
+        self.assertIn("has already paid", self.why_held(self.shop.transfer(self.shop.wallet, payees[1], 754).ok()))
+        self.shop.transfer(self.shop.wallet, payees[2], 754).ok()
+        self.assertEqual(self.house.balance(payees[2]), 2 * 754)
+
+    def test_a_row_that_waits_for_its_operator_is_not_paid_by_hand_as_well(self):
+        """The first hundred rows have their payments, and the job has not sent the last two."""
+        self.house.fund(self.shop.wallet, 200_000, self.name)
+        self.awa.post("connectors/pawapay/hold", reason="an outage").ok()
+        try:
+            job = self.payroll("\n".join(f"+221773002{i:03},755" for i in range(102)), query="&policy=stop_on_error")
+            eventually(lambda: self.awa.get("bulk/" + job["id"])["in_progress"] == 100)
+            self.assertIn("still on its way", self.why_held(self.disburse(755, "+221773002000")))
+            self.house.start()
+            self.assertIn("still on its way", self.why_held(self.disburse(755, "+221773002001")))
+            self.disburse(755, "+221773002101")
+            time.sleep(OUTAGE_SECONDS)
+        finally:
+            self.awa.post("connectors/pawapay/release", reason="it is back").ok()
+        self.assertEqual((self.done(job)["paid"], self.done(job)["failed"]), (101, 1))
+        self.assertEqual(self.ended("payments/" + self.disburse(755, "+221773002002")["id"])["outcome"], "succeeded")
+
+    def test_one_single_payment_pays_one_row_and_none_if_it_was_refunded(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        payee = self.awa.post("accounts", kind="wallet", currency="XOF", msisdn="+221773000381").ok()
+        refunded = self.shop.transfer(self.shop.wallet, payee, 756).ok()
+        self.awa.post("refunds", payment=refunded["id"]).ok()
+        self.disburse(756, "+221773000380", reference="INV-62")
+        job = self.draft("".join(f"+221773000380,756,INV-6{i}\n" for i in (1, 2, 3)) + "+221773000381,756,", "msisdn,amount,reference")
+        self.assertEqual(re.findall(r"Row (\d+) may be paid", json.dumps(job["remarks"])), ["3"])
+
+    def test_the_permission_to_repeat_named_files_does_not_cover_single_payments(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        earlier, single = self.done(self.payroll("+221773000390,757")), self.disburse(758, "+221773000391")
+        job = self.draft("+221773000390,757\n+221773000391,758")
+        for named in (earlier, single):
+            self.refused(self.approve(job), 409, named["id"])
+        self.refused(self.approve(job, allow_repeat=True, repeat_of=[earlier["id"]]), 409, single["id"])
+        self.approve(job, allow_repeat=True, repeat_of=[earlier["id"], job["id"]]).ok()
 
 
 unittest.main()
