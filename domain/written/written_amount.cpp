@@ -42,6 +42,7 @@ constexpr auto currency_words = std::to_array<CurrencyWord>({
     {"EUROS", "EUR"},
     {"$", "USD"},
     {"US$", "USD"},
+    {"DOLLARS", "USD LRD"},
     {"£", "GBP"},
 });
 

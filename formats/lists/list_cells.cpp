@@ -62,15 +62,16 @@ std::vector<std::string> aliases_in(std::string_view cell) {
 }
 
 std::vector<std::string> aliases_in_note(std::string_view note) {
-  std::vector<std::string> all;
-  for (const auto& clause : parts_between(note, ".,;()\n")) {
-    const auto first = all.size();
-    for (const auto& word : parts_between(clause, " :"))
-      if (any_listed("alias aka", folded_words(word)))
-        all.emplace_back();
-      else if (all.size() > first)
-        all.back() += (all.back().empty() ? "" : " ") + word;
+  std::string items;
+  bool follows_alias = false;
+  for (const auto& word : parts_between(note, " :\n\"")) {
+    const auto folded = folded_words(word);
+    const bool is_alias =
+        any_listed("alias aka dit dite", folded) || folded == std::vector<std::string>{"a", "k", "a"};
+    if (follows_alias) items += is_alias ? ", " : word + ' ';
+    follows_alias = is_alias || (follows_alias && word.find_first_of(".;()") == word.npos);
   }
+  auto all = parts_between(with_commas(items), ",/.;()");
   // A single word, or a small first letter, is prose: "alias inconnu", "alias non connu".
   std::erase_if(all, [](const std::string& name) {
     return is_one_word(name) || (name[0] >= 'a' && name[0] <= 'z') || character_count(name) > listed_name_max;

@@ -13,7 +13,7 @@ bool read_births(std::string_view cell, std::vector<std::string>& born);
 /// Returns the aliases of a cell. A comma may stand between two aliases, or inside one: "TAL, Osman". Both
 /// readings are listed.
 std::vector<std::string> aliases_in(std::string_view cell);
-/// Returns the names that follow the word "alias" or "aka" in a remark.
+/// Returns the names that follow a word such as "alias" in a remark, up to the end of its sentence.
 std::vector<std::string> aliases_in_note(std::string_view note);
 /// Adds the phone numbers of a cell. A number without a country code is added for each country in which it
 /// can exist. Returns false if the cell has digits that are no number.

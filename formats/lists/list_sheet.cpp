@@ -27,10 +27,13 @@ bool is_a_bare_surname(const std::string& name) {
          any_listed("ag al el ben bin ould mint wallet de van", folded_words(name.substr(0, blank)));
 }
 
-/// True for "Nom de combat", and not for "Nom du père".
+constexpr std::string_view company_titles =
+    "business company compagnie entite entity entreprise morale organisation organization societe";
+
+/// True for "Nom de combat" and "Société", and not for "Nom du père".
 bool speaks_of_a_name(std::string_view title) {
   const auto words = folded_words(title);
-  return (any_listed(person_name_titles, words) ||
+  return (any_listed(person_name_titles, words) || any_listed(company_titles, words) ||
           any_listed("alias aliases surnom pseudonyme identites identities", words)) &&
          !any_listed("pere mere parents epoux epouse father mother spouse type quality country list liste",
                      words);
@@ -45,8 +48,7 @@ ColumnPairs columns_of_two_parties(const Heading& heading, const std::vector<std
   const auto is_of_a_company = [&](std::size_t place) {
     const auto title = words(place);
     // "Nom ou raison sociale" is the surname of a person too.
-    return any_listed("business company compagnie entite entity entreprise organisation organization societe",
-                      title) ||
+    return any_listed(company_titles, title) ||
            (any_listed("sociale", title) && !any_listed(person_name_titles, title));
   };
   ColumnPairs pairs;
@@ -78,6 +80,13 @@ class ListSheetReader {
  private:
   const std::vector<std::size_t>& places(std::string_view field) const {
     return heading_.places[list_form().place(field)];
+  }
+
+  /// Returns the columns of a field as a person would choose them: "A, D".
+  std::string letters_of(std::string_view field) const {
+    std::string all;
+    for (const std::size_t place : places(field)) all += (all.empty() ? "" : ", ") + column_letters(place);
+    return all;
   }
 
   std::string cell(const SheetRow& row, std::string_view field, char between = ';') const {
@@ -128,7 +137,10 @@ class ListSheetReader {
                     .name = cell(row, "name", ' '),
                     .aliases = aliases_in(cell(row, "aliases")),
                     .note = cell(row, "reason")};
-    std::ranges::move(aliases_in_note(entry.note), std::back_inserter(entry.aliases));
+    for (std::size_t place = 0; place < row.cells.size(); ++place)
+      if (!heading_.is_read(place) || std::ranges::contains(places("reason"), place))
+        std::ranges::move(aliases_in_note(plain_cell(row.cells[place].text)),
+                          std::back_inserter(entry.aliases));
     std::ranges::move(other_forms_of(entry), std::back_inserter(entry.aliases));
     if (const auto born = cell(row, "birth_date"); !read_births(born, entry.born))
       bad_birth_.keep_first(born, row.number);
@@ -143,7 +155,12 @@ class ListSheetReader {
   }
 
   void look_at_unread(const SheetRow& row, const std::string& name) {
-    const bool is_one_word = is_a_bare_surname(name);
+    // Beside a surname, "Other names" are the given ones, so the name is whole.
+    const bool has_other_names = std::ranges::any_of(places("aliases"), [&](std::size_t place) {
+      return place < row.cells.size() && !plain_cell(row.cells[place].text).empty() &&
+             folded_words(heading_.titles[place]) == std::vector<std::string>{"other", "names"};
+    });
+    const bool is_one_word = is_a_bare_surname(name) && !has_other_names;
     counts_in_first_column_ =
         counts_in_first_column_ || row.cells[0].text.find_first_of(ten_digits) != std::string::npos;
     ++entries_;
@@ -194,13 +211,12 @@ class ListSheetReader {
         question_ = {Errc::file_refused, "name_column",
                      say_compliance("list_two_parties", column_named(heading_, one),
                                     column_named(heading_, other), row.number),
-                     say_compliance("list_one_party", column_letters(one), column_letters(other))};
+                     say_compliance("list_one_party", letters_of("name"))};
   }
 
   void ask_about_column(const std::string& field, std::size_t place, const CellExample& example) {
     if (question_ || example.row == 0 || heading_.chosen.contains(field)) return;
-    std::string read;
-    for (const std::size_t other : places(field)) read += (read.empty() ? "" : ", ") + column_letters(other);
+    const auto read = letters_of(field);
     question_ = {Errc::file_refused, field + "_column",
                  say_compliance("list_unread_column", column_named(heading_, place), example.named()),
                  say_compliance("list_choose_columns", field,

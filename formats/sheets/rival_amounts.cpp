@@ -159,10 +159,13 @@ RivalAmounts::Terms RivalAmounts::as_product(const Column& column) const {
 
 /// A net of a tax that the sheet does not show, or a rounded rest, follows from no arithmetic that we can
 /// see.
-bool RivalAmounts::is_near_the_amount(const Column& column) const {
-  return column.place > amount_ && holds_in_most(column.differing, [&](const Figures& row) {
+bool RivalAmounts::is_near_the_amount(const Column& column, const Heading& heading) const {
+  const bool is_an_id =
+      any_listed("n no nr num numero number id code compte account badge matricule ref reference",
+                 folded_words(heading.titles[column.place]));
+  return column.place > amount_ && !is_an_id && holds_in_most(column.differing, [&](const Figures& row) {
            const double share = row[column.place] / row[amount_];
-           return share > 0.5 && share < 1.25;
+           return share > 0.5 && share < 1;
          });
 }
 
@@ -187,7 +190,8 @@ std::optional<Refusal> RivalAmounts::question(const FoundTable& table, const Tab
     if (column.differing.empty()) continue;
     auto terms = as_sum(column);
     if (!terms) terms = as_product(column);
-    if (!terms && finality(amount_) <= 1 && finality(column.place) >= 0 && is_near_the_amount(column))
+    if (!terms && finality(amount_) <= 1 && finality(column.place) >= 0 &&
+        is_near_the_amount(column, heading))
       terms.emplace();
     // "Reste à payer" needs no arithmetic that we can follow, but "Solde de congés" counts days, and
     // "Paid by" has a phone number.

@@ -29,7 +29,7 @@ class RivalAmounts {
   std::vector<std::size_t> others_beside(const Column& column) const;
   Terms as_sum(const Column& column) const;
   Terms as_product(const Column& column) const;
-  bool is_near_the_amount(const Column& column) const;
+  bool is_near_the_amount(const Column& column, const Heading& heading) const;
   bool comes_before_the_amount(const Column& column, const std::vector<std::size_t>& terms,
                                const Heading& heading) const;
 

@@ -155,7 +155,8 @@ void TableReader::take_heading(const SheetRow& row) {
     if (says_scale(cell))
       refuse(file_refusal(say_file("scaled_amounts", row.number, excerpt(cell)),
                           say_file("write_whole_amounts")));
-    if (auto unit = unit_in_heading(cell); !unit.empty()) unit_above_ = std::move(unit);
+    if (auto unit = unit_in_heading(cell); !unit.empty() && heading_.places[currency_].empty())
+      unit_above_ = std::move(unit);
     const bool is_a_title = place < heading_.titles.size() && cell == heading_.titles[place];
     if (!is_a_title && headings_.size() < headings_max) headings_.emplace_back(cell);
   }

@@ -40,7 +40,7 @@ class TableReader {
   std::vector<std::string> new_headings() { return std::exchange(headings_, {}); }
   /// Complete after the last row.
   const FileLayout& layout() const { return layout_; }
-  /// The currency in the title of the amount, or else in the last heading that names one; may be empty.
+  /// The currency in the title of the amount, or in a heading if no column has one. It may be empty.
   const std::string& unit() const { return heading_.unit.empty() ? unit_above_ : heading_.unit; }
   bool is_workbook() const { return sheet_.delimiter == 0; }
   /// The columns of the sheet that have this one of the form.

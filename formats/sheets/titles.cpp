@@ -88,10 +88,15 @@ bool says_scale(std::string_view cell) {
 
 std::string unit_in_heading(std::string_view cell) {
   if (cell.size() > title_bytes_max) return {};
-  const auto words = folded_words(cell);
-  const bool names_one =
-      words.size() > 1 && listed_in("en in", words[words.size() - 2]) && is_currency_word(words.back());
-  return names_one ? words.back() : "";
+  auto rest = with_plain_blanks(cell);
+  const auto unit = take_unit(rest);
+  // "F" and "all" are currencies only beside an amount, and a heading with two currencies gives none.
+  if (unit.empty() || listed_in("F f ALL All all", unit) || !take_unit(rest).empty()) return {};
+  auto before = std::string(cell.substr(0, cell.rfind(unit)));
+  const auto words = folded_words(before);
+  const bool is_announced = before.ends_with('(') ||
+                            (!words.empty() && listed_in("en in us devise monnaie currency", words.back()));
+  return is_announced ? unit : "";
 }
 
 std::size_t TableForm::place(std::string_view field) const {

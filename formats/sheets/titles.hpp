@@ -81,7 +81,7 @@ ReadTitle read_title(std::string_view title, const TableForm& form);
 /// True for "en milliers de FCFA", "GHS '000" and "in pesewas": the amounts are not in whole units.
 bool says_scale(std::string_view cell);
 
-/// Returns the currency with which a heading ends, as "euros" in "Salaires en euros". Otherwise it is empty.
+/// Returns the currency that a heading announces, as in "Salaires en euros" or "Salaires (EUR)", or nothing.
 std::string unit_in_heading(std::string_view cell);
 
 /// A list has words with blanks between them.

@@ -112,16 +112,24 @@ BOOST_AUTO_TEST_CASE(two_parties_in_one_row_are_not_joined_into_one_name) {
   const std::string side_by_side = "Nom;Né le;;Nom;Né le\nUthman Talmoudi;;;Malam Korvatz;\n";
   is_refused(side_by_side, "two different parties in row 2");
   is_refused("Nom;Raison sociale\nUthman Talmoudi;Korvatz Lines\n", "two different parties");
+  is_refused("Nom;Société\nUthman Talmoudi;Korvatz Lines\n", "may be listed too");
   BOOST_TEST(stops("Nom;Raison sociale\nUthman Talmoudi;\n;Korvatz Lines\n", "Korvatz Lines"));
   BOOST_TEST(stops("Nom ou raison sociale;Prénoms\nTalmoudi;Uthman\n", "Uthman Talmoudi"));
   BOOST_TEST(only_entry("Name;Name\nUthman;Talmoudi\n").name == "Uthman Talmoudi");
   BOOST_TEST(!!read_lists({FileBytes(side_by_side)}, {.columns = {{"name", "A, D"}}}));
 }
 
+BOOST_AUTO_TEST_CASE(a_surname_with_other_names_is_a_whole_name) {
+  BOOST_TEST(stops("Surname,Other Names,Place of Birth\nTalmoudi,Uthman,Kano\n", "Uthman Talmoudi"));
+}
+
 BOOST_AUTO_TEST_CASE(an_alias_in_a_remark_is_listed) {
   const std::string file = "Nom;Observations\nUthman Talmoudi;Armes, alias Malam Korvatz. Alias non connu\n";
   BOOST_TEST(stops(file, "Malam Korvatz"));
   BOOST_TEST(only_entry(file).aliases.size() == 1U);
+  for (const std::string note :
+       {"alias Abou Kirfane, Malam Korvatz", "a.k.a. Malam Korvatz", "dit Malam Korvatz"})
+    BOOST_TEST(stops("Nom;Motif;Zz\nUthman Talmoudi;Armes;" + note + '\n', "Malam Korvatz"), note);
   is_refused("Nom;Autres identités\nUthman Talmoudi;Malam Korvatz\n", "may be listed too");
 }
 

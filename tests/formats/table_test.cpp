@@ -88,6 +88,7 @@ BOOST_AUTO_TEST_CASE(an_unread_column_that_follows_from_the_amount_is_a_question
                            with("Zz", "80000", "45000"), with("Reste à payer", "71300", "41900"),
                            with("After tax", "69100", "55800"), with("Montant corrigé", "", "20000")})
     BOOST_TEST(read_payroll(file).refusal.field == "amount_column", file);
+  BOOST_TEST(read_payroll(with("N° reçu", "50451", "50452")).refusal.field == "");
   BOOST_TEST(read_payroll(with("Ancienneté;Poste", "12;Chef", "3;Aide")).refusal.field == "");
   BOOST_TEST(read_payroll(with("payer_identifier", "7700001", "7700001")).refusal.field == "");
   BOOST_TEST(read_payroll(with("Paid by", "221770000000", "221770000000")).refusal.field == "");
@@ -107,7 +108,12 @@ BOOST_AUTO_TEST_CASE(amounts_in_thousands_refuse_a_payroll_wherever_the_sheet_sa
 }
 
 BOOST_AUTO_TEST_CASE(a_currency_in_a_heading_is_that_of_the_amounts_below_it) {
-  BOOST_TEST(read_payroll("État des salaires en euros\n" + table).text() == "row 3 is wrong, row 4 is wrong");
+  for (const std::string heading : {"Salaires en euros - décembre", "Salaires (EUR)", "Devise : EUR",
+                                    "Salaires en €", "Salaries in US dollars"})
+    BOOST_TEST(read_payroll(heading + ('\n' + table)).text() == "row 3 is wrong, row 4 is wrong", heading);
+  BOOST_TEST(
+      read_payroll("Projet financé en euros\nTéléphone;Montant;Devise\n+2250505000001;5;XOF\n").text() ==
+      "+2250505000001 5");
   BOOST_TEST(read_payroll("État des salaires en FCFA\n" + table).text() == both);
   BOOST_TEST(read_payroll("Salaries in all branches\n" + table).text() == both);
 }

@@ -82,9 +82,10 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "{one} et {other} peuvent tous deux être le champ {field}."},
     {"amount_follows",
      "{other} is not read, but its figures or its title say that it may be the real amount, in place of "
-     "{amount}.",
+     "{amount}. If it corrects only some rows, copy its figures into that column, and delete it.",
      "{other} n'est pas lue, mais ses chiffres ou son titre indiquent que c'est peut-être le vrai montant, à "
-     "la place de {amount}."},
+     "la place de {amount}. Si elle ne corrige que quelques lignes, copiez ses chiffres dans cette colonne, "
+     "puis supprimez-la."},
     {"column_sums", "{question} Column {one} adds up to {sum}, and column {other} to {other_sum}.",
      "{question} La colonne {one} totalise {sum}, et la colonne {other} {other_sum}."},
     {"choose_of_two",
@@ -147,8 +148,9 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
     {"round_formula", "{form}. If the cell shows fewer decimals, put its formula into ROUND(…, {decimals})",
      "{form}. Si la cellule affiche moins de décimales, placez sa formule dans ARRONDI(… ; {decimals})"},
     {"other_currency", "\"{value}\" is not in {currency}", "« {value} » n'est pas en {currency}"},
-    {"column_currency", "the title of the column says {unit}, and the payment is in {currency}",
-     "le titre de la colonne indique {unit}, et le paiement est en {currency}"},
+    {"column_currency",
+     "the title of the column, or a heading above it, says {unit}, and the payment is in {currency}",
+     "le titre de la colonne, ou un en-tête au-dessus, indique {unit}, et le paiement est en {currency}"},
 
     // Dates.
     {"date_two_meanings",

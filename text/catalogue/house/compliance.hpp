@@ -89,12 +89,10 @@ inline constexpr auto compliance_catalogue = std::to_array<Phrase>({
     {"list_two_parties", "{one} and {other} may name two different parties in row {row}.",
      "{one} et {other} désignent peut-être deux parties différentes à la ligne {row}."},
     {"list_one_party",
-     "a file with one party in each row, so move a second table below the first. If the columns are parts of "
-     "one name, give all its columns in the parameter name_column (settlectl: --column \"name={one}, "
-     "{other}\")",
-     "un fichier avec une seule partie par ligne : placez donc un second tableau sous le premier. Si les "
-     "colonnes forment un seul nom, donnez-les toutes dans le paramètre name_column (settlectl : --column "
-     "'name={one}, {other}')"},
+     "a file in which each party has a row of its own. If the columns are parts of one name, give them in "
+     "the parameter name_column (settlectl: --column \"name={all}\")",
+     "un fichier où chaque partie a sa propre ligne. Si les colonnes forment un seul nom, donnez-les dans le "
+     "paramètre name_column (settlectl : --column 'name={all}')"},
     {"list_old_eu", "This is version 1.0 of the EU's CSV file, which cannot be read.",
      "Ce fichier est la version 1.0 du CSV de l'UE, qui ne peut pas être lue."},
     {"list_eu_files", "xmlFullSanctionsList_1_1 or csvFullSanctionsList_1_1",
