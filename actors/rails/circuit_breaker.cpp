@@ -494,10 +494,12 @@ HealthReport health_of(const CircuitBreakerState& state) {
     words = "no answer for " + seconds_since(state) + ": payments are paused;";
   else
     words = (condition.outage() ? condition.cause : condition.text).in(Lang::en);
-  words += ' ' + std::to_string(state.line.size() + state.aside.size() + state.sends.size()) +
-           " payments wait for it";
-  return {.ready = true,
-          .items = {{"rail:" + state.settings.connector, condition.state == ConnectorState::working, words}}};
+  const auto waiting = state.line.size() + state.aside.size() + state.sends.size();
+  words += ' ' + std::to_string(waiting) + " payments wait for it";
+  // Only new orders can end a recovery, so an idle connector would raise its alert all night.
+  const bool is_well = condition.state == ConnectorState::working ||
+                       (condition.state == ConnectorState::recovering && waiting == 0);
+  return {.ready = true, .items = {{"rail:" + state.settings.connector, is_well, words}}};
 }
 }  // namespace
 

@@ -179,6 +179,17 @@ BOOST_AUTO_TEST_CASE(when_the_bank_is_back_those_who_wait_go_step_by_step_the_mo
   BOOST_TEST(may_go.back() != "10");
 }
 
+BOOST_AUTO_TEST_CASE(a_bank_that_is_back_is_unhealthy_only_while_payments_wait_for_it) {
+  open();
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  wait_for_bank(row(1), true);
+  world.advance(70s);
+  BOOST_TEST(health().detail.starts_with("answers again"));
+  BOOST_TEST(health().ok);
+  for (int n = 2; n <= 9; ++n) wait_for_bank(row(n));
+  BOOST_TEST(!health().ok);
+}
+
 BOOST_AUTO_TEST_CASE(the_bank_is_asked_about_one_payment_after_the_other) {
   open();
   rail->on_inquiry = [] { return reply(Outcome::unknown); };
