@@ -274,6 +274,7 @@ void begin(JobSelf self, BulkId job) {
             if (!found.found) return self->quit();
             state.job = found.found->job;
             state.last_read = state.job.last_row;
+            state.has_begun = state.job.state == BulkState::RUNNING && !state.settings.checks_single_payments;
             take_counts(state, found.found->counts);
             state.held = state.job.state != BulkState::APPROVED && state.job.state != BulkState::RUNNING;
             self->send(self, LookAtBulk{});

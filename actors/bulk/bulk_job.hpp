@@ -62,7 +62,7 @@ struct BulkJobState {
   std::deque<std::vector<BulkRow>> ready;  // portions that can be sent, in the order of the file
   std::deque<KeepBulkPortion> to_keep;     // portions that were sent
   bool reading = false, sending = false, keeping = false, looking = false, changing = false;
-  bool has_begun = false;                       // the store has answered this actor's `BulkStep::begin`
+  bool has_begun = false;                       // it need not ask the store for `BulkStep::begin`
   bool waits = false;                           // for `retry_after`
   bool read_all = false;                        // no row is left to read
   bool held = false;                            // it does not run any more

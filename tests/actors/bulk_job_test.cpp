@@ -73,7 +73,6 @@ BulkStoreActor::behavior_type store_in_memory(BulkStoreActor::pointer, const Boo
       [=](const BeginBulkPortion&) { return BulkPortionBegun{books->job.state == BulkState::RUNNING}; },
       [](const ReadFailedRows&) { return BulkRows{}; },
       [=](const ChangeBulk& q) {
-        if (q.step == BulkStep::begin && books->job.state == BulkState::RUNNING) return found();
         const auto to = next(books->job.state, q.step);
         if (!to) return BulkFound{.found = {}, .refusals = {{Errc::illegal_transition, "", verbatim("no")}}};
         books->job.state = *to;

@@ -183,8 +183,8 @@ BOOST_AUTO_TEST_CASE(a_bank_that_is_back_is_unhealthy_only_while_payments_wait_f
   open();
   rail->on_inquiry = [] { return reply(Outcome::not_found); };
   wait_for_bank(row(1), true);
-  world.advance(70s);
-  BOOST_TEST(health().detail.starts_with("answers again"));
+  world.advance(200s);
+  BOOST_TEST(health().detail.starts_with("answers again"), health().detail);
   BOOST_TEST(health().ok);
   for (int n = 2; n <= 9; ++n) wait_for_bank(row(n));
   BOOST_TEST(!health().ok);

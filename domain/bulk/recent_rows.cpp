@@ -1,4 +1,4 @@
-#include "domain/settlements/recent_rows.hpp"
+#include "domain/bulk/recent_rows.hpp"
 
 #include "domain/settlements/retries.hpp"
 #include "domain/settlements/tries.hpp"
@@ -11,7 +11,7 @@ namespace {
 /// Calls `take` with each key of the order, and with whether that key has its payee or else its reference.
 void each_key_of(const SettlementOrder& order, AccountId payer, const auto& take) {
   const auto key_with = [&](const auto& payee_or_reference) {
-    std::size_t key = std::hash<AccountId>{}(payer);
+    std::size_t key = boost::hash_value(payer.uuid.bytes);
     boost::hash_combine(key, whole_amount(order));
     boost::hash_combine(key, payee_or_reference);
     return key;
