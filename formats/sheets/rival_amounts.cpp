@@ -123,6 +123,7 @@ std::vector<std::size_t> RivalAmounts::others_beside(const Column& column) const
 
 RivalAmounts::Terms RivalAmounts::as_sum(const Column& column) const {
   std::vector<double> amounts;
+  amounts.reserve(column.differing.size());
   for (const Figures& row : column.differing) amounts.push_back(row[amount_]);
   TermSearch search(column.differing, column.place, others_beside(column));
   if (search.finds(amounts, 0)) return std::move(search.terms);

@@ -25,7 +25,7 @@ namespace {
 template <class T>
 T known(std::optional<T> value, const char* what) {
   ensure(value.has_value(), what);
-  return *value;
+  return value.value();
 }
 
 OperatorAction action_from(const pqxx::row& row) {

@@ -182,8 +182,8 @@ BOOST_AUTO_TEST_CASE(when_the_bank_is_back_those_who_wait_go_step_by_step_the_mo
 BOOST_AUTO_TEST_CASE(a_bank_that_is_back_is_unhealthy_only_while_payments_wait_for_it) {
   open();
   rail->on_inquiry = [] { return reply(Outcome::not_found); };
-  wait_for_bank(row(1), true);
   world.advance(200s);
+  inquire(1);
   BOOST_TEST(health().detail.starts_with("answers again"), health().detail);
   BOOST_TEST(health().ok);
   for (int n = 2; n <= 9; ++n) wait_for_bank(row(n));
@@ -288,7 +288,7 @@ BOOST_AUTO_TEST_CASE(it_knows_how_fast_the_bank_answers_and_how_many_payments_it
   world.advance(3s);
   BOOST_TEST(status().in_progress == 0);
   BOOST_REQUIRE(status().answer_times.has_value());
-  BOOST_TEST(status().answer_times->p50_ms == 40);
+  BOOST_TEST(status().answer_times.value().p50_ms == 40);
   world.advance(6min);
   BOOST_TEST(!status().answer_times.has_value());
 }

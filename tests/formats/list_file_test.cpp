@@ -6,23 +6,24 @@
 #include <boost/test/unit_test.hpp>
 
 namespace settled {
-BOOST_AUTO_TEST_SUITE(list_file_test)
 namespace {
-const std::string un = R"(<CONSOLIDATED_LIST dateGenerated="2026-02-27T00:00:09Z"><INDIVIDUALS><INDIVIDUAL>
+struct OfficialLists {
+  const std::string un = R"(<CONSOLIDATED_LIST dateGenerated="2026-02-27T00:00:09Z"><INDIVIDUALS><INDIVIDUAL>
 <FIRST_NAME>UTHMAN</FIRST_NAME><SECOND_NAME>TALMOUDI</SECOND_NAME><REFERENCE_NUMBER>XXi.001</REFERENCE_NUMBER>
 <INDIVIDUAL_ALIAS><QUALITY>Low</QUALITY><ALIAS_NAME>Hassan</ALIAS_NAME></INDIVIDUAL_ALIAS>
 <INDIVIDUAL_ALIAS><QUALITY>Good</QUALITY><ALIAS_NAME>Tal &amp; Fils</ALIAS_NAME></INDIVIDUAL_ALIAS>
 <INDIVIDUAL_DATE_OF_BIRTH><FROM_YEAR>1969</FROM_YEAR><TO_YEAR>1973</TO_YEAR></INDIVIDUAL_DATE_OF_BIRTH>
 </INDIVIDUAL></INDIVIDUALS><ENTITIES/></CONSOLIDATED_LIST>)";
-const std::string sdn =
-    "7,\"TALMOUDI, Uthman\",\"individual\",\"X\",-0- ,-0- ,-0- ,-0- ,-0- ,-0- ,-0- ,\"DOB 24 Mar 1971; "
-    "a.k.a. 'HAS\"\r\n\x1A";
-const std::string alt = "7,1,\"aka\",\"TAL, Osman\",-0- \r\n\x1A";
-const std::string eu =
-    R"(<export xmlns="http://eu.europa.ec/fpi/fsd/export" generationDate="2026-03-04T10:00:00+01:00">
+  const std::string sdn =
+      "7,\"TALMOUDI, Uthman\",\"individual\",\"X\",-0- ,-0- ,-0- ,-0- ,-0- ,-0- ,-0- ,\"DOB 24 Mar 1971; "
+      "a.k.a. 'HAS\"\r\n\x1A";
+  const std::string alt = "7,1,\"aka\",\"TAL, Osman\",-0- \r\n\x1A";
+  const std::string eu =
+      R"(<export xmlns="http://eu.europa.ec/fpi/fsd/export" generationDate="2026-03-04T10:00:00+01:00">
 <sanctionEntity euReferenceNumber="EU.1.2" logicalId="9"><regulation programme="XX"/><subjectType code="person"/>
 <nameAlias wholeName="Abu Zarqan" strong="false"/><nameAlias lastName="Talmoudi" wholeName="Uthman Talmoudi" strong="true"/>
 <birthdate yearRangeFrom="1969" yearRangeTo="1973" circa="false" calendarType="GREGORIAN"/></sanctionEntity></export>)";
+};
 
 bool stops(const std::string& file, const std::string& text, TextKind kind = TextKind::name) {
   auto lists = read_lists({FileBytes(file)});
@@ -45,6 +46,8 @@ void is_refused(const std::string& bytes, const std::string& words) {
              lists.refusal().detail.in(Lang::en));
 }
 }  // namespace
+
+BOOST_FIXTURE_TEST_SUITE(list_file_test, OfficialLists)
 
 BOOST_AUTO_TEST_CASE(each_format_gives_names_aliases_and_birth_dates) {
   BOOST_TEST(

@@ -4,18 +4,22 @@
 #include <boost/test/unit_test.hpp>
 
 namespace settled {
-BOOST_AUTO_TEST_SUITE(table_test)
 using tests::read_payroll;
 namespace {
-const std::string titles = "Téléphone;Montant;Nom\n",
-                  rows = "+2250505000001;150000;Awa\n+2250505000002;95000;Moussa\n";
-const std::string table = titles + rows;
-const std::string both = "+2250505000001 150000, +2250505000002 95000";
-std::string titled(const std::string& phone, const std::string& amount) {
-  return phone + ';' + amount + ";Nom\n" + rows;
-}
+struct TwoSalaries {
+  const std::string titles = "Téléphone;Montant;Nom\n",
+                    rows = "+2250505000001;150000;Awa\n+2250505000002;95000;Moussa\n";
+  const std::string table = titles + rows;
+  const std::string both = "+2250505000001 150000, +2250505000002 95000";
+
+  std::string titled(const std::string& phone, const std::string& amount) const {
+    return phone + ';' + amount + ";Nom\n" + rows;
+  }
+};
 using Names = std::vector<std::string>;
 }  // namespace
+
+BOOST_FIXTURE_TEST_SUITE(table_test, TwoSalaries)
 
 BOOST_AUTO_TEST_CASE(the_titles_are_found_below_whatever_stands_above_them) {
   for (const std::string above :
@@ -108,9 +112,11 @@ BOOST_AUTO_TEST_CASE(amounts_in_thousands_refuse_a_payroll_wherever_the_sheet_sa
 }
 
 BOOST_AUTO_TEST_CASE(a_currency_in_a_heading_is_that_of_the_amounts_below_it) {
-  for (const std::string heading : {"Salaires en euros - décembre", "Salaires (EUR)", "Devise : EUR",
-                                    "Salaires en €", "Salaries in US dollars"})
-    BOOST_TEST(read_payroll(heading + ('\n' + table)).text() == "row 3 is wrong, row 4 is wrong", heading);
+  for (const char* heading : {"Salaires en euros - décembre", "Salaires (EUR)", "Devise : EUR",
+                              "Salaires en €", "Salaries in US dollars"})
+    BOOST_TEST(read_payroll(std::string(heading).append("\n").append(table)).text() ==
+                   "row 3 is wrong, row 4 is wrong",
+               heading);
   BOOST_TEST(
       read_payroll("Projet financé en euros\nTéléphone;Montant;Devise\n+2250505000001;5;XOF\n").text() ==
       "+2250505000001 5");
@@ -157,7 +163,7 @@ BOOST_AUTO_TEST_CASE(a_report_has_subtotals_headings_and_its_titles_on_each_page
 }
 
 BOOST_AUTO_TEST_CASE(the_column_decides_that_a_sign_separates_thousands_only_if_another_amount_proves_it) {
-  const auto with = [](const char* other, const FileChoices& choices = {}) {
+  const auto with = [this](const char* other, const FileChoices& choices = {}) {
     return read_payroll(titles + "+2250505000001; 150,000 ;A\n+2250505000002;" + other + ";B\n", choices)
         .text()
         .substr(0, 21);

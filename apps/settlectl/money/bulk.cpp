@@ -30,7 +30,9 @@
 
 namespace settled::ctl {
 namespace {
-const std::string path = "/api/v1/bulk";
+constexpr const char* path = "/api/v1/bulk";
+
+std::string path_of(const std::string& job) { return path + ('/' + job); }
 constexpr std::size_t problems_shown = 20;
 
 struct BulkFlags {
@@ -104,8 +106,7 @@ void print_problems(ApiClient& client, const json& job) {
   const auto all = number(job, "wrong") + number(job, "failed") + number(job, "in_doubt");
   if (all == 0) return;
   if (number(job, "wrong") > 0) tell(say_bulk("bulk_ctl_wrong", grouped(number(job, "wrong"))));
-  const auto rows =
-      fetch(client, path + '/' + text(job, "id") + "/rows?limit=" + std::to_string(problems_shown));
+  const auto rows = fetch(client, path_of(text(job, "id")) + "/rows?limit=" + std::to_string(problems_shown));
   long long shown = 0;
   for (const auto& row : rows.value("data", json::array())) {
     std::string why = row.at("failure").is_object() ? text(row.at("failure"), "detail") : "";
@@ -122,7 +123,7 @@ void print_problems(ApiClient& client, const json& job) {
 }
 
 json change(ApiClient& client, const json& job, const char* verb, const json& body = json::object()) {
-  return parsed(client.post(path + '/' + text(job, "id") + '/' + verb, dumped(body)), client.url());
+  return parsed(client.post(path_of(text(job, "id")) + '/' + verb, dumped(body)), client.url());
 }
 
 /// Unless `for_ever`, it returns when no row has ended for the time limit of the context.
@@ -133,8 +134,7 @@ json watch(const Context& context, ApiClient& client, json job, bool for_ever) {
   auto moved = Clock::now();
   for (std::chrono::milliseconds pause(50);; pause = std::min(2 * pause, std::chrono::milliseconds(500))) {
     const auto before = number(job, "paid") + number(job, "failed");
-    const auto answer =
-        with_patience(context, client, [&] { return client.get(path + '/' + text(job, "id")); });
+    const auto answer = with_patience(context, client, [&] { return client.get(path_of(text(job, "id"))); });
     job = parsed(answer, client.url());
     if (number(job, "paid") + number(job, "failed") != before) moved = Clock::now();
     const bool over =
@@ -147,7 +147,7 @@ json watch(const Context& context, ApiClient& client, json job, bool for_ever) {
 }
 
 void write_result(ApiClient& client, const json& job, const std::string& file) {
-  const auto answer = client.get(path + '/' + text(job, "id") + "/result");
+  const auto answer = client.get(path_of(text(job, "id")) + "/result");
   require(answer, client.url());
   std::ofstream out(file, std::ios::binary | std::ios::trunc);
   out << answer.body;
@@ -182,7 +182,7 @@ void print_edits(const json& job) {
 int bulk(const Context& context, const BulkFlags& o) {
   ApiClient client(context);
   const bool known = o.file.starts_with("blk_");
-  json job = known ? fetch(client, path + '/' + percent_encoded(o.file)) : upload(context, client, o);
+  json job = known ? fetch(client, path_of(percent_encoded(o.file))) : upload(context, client, o);
   if (!o.drop.empty() || !o.set.empty() || (known && !o.pay_at.empty()))
     job = change(client, job, "correct", correction_of(o));
   if (o.submit) job = change(client, job, "submit");
@@ -232,7 +232,7 @@ int bulk(const Context& context, const BulkFlags& o) {
 
 int list_files(const Context& context) {
   ApiClient client(context);
-  print_list(context, all_pages(client, path + "?limit=50", 50), say_ctl("ctl_none_yet"),
+  print_list(context, all_pages(client, std::string(path) + "?limit=50", 50), say_ctl("ctl_none_yet"),
              {{"id", "id"},
               {heading("col_name"), "file_name"},
               {heading("col_status"), "state"},
