@@ -3,6 +3,8 @@
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/settlements/retries.hpp"
 #include "storage/pg/pg_array.hpp"
+#include "storage/pg/pg_columns.hpp"
+#include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_filter.hpp"
 #include "storage/rows/pg_flows.hpp"
@@ -172,26 +174,29 @@ std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx) {
   return retries;
 }
 
-// As OrderDecider::remember_row. It reads job by job, so that no answer is larger than one payroll.
+// As OrderDecider::remember_row. A transfer to one of our own wallets does not store its number.
 RecentRows read_recent_rows(pqxx::transaction_base& tx) {
-  const auto jobs = tx.exec_params(R"(
-      select j.id, j.uploaded_for = '' and a.owner <> '' from bulk_jobs j join accounts a on a.id = j.account
-      where j.approved_by <> '' and (j.ended_at is null or j.ended_at > now() - $1::int * interval '1 day') order by j.started_at)",
+  const auto rows = tx.exec_params(R"(
+      with jobs as (
+        select j.id, j.uploaded_for = '' and coalesce(a.owner, '') <> '' as is_unseen from bulk_jobs j join accounts a on a.id = j.account
+        where j.approved_by <> '' and (j.ended_at is null or j.ended_at > now() - $1::int * interval '1 day'))
+      select s.id, s.created_at, is_unseen or first_try is not null, debit_account, amount, obligation_id, payee_party,
+             coalesce(payee_msisdn, (select msisdn from accounts where id = credit_account and flow = 'transfer'))
+      from jobs, lateral (select * from settlement_transactions where job = jobs.id offset 0) s
+      where parent is null and status <> 'FAILED' and (is_unseen or first_try is not null or status <> 'COMPLETED')
+      order by s.id)",
                                    RecentRetries::days);
-  // A transfer to one of our own wallets does not store its number.
-  const auto rows_of_job = fmt::format(R"(
-      select {}, (select msisdn from accounts a where a.id = credit_account and flow = 'transfer') as wallet
-      from settlement_transactions
-      where job = $1 and parent is null and status <> 'FAILED' and ($2 or first_try is not null or status <> 'COMPLETED'))",
-                                       settlement_columns);
   RecentRows recent;
-  for (const auto& job : jobs) {
-    const bool is_of_staff = job[1].as<bool>(false);
-    for (const auto& row : tx.exec_params(rows_of_job, job[0].c_str(), is_of_staff)) {
-      Settlement s = settlement_from_row(row);
-      if (!row["wallet"].is_null()) s.order.payee.phone = PhoneNumber(row["wallet"].as<std::uint64_t>());
-      recent.add(s.order, s.debit_account, {s.id, s.created_at, is_of_staff || s.order.first_try});
-    }
+  for (const auto& row : rows) {
+    SettlementOrder order;
+    order.amount.minor = row[4].as<std::int64_t>();
+    order.obligation_id = row[5].c_str();
+    order.payee.id = recorded_party_id(row[6].c_str());
+    order.payee.phone = PhoneNumber(row[7].as<std::uint64_t>(0));
+    recent.add(order, {uuid_in(row[3])},
+               {.id = {uuid_in(row[0])},
+                .sent_at = micros_from(row[1].c_str()),
+                .is_unexpected = row[2].as<bool>()});
   }
   return recent;
 }
