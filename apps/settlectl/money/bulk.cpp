@@ -32,7 +32,7 @@ namespace settled::ctl {
 namespace {
 constexpr const char* path = "/api/v1/bulk";
 
-std::string path_of(const std::string& job) { return path + ('/' + job); }
+std::string bulk_path_of(const std::string& job) { return path + ('/' + job); }
 constexpr std::size_t problems_shown = 20;
 
 struct BulkFlags {
@@ -106,7 +106,8 @@ void print_problems(ApiClient& client, const json& job) {
   const auto all = number(job, "wrong") + number(job, "failed") + number(job, "in_doubt");
   if (all == 0) return;
   if (number(job, "wrong") > 0) tell(say_bulk("bulk_ctl_wrong", grouped(number(job, "wrong"))));
-  const auto rows = fetch(client, path_of(text(job, "id")) + "/rows?limit=" + std::to_string(problems_shown));
+  const auto rows =
+      fetch(client, bulk_path_of(text(job, "id")) + "/rows?limit=" + std::to_string(problems_shown));
   long long shown = 0;
   for (const auto& row : rows.value("data", json::array())) {
     std::string why = row.at("failure").is_object() ? text(row.at("failure"), "detail") : "";
@@ -123,7 +124,7 @@ void print_problems(ApiClient& client, const json& job) {
 }
 
 json change(ApiClient& client, const json& job, const char* verb, const json& body = json::object()) {
-  return parsed(client.post(path_of(text(job, "id")) + '/' + verb, dumped(body)), client.url());
+  return parsed(client.post(bulk_path_of(text(job, "id")) + '/' + verb, dumped(body)), client.url());
 }
 
 /// Unless `for_ever`, it returns when no row has ended for the time limit of the context.
@@ -134,7 +135,8 @@ json watch(const Context& context, ApiClient& client, json job, bool for_ever) {
   auto moved = Clock::now();
   for (std::chrono::milliseconds pause(50);; pause = std::min(2 * pause, std::chrono::milliseconds(500))) {
     const auto before = number(job, "paid") + number(job, "failed");
-    const auto answer = with_patience(context, client, [&] { return client.get(path_of(text(job, "id"))); });
+    const auto answer =
+        with_patience(context, client, [&] { return client.get(bulk_path_of(text(job, "id"))); });
     job = parsed(answer, client.url());
     if (number(job, "paid") + number(job, "failed") != before) moved = Clock::now();
     const bool over =
@@ -147,7 +149,7 @@ json watch(const Context& context, ApiClient& client, json job, bool for_ever) {
 }
 
 void write_result(ApiClient& client, const json& job, const std::string& file) {
-  const auto answer = client.get(path_of(text(job, "id")) + "/result");
+  const auto answer = client.get(bulk_path_of(text(job, "id")) + "/result");
   require(answer, client.url());
   std::ofstream out(file, std::ios::binary | std::ios::trunc);
   out << answer.body;
@@ -182,7 +184,7 @@ void print_edits(const json& job) {
 int bulk(const Context& context, const BulkFlags& o) {
   ApiClient client(context);
   const bool known = o.file.starts_with("blk_");
-  json job = known ? fetch(client, path_of(percent_encoded(o.file))) : upload(context, client, o);
+  json job = known ? fetch(client, bulk_path_of(percent_encoded(o.file))) : upload(context, client, o);
   if (!o.drop.empty() || !o.set.empty() || (known && !o.pay_at.empty()))
     job = change(client, job, "correct", correction_of(o));
   if (o.submit) job = change(client, job, "submit");
