@@ -115,6 +115,7 @@ std::vector<ScreenedName> Screener::names_of(const AccountRow& wallet, const Cus
   PaymentSide side = side_of(wallet);
   side.customer = customer;
   std::vector<ScreenedName> names;
+  names.reserve(2);  // its name and its number
   add_names(side, names);
   return names;
 }

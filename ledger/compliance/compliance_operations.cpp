@@ -257,6 +257,7 @@ WalletNames ComplianceOperations::wallet_names(ReadWalletNames question) const {
   WalletNames found{.lists = lists_, .revision = revision_};
   for (const auto name : records_.records().names(refused_party_type.name))
     found.revision += std::ssize(records_.records().history(refused_party_type.name, name));
+  found.wallets.reserve(std::min(question.most, rows.size() - question.account));
   const auto has_more = [&] { return question.account < rows.size() || question.renamed < renamed.size(); };
   while (has_more() && found.wallets.size() < question.most) {
     const AccountRow& row = question.account < rows.size() ? rows[question.account++]
