@@ -3,6 +3,9 @@
 # shellcheck source=tests/install/history_fixture.sh
 source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
 
+# The command also ends with 1 while its last check is too old, so its words must be there too.
+change_is_noticed() { ends_with 1 settlectl invariants && grep -q 'a changed event, entry or payment' said; }
+
 test_a_payout_comes_with_its_bank_messages_and_statement_lines_and_is_checked_without_a_server() {
   start_development
   ends_with 0 settlectl demo
@@ -34,8 +37,7 @@ test_a_payee_that_is_changed_after_its_seal_stops_payments_and_fails_the_evidenc
   ends_with 1 settlectl evidence "$(id_of true)" --out forged
   ends_with 1 settlectl evidence check forged
   said 'was changed after it was sealed'
-  eventually ends_with 1 settlectl invariants
-  said 'a changed event, entry or payment'
+  eventually change_is_noticed
 
   # Without its seals the books look right, but the node has seen them.
   ends_with 0 settlectl jobs run history
@@ -83,8 +85,6 @@ test_no_value_in_the_database_switches_the_anchor_off_and_a_reseal_counts_once()
   remove_seals
   forgery_is_noticed
 }
-
-change_is_noticed() { ends_with 1 settlectl invariants && grep -q 'a changed event, entry or payment' said; }
 
 test_no_value_in_the_database_keeps_a_period_from_its_check_or_its_evidence() {
   start_development
