@@ -63,11 +63,16 @@ void DefaultPlay::decide(const std::string& id, json choice, const std::function
 // bank's books show.
 void DefaultPlay::work_on(const std::string& id, bool is_calm) {
   const json run = house_.get("/netting-runs/" + id);
-  for (const json& one : run.at("instructions"))
-    if (const auto known = bank_.by_reference(text_in(one, "id")); known && one_in(chance_, 3))
-      decide(id, {{"option", known->standing == sandbox::Standing::COMPLETED ? "executed" : "not_executed"},
+  for (const json& one : run.at("instructions")) {
+    const auto known = bank_.by_reference(text_in(one, "id"));
+    // A dispute stops the other legs of its netting, and some of them may not have left yet.
+    const bool has_never_left = !known && is_calm && text_in(one, "state") == "stopped";
+    const bool is_executed = known && known->standing == sandbox::Standing::COMPLETED;
+    if ((known || has_never_left) && one_in(chance_, 3))
+      decide(id, {{"option", is_executed ? "executed" : "not_executed"},
                   {"instruction", one.at("id")},
                   {"bank_reference", "by phone"}});
+  }
   if (is_calm && !run.at("options").empty())
     for (const json& one : run.at("options").at(0).at("positions"))
       pay_in(text_in(one, "bank"), francs_in(one, "short_by"));
@@ -113,7 +118,11 @@ DefaultPlay::Francs DefaultPlay::moved_by_bank() const {
 std::string DefaultPlay::difference() {
   const auto open = house_.list("/netting-runs?open=true");
   for (const json& run : open) work_on(text_in(run, "id"), true);
-  if (!open.empty()) return "a netting stays: " + open.front().dump();
+  if (!open.empty()) {
+    const json run = house_.get("/netting-runs/" + text_in(open.front(), "id"));
+    return "a netting stays: " + open.front().dump() + ", with the instructions " +
+           run.at("instructions").dump();
+  }
   Francs moved = moved_by_bank();
   for (const auto& [bank, id] : vostros_) {
     if (const auto has = francs_in(house_.get("/accounts/" + id), "balance"); has != on_vostros_.at(bank))
