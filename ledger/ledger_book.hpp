@@ -11,6 +11,7 @@
 // After a decision the memory is ahead of the database. So the caller commits the batch before it answers, or
 // discards the book.
 #pragma once
+#include "domain/bulk/recent_singles.hpp"
 #include "domain/settlements/retries.hpp"
 #include "ledger/books/journal_operations.hpp"
 #include "ledger/compliance/compliance_operations.hpp"
@@ -54,6 +55,7 @@ class LedgerBook {
 
   RecentRetries retries;
   RecentRows payroll_rows;
+  RecentSingles singles;
   Recovery recovery{settings_, core_, records_.records(), open_};
   OnBehalf on_behalf{settings_, core_, records_, participants_, sums_};
   RiskCheck risk_check{settings_, core_, records_, risk_};

@@ -81,7 +81,7 @@ struct ChangeBulk {
   /// Returns what an operator may charge for a payment. The supervisor sets it if there are prices.
   std::function<std::int64_t(const PricedPayment&)> operators_fee = {};
   Text note = {};                       // why the program itself pauses the job
-  bool checks_single_payments = false;  // see BulkJobSettings
+  bool checks_single_payments = false;  // set by the supervisor
 };
 
 /// Makes a new job of all rows that have provably paid nothing and were not sent again before. A person has
@@ -202,6 +202,13 @@ struct ReadFailedRows {
   std::int64_t after = 0;
   int limit = 1'000;
 };
+/// Marks the unsent rows that single payments have paid as failed. Answer: PaidRowsLeftOut.
+struct LeaveOutPaidRows {
+  BulkId job;
+};
+struct PaidRowsLeftOut {
+  std::int64_t compared_up_to = 0;  // see PayrollRow
+};
 /// Records that these rows are about to go to the ledger. So a stop knows which rows may still be paid.
 struct BeginBulkPortion {
   BulkId job;
@@ -245,6 +252,7 @@ using BulkStoreActor = caf::typed_actor<
     caf::replies_to<ReadFailedRows>::with<BulkRows>, caf::replies_to<ChangeBulk>::with<BulkFound>,
     caf::replies_to<ReadBulk>::with<BulkFound>, caf::replies_to<ListBulks>::with<BulkPage>,
     caf::replies_to<ReadBulkItems>::with<BulkItemPage>,
+    caf::replies_to<LeaveOutPaidRows>::with<PaidRowsLeftOut>,
     caf::replies_to<BeginBulkPortion>::with<BulkPortionBegun>,
     caf::replies_to<ReadOpenBulkPayments>::with<OpenBulkPayments>,
     caf::replies_to<ReadBulkEvents>::with<BulkEvents>>;

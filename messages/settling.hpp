@@ -15,10 +15,20 @@
 
 #include <chrono>
 #include <functional>
+#include <optional>
 
 namespace settled {
 
 struct MerchantSettlement;  // domain/merchants/merchant_settlement.hpp
+
+/// What the ledger needs to compare a row of a payroll with single payments.
+struct PayrollRow {
+  /// The payroll was compared with the single payments up to this event. 0: not yet. If a later one may have
+  /// paid a row, the ledger refuses the whole request with `changed_meanwhile`, and the job compares again.
+  std::int64_t compared_up_to = 0;
+  std::string own_reference = {};  // It is empty if another row of the request has the same reference.
+  bool is_of_staff = false;        // A merchant cannot see a payroll that staff have uploaded.
+};
 
 /// One order as the API received it. Its form is checked. Nothing is decided yet.
 struct NewSettlement {
@@ -31,7 +41,7 @@ struct NewSettlement {
   SettlementId earlier_try = {};  // of a retry or a re-run: the settlement that it repeats
   /// It is a transfer of a pain.001, which may also have come as an order between banks.
   bool of_order_file = false;
-  bool of_staffs_payroll = false;  // A merchant cannot see such a payroll.
+  std::optional<PayrollRow> payroll_row = {};
   /// What `request_digest` would be with this metadata. It may be empty if the metadata has one member at
   /// most.
   std::function<Digest(const std::string& metadata)> digest_with = {};

@@ -5,6 +5,7 @@
 #include "text/catalogue/bulk.hpp"
 
 #include <algorithm>
+#include <unordered_map>
 
 namespace settled {
 namespace {
@@ -82,6 +83,9 @@ void take_answer(JobSelf self, std::int64_t begun, std::vector<BulkRow>& rows, c
       if (!payment.failure_code.empty())
         note_failure(state, rows[i], payment.failure_code,
                      Text::from_stored(payment.phrase).value_or(verbatim(payment.failure_detail)));
+    } else if (one.refusal.code == Errc::changed_meanwhile) {
+      state.must_compare = true;
+      again.push_back(std::move(rows[i]));
     } else if (transient(one.refusal.code)) {
       again.push_back(std::move(rows[i]));
     } else {
@@ -93,7 +97,7 @@ void take_answer(JobSelf self, std::int64_t begun, std::vector<BulkRow>& rows, c
   if (!again.empty()) {
     portion.last_row = again.front().number - 1;
     state.ready.push_front(std::move(again));
-    go_on_later(self);
+    if (!state.must_compare) go_on_later(self);
   }
   state.to_keep.push_back(std::move(portion));
 }
@@ -105,14 +109,20 @@ void send(JobSelf self, std::int64_t portion) {
   SubmitSettlements question{.caller = state.job.approved_by, .orders = {}, .may_wait = true};
   question.caller.seconded = state.job.seconded;
   question.orders.reserve(rows.size());
+  std::unordered_map<std::string_view, int> rows_with_reference;
+  for (const BulkRow& row : rows) ++rows_with_reference[row.reference];
   for (const BulkRow& row : rows)
-    question.orders.push_back({.idempotency_key = bulk_key(state.job.id, row.number),
-                               .request_digest = bulk_digest(state.job.id, row),
-                               .order = order_of(state.job, row),
-                               .trace_id = trace_of(state.job.id),
-                               .earlier_try = row.earlier_try,
-                               .of_order_file = is_order_file(state.job),
-                               .of_staffs_payroll = state.job.uploaded_for.empty()});
+    question.orders.push_back(
+        {.idempotency_key = bulk_key(state.job.id, row.number),
+         .request_digest = bulk_digest(state.job.id, row),
+         .order = order_of(state.job, row),
+         .trace_id = trace_of(state.job.id),
+         .earlier_try = row.earlier_try,
+         .of_order_file = is_order_file(state.job),
+         .payroll_row =
+             PayrollRow{.compared_up_to = state.compared_up_to,
+                        .own_reference = rows_with_reference[row.reference] == 1 ? row.reference : "",
+                        .is_of_staff = state.job.uploaded_for.empty()}});
   const auto sent = std::make_shared<std::vector<BulkRow>>(std::move(rows));
   // A repeat is safe: whatever was recorded is found again under its key.
   self->request(state.settings.intake, state.settings.answer_max, std::move(question))
@@ -165,21 +175,12 @@ void keep(JobSelf self) {
 void change(JobSelf self, BulkStep step, const Text& note = {}) {
   auto& state = self->state;
   state.changing = true;
-  ChangeBulk request{.job = state.job.id,
-                     .step = step,
-                     .caller = {},
-                     .note = note,
-                     .checks_single_payments = state.settings.checks_single_payments};
-  self->request(state.settings.store, caf::infinite, std::move(request))
+  self->request(state.settings.store, caf::infinite,
+                ChangeBulk{.job = state.job.id, .step = step, .caller = {}, .note = note})
       .then(
-          [self, asked_at = self->clock().now()](const BulkFound& changed) {
+          [self](const BulkFound& changed) {
             auto& s = self->state;
             s.changing = false;
-            s.has_begun = true;
-            // The search for single payments takes at most a fiftieth of the job's time.
-            const auto now = self->clock().now();
-            s.begin_again_at =
-                now + std::max<std::chrono::nanoseconds>(std::chrono::seconds(2), 50 * (now - asked_at));
             if (changed.found) {
               s.job = changed.found->job;
               self->send(s.supervisor, BulkMoved{*changed.found});
@@ -190,14 +191,21 @@ void change(JobSelf self, BulkStep step, const Text& note = {}) {
           later(self, &BulkJobState::changing));
 }
 
-/// Has the store leave out the rows that were paid by hand meanwhile, and reads the other rows anew.
-/// REQUIRES: a portion is ready, and none is being read or sent.
-void begin_again(JobSelf self) {
-  auto& state = self->state;
-  state.last_read = state.ready.front().front().number - 1;
-  state.ready.clear();
-  state.read_all = state.has_begun = false;
-  change(self, BulkStep::begin);
+/// Has the store leave out the rows that single payments have paid, and reads the other rows anew.
+/// REQUIRES: a portion is ready, and none is being read, sent or kept.
+void compare_with_single_payments(JobSelf self) {
+  self->state.changing = true;
+  self->request(self->state.settings.store, caf::infinite, LeaveOutPaidRows{self->state.job.id})
+      .then(
+          [self](const PaidRowsLeftOut& done) {
+            auto& s = self->state;
+            s.compared_up_to = done.compared_up_to;
+            s.last_read = s.ready.front().front().number - 1;
+            s.ready.clear();
+            s.changing = s.must_compare = s.read_all = false;
+            go_on(self);
+          },
+          later(self, &BulkJobState::changing));
 }
 
 /// Each row is sent, and the store knows it.
@@ -205,10 +213,11 @@ bool all_sent(const BulkJobState& s) {
   return s.read_all && s.ready.empty() && s.to_keep.empty() && !s.sending && !s.changing;
 }
 
-void take_counts(BulkJobState& s, const BulkCounts& counts) {
-  s.open = counts.open - counts.at_banks;  // as in delays_later_rows
-  if (s.job.policy != BulkPolicy::go_on && s.trouble.empty() && counts.failed > s.job.failures_seen)
-    s.trouble = say_bulk("bulk_more_failed", counts.failed - s.job.failures_seen);
+void take_counts(BulkJobState& s, const BulkView& now) {
+  s.open = now.counts.open - now.counts.at_banks;  // as in delays_later_rows
+  const auto new_failures = now.counts.failed - now.job.failures_seen;
+  if (s.job.policy != BulkPolicy::go_on && s.trouble.empty() && new_failures > 0)
+    s.trouble = say_bulk("bulk_more_failed", new_failures);
 }
 
 void look(JobSelf self) {
@@ -232,7 +241,7 @@ void look(JobSelf self) {
             s.pause = moved ? std::chrono::nanoseconds(0) : 2 * s.pause;
             look_again();
             if (moved) self->send(s.supervisor, BulkMoved{*now.found});
-            take_counts(s, counts);
+            take_counts(s, *now.found);
             s.open += s.opened - opened_before;  // the store may not have seen these
             if (all_sent(s) && counts.open == 0 && s.trouble.empty() && !s.held)
               return change(self, BulkStep::finish);
@@ -252,7 +261,7 @@ void go_on(JobSelf self) {
     return;
   }
   if (state.settings.clock() < state.job.choices.pay_at) return;  // each look leads here again
-  if (!state.has_begun) return change(self, BulkStep::begin);
+  if (state.job.state == BulkState::APPROVED) return change(self, BulkStep::begin);
   if (!state.trouble.empty()) {
     if (!busy) change(self, BulkStep::pause, state.trouble);
     return;
@@ -260,10 +269,10 @@ void go_on(JobSelf self) {
   if (!state.reading && !state.read_all && state.ready.size() < 2) read(self);
   const auto open_max = state.job.policy == BulkPolicy::go_on ? state.settings.open_max : 1;
   if (state.sending || state.ready.empty() || state.open >= open_max) return;
-  if (!state.settings.checks_single_payments || self->clock().now() < state.begin_again_at)
+  if (!state.must_compare)
     begin_portion(self);
   else if (!state.reading && !state.keeping)
-    begin_again(self);
+    compare_with_single_payments(self);
 }
 
 void begin(JobSelf self, BulkId job) {
@@ -274,8 +283,7 @@ void begin(JobSelf self, BulkId job) {
             if (!found.found) return self->quit();
             state.job = found.found->job;
             state.last_read = state.job.last_row;
-            state.has_begun = state.job.state == BulkState::RUNNING && !state.settings.checks_single_payments;
-            take_counts(state, found.found->counts);
+            take_counts(state, *found.found);
             state.held = state.job.state != BulkState::APPROVED && state.job.state != BulkState::RUNNING;
             self->send(self, LookAtBulk{});
             go_on(self);

@@ -6,6 +6,7 @@
 //              any moment: a row that is sent again has the same key, and gets the settlement that it
 //              has.
 // Asks         the store before each portion. So no portion begins after a pause or a stop is recorded.
+// Leaves out   the rows that single payments have paid, whenever the ledger asks for that comparison.
 // Waits for    the intake, if it has no room, and for the operators: at most `open_max` payments are on
 //              their way. If an error stops the job, a portion waits for the end of the one before.
 // Pauses       the job if the account has no money left, and if its policy says that errors stop it.
@@ -40,8 +41,6 @@ struct BulkJobSettings {
   IntakeActor intake;
   /// REQUIRES: the process had taken over the ledger by then.
   Micros process_start = 0;
-  /// A row that a single payment has paid is sent only if its approver has allowed that.
-  bool checks_single_payments = false;
   int portion = 1'000;  // rows in one question to the intake
   /// The same for a re-run, or if an error stops the job: the rest of such a portion is still paid.
   int careful_portion = 100;
@@ -62,17 +61,17 @@ struct BulkJobState {
   std::deque<std::vector<BulkRow>> ready;  // portions that can be sent, in the order of the file
   std::deque<KeepBulkPortion> to_keep;     // portions that were sent
   bool reading = false, sending = false, keeping = false, looking = false, changing = false;
-  bool has_begun = false;                       // it need not ask the store for `BulkStep::begin`
-  bool waits = false;                           // for `retry_after`
-  bool read_all = false;                        // no row is left to read
-  bool held = false;                            // it does not run any more
-  std::int64_t last_read = 0;                   // row
-  std::int64_t open = 0;                        // payments on their way, about
-  std::int64_t opened = 0;                      // all that this actor has put on their way
-  BulkCounts seen;                              // at the last look
-  std::chrono::nanoseconds pause{0};            // until the next one
-  caf::actor_clock::time_point begin_again_at;  // to find the single payments that have come since
-  Text trouble;                                 // why the job has to pause
+  bool must_compare = false;  // the ledger has sent rows back, because single payments may have paid some
+  std::int64_t compared_up_to = 0;    // see PayrollRow
+  bool waits = false;                 // for `retry_after`
+  bool read_all = false;              // no row is left to read
+  bool held = false;                  // it does not run any more
+  std::int64_t last_read = 0;         // row
+  std::int64_t open = 0;              // payments on their way, about
+  std::int64_t opened = 0;            // all that this actor has put on their way
+  BulkCounts seen;                    // at the last look
+  std::chrono::nanoseconds pause{0};  // until the next one
+  Text trouble;                       // why the job has to pause
   static inline const char* name = "bulk_job";
 };
 BulkJobActor::behavior_type bulk_job(BulkJobActor::stateful_pointer<BulkJobState> self,

@@ -165,34 +165,6 @@ AccountId OrderDecider::payer_of(const SettlementOrder& order) const {
   return wallet ? wallet->id : AccountId();
 }
 
-void OrderDecider::remember_row(const NewSettlement& asked, const Settlement& row) {
-  if (row.status == Status::FAILED || !book_.settings().is_strict("equal_payout")) return;
-  const auto& accounts = book_.facts.core.accounts();
-  const bool is_unexpected =
-      row.order.first_try ||
-      (asked.of_staffs_payroll && !accounts.owner(accounts.find(row.debit_account)).empty());
-  if (is_unexpected || !final_status(row.status))
-    book_.payroll_rows.add(asked.order, row.debit_account, {row.id, row.created_at, is_unexpected});
-}
-
-FoundReasons OrderDecider::equal_row(const SettlementOrder& order) {
-  if (book_.payroll_rows.empty() || order.job || !is_spending(order) ||
-      !book_.settings().is_strict("equal_payout"))
-    return {};
-  const auto is_open = [](const Try& one) { return !final_status(one.settlement->status); };
-  for (const auto& found : book_.payroll_rows.equal_to(order, payer_of(order), book_.settings().clock())) {
-    // A row that has ended in this batch is not in the database yet, and counts as on its way.
-    const auto row = recorded(found.id);
-    if (row && !found.has_same_payee && is_reference_shared(*row)) continue;
-    const auto tries = row ? tries_of(first_try_of(*row)) : std::vector<Try>();
-    const auto id = found.id.text();
-    if (!row || std::ranges::any_of(tries, is_open)) return may_repeat(id, say_try("equal_to_open_row", id));
-    if (found.is_unexpected && std::ranges::any_of(tries, may_have_paid))
-      return may_repeat(id, say_try("equal_to_paid_row", id));
-  }
-  return {};
-}
-
 FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settlement& unpaid) {
   if (book_.retries.empty() || !is_spending(order)) return {};
   auto retries = book_.retries.equal_to(order, payer_of(order), book_.settings().clock());

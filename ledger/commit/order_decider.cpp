@@ -11,6 +11,7 @@
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/catalogue/payments.hpp"
+#include "text/catalogue/tries.hpp"
 #include "text/encoding/plain_text.hpp"
 #include "text/json/json_value.hpp"
 #include "text/time.hpp"
@@ -143,6 +144,9 @@ bool OrderDecider::may_open_own(const OpenSettlements& request) const {
 }
 
 std::optional<Submissions> OrderDecider::open_settlements(const OpenSettlements& request) {
+  if (needs_new_comparison(request))
+    return Submissions{
+        {request.items.size(), {.refusal = {Errc::changed_meanwhile, "", say_try("compare_payroll_again")}}}};
   // A refund changes the row of its transfer. All transfers are looked up before the first order is decided,
   // because a request waits for the next batch as a whole.
   std::unordered_map<SettlementId, SettlementPtr> transfers;  // by the id that the refund names
@@ -231,7 +235,11 @@ Submission OrderDecider::record(const Caller& caller, const OpenSettlements::Ite
   if (may_have_equal(new_order(s.order, item.order.of_order_file)) && s.status != Status::FAILED)
     batch_.may_be_equal.emplace(s.order.obligation_id, place);
   if (is_retried_disbursement(s.order) || is_replay(s.order)) book_.retries.add(result.settlement);
-  if (s.order.job) remember_row(item.order, s);
+  if (s.status == Status::FAILED) return result;
+  if (s.order.job)
+    remember_row(item.order, s);
+  else
+    remember_single(item.order.order, s);
   return result;
 }
 

@@ -34,6 +34,11 @@ class OrderDecider : BatchView {
   FoundReasons equal_retry(const SettlementOrder& order, const Settlement& unpaid);
   /// Notes the payment of a payroll's row for `equal_row`.
   void remember_row(const NewSettlement& asked, const Settlement& row);
+  /// Notes a single payment for `needs_new_comparison`.
+  void remember_single(const SettlementOrder& asked, const Settlement& single);
+  /// Returns true if the request has a row of a payroll that a single payment may have paid since the payroll
+  /// was last compared with them.
+  bool needs_new_comparison(const OpenSettlements& request);
   /// Returns the reason to review a single payment, if an equal row of a payroll is still on its way, or has
   /// paid although its sender may not know that.
   FoundReasons equal_row(const SettlementOrder& order);

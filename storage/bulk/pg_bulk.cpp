@@ -4,6 +4,7 @@
 #include "storage/bulk/pg_bulk_decisions.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
 #include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/bulk/pg_bulk_singles.hpp"
 #include "storage/bulk/pg_bulk_twins.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/pg/database_actor.hpp"
@@ -84,6 +85,14 @@ BulkRows answer(pqxx::work& tx, const ReadUnsentRows& q) {
 }
 
 BulkRows answer(pqxx::work& tx, const ReadFailedRows& q) { return read_bulk_rows(tx, q); }
+
+PaidRowsLeftOut answer(pqxx::work& tx, const LeaveOutPaidRows& q) {
+  // The comparison sees at least the events that were committed before it.
+  const auto last_event =
+      tx.exec1("select coalesce(min(last_seq), 0) from ledger_writers")[0].as<std::int64_t>();
+  if (auto job = read_bulk_job(tx, q.job, true)) leave_out_rows_paid_singly(tx, *job);
+  return {last_event};
+}
 
 BulkPortionBegun answer(pqxx::work& tx, const BeginBulkPortion& q) {
   const auto begun = tx.exec_params(R"(

@@ -76,6 +76,13 @@ std::optional<Refusal> refuse_rows_paid_singly(pqxx::transaction_base& tx, const
       q.allow_repeat ? say_try("own_id_in_repeat_of", job.id.text()) : say_try("drop_or_allow_repeat")};
 }
 
+/// Counts the rows that this approval lets pay although single payments match them.
+/// REQUIRES: the approval was not refused.
+std::int64_t count_allowed_rows(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+  return q.checks_single_payments && q.allow_repeat && !job.rerun_of ? std::ssize(rows_paid_singly(tx, job))
+                                                                     : 0;
+}
+
 bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {
   if (job.uploaded_for.empty()) return false;
   Records records = read_versions_of(tx, second_person_type.name, job.uploaded_for);
@@ -190,14 +197,13 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   auto job = read_bulk_job(tx, q.job, true);
   if (!job || !job->shown() || !job->is_seen_by(q.caller.participant)) return no_bulk_job(tx, q.job);
   const auto shown = [&] { return BulkFound{.found = view_bulk_job(tx, std::move(*job)), .refusals = {}}; };
-  // The job's actor also asks to begin after a pause or a restart, and now and then while the job runs.
-  if (q.step == BulkStep::begin && q.checks_single_payments) leave_out_rows_paid_singly(tx, *job);
   const auto to = next(job->state, q.step);
   if (!to)
     return done_before(*job, q) ? shown()
                                 : bulk_refused(wrong_state(*job, input::subject, say_bulk("bulk_verbs")));
   if (q.step == BulkStep::approve) job->twins = twins_of(tx, *job);
   if (auto refusal = refuse_step(tx, *job, q)) return bulk_refused(std::move(*refusal));
+  if (q.step == BulkStep::approve) job->rows_repeating_singles = count_allowed_rows(tx, *job, q);
   if (q.step == BulkStep::approve && !sign(*job, q)) {
     record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
     return shown();

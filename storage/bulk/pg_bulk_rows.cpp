@@ -90,12 +90,15 @@ constexpr PgColumnOfJob totals_column{"totals", Of::text,
                                                               .amount = number_member(one, "amount"),
                                                               .fee = number_member(one, "fee")});
                                       }};
+/// The item without a job counts the rows that repeat single payments.
 constexpr PgColumnOfJob twins_column{
     "twins", Of::text,
     [](PgArray& values, const J& j) {
-      values.text(json_array(j.twins, [](const J::Twin& twin) {
+      auto twins = j.twins;
+      if (j.rows_repeating_singles > 0) twins.push_back({.job = {}, .rows = j.rows_repeating_singles});
+      values.text(json_array(twins, [](const J::Twin& twin) {
         return JsonObject{}
-            .text("job", twin.job.text())
+            .text("job", twin.job ? twin.job.text() : "")
             .number("rows", twin.rows)
             .flag("lost", twin.is_lost)
             .done();
@@ -105,6 +108,8 @@ constexpr PgColumnOfJob twins_column{
       for (const JsonValue& one : items_of(text))
         if (const auto id = BulkId::from(text_member(one, "job")))
           j.twins.push_back({*id, number_member(one, "rows"), text_member(one, "lost") == "true"});
+        else
+          j.rows_repeating_singles = number_member(one, "rows");
     }};
 constexpr PgColumnOfJob note_column{
     "note", Of::text, [](PgArray& values, const J& j) { values.text(j.note.empty() ? "" : kept(j.note)); },

@@ -53,8 +53,8 @@ std::vector<RowPaidSingly> rows_paid_singly(pqxx::transaction_base& tx, const Bu
       order by has_reference desc, n, payment)",
                                         still_pays);
   const BulkJob original = read_original_job(tx, job);
-  const Micros since =
-      original.approved_by.empty() ? original.uploaded_at - repeat_days * one_day : original.approved_at;
+  const bool were_allowed = !original.approved_by.empty() && original.rows_repeating_singles > 0;
+  const Micros since = were_allowed ? original.approved_at : repeats_count_from(tx, original);
   std::vector<RowPaidSingly> paid;
   // One payment pays one row, and a row with its reference comes first.
   std::set<std::int64_t> rows;

@@ -16,9 +16,9 @@ struct RowPaidSingly {
   SettlementId payment;
 };
 
-/// Returns the unsent rows that have such a payment, in the order of the file. For a file that awaits its
-/// approval, the payments count from `repeat_days` before its upload. The approver decides about these, so
-/// for an approved file and its re-runs, only the payments since that approval count.
+/// Returns the unsent rows that have such a payment, in the order of the file. The payments count from
+/// `repeats_count_from`. But if the approver has allowed such rows, only the payments since that approval
+/// count, for the file and for its re-runs.
 std::vector<RowPaidSingly> rows_paid_singly(pqxx::transaction_base& tx, const BulkJob& job);
 
 /// Marks those rows as failed, so that they are not sent. REQUIRES: the job is approved, and locked.

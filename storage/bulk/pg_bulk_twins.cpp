@@ -1,6 +1,7 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 
 #include "storage/bulk/pg_bulk_rows.hpp"
+#include "storage/pg/pg_results.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
 #include "text/time.hpp"
 
@@ -40,12 +41,21 @@ bool has_references(pqxx::transaction_base& tx, BulkId job) {
 }
 }  // namespace
 
+Micros repeats_count_from(pqxx::transaction_base& tx, const BulkJob& original) {
+  const auto first = tx.exec_params1(R"(
+      with recursive drafts(replaces, uploaded_at) as (
+        select $1::uuid, $2::timestamptz
+        union select j.replaces, j.uploaded_at from drafts d join bulk_jobs j on j.id = d.replaces)
+      select min(uploaded_at) from drafts)",
+                                     to_string(original.replaces.uuid), rfc3339(original.uploaded_at));
+  return micros_from(first[0].c_str()) - repeat_days * one_day;
+}
+
 std::vector<BulkJob::Twin> twins_of(pqxx::transaction_base& tx, const BulkJob& job) {
   const BulkJob original = read_original_job(tx, job);
-  // Counted from the upload, so that a forgotten draft does not lose its twins.
   auto candidates = "approved_by <> '' and currency = " + tx.quote(std::string(job.currency.code())) +
                     " and (ended_at is null or ended_at > " +
-                    tx.quote(rfc3339(original.uploaded_at - repeat_days * one_day)) + ')';
+                    tx.quote(rfc3339(repeats_count_from(tx, original))) + ')';
   if (!has_references(tx, job.id)) candidates += " and account = '" + to_string(job.account.uuid) + '\'';
   const auto also_references = std::string(same_amount) + " and " + references_agree;
   auto twins = job.rerun_of ? std::vector<BulkJob::Twin>() : lost_twins_of(tx, job);

@@ -11,6 +11,10 @@ namespace settled {
 /// Salaries are the same each month, so a payment that is older than this says nothing about a row.
 inline constexpr int repeat_days = 10;
 
+/// Returns the time from which other payments are compared with a file. That is `repeat_days` before its
+/// first draft was uploaded, so that neither a correction nor a late approval hides a payment.
+Micros repeats_count_from(pqxx::transaction_base& tx, const BulkJob& original);
+
 /// The approved files that have paid rows of this one since ten days before its upload, or still may pay
 /// them. Two rows pay the same if number and amount are equal, and also the paying account or else the
 /// reference. A row that has provably paid nothing does not count.

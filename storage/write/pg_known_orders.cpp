@@ -174,30 +174,31 @@ std::vector<SettlementPtr> read_recent_retries(pqxx::transaction_base& tx) {
   return retries;
 }
 
-// As OrderDecider::remember_row. A transfer to one of our own wallets does not store its number.
+// As OrderDecider::remember_row. A transfer to one of our own wallets does not store its number, and has its
+// reference only in its metadata.
 RecentRows read_recent_rows(pqxx::transaction_base& tx) {
   const auto rows = tx.exec_params(R"(
       with jobs as (
         select j.id, j.uploaded_for = '' and coalesce(a.owner, '') <> '' as is_unseen from bulk_jobs j join accounts a on a.id = j.account
         where j.approved_by <> '' and (j.ended_at is null or j.ended_at > now() - $1::int * interval '1 day'))
-      select s.id, s.created_at, is_unseen or first_try is not null, debit_account, amount, obligation_id, payee_party,
+      select s.id, s.created_at, is_unseen or first_try is not null, debit_account, amount,
+             coalesce(case when count(*) over (partition by job, of_transfer) = 1 then of_transfer end, obligation_id), payee_party,
              coalesce(payee_msisdn, (select msisdn from accounts where id = credit_account and flow = 'transfer'))
-      from jobs, lateral (select * from settlement_transactions where job = jobs.id offset 0) s
-      where parent is null and status <> 'FAILED' and (is_unseen or first_try is not null or status <> 'COMPLETED')
+      from jobs, lateral (select *, case when flow = 'transfer' and metadata like '{"bulk_row":%' then metadata::json ->> 'reference' end as of_transfer
+                          from settlement_transactions where job = jobs.id and parent is null and status <> 'FAILED'
+                            and (is_unseen or first_try is not null or status <> 'COMPLETED') offset 0) s
       order by s.id)",
                                    RecentRetries::days);
   RecentRows recent;
-  for (const auto& row : rows) {
-    SettlementOrder order;
-    order.amount.minor = row[4].as<std::int64_t>();
-    order.obligation_id = row[5].c_str();
-    order.payee.id = recorded_party_id(row[6].c_str());
-    order.payee.phone = PhoneNumber(row[7].as<std::uint64_t>(0));
-    recent.add(order, {uuid_in(row[3])},
+  for (const auto& row : rows)
+    recent.add({.payer = {uuid_in(row[3])},
+                .amount = row[4].as<std::int64_t>(),
+                .phone = PhoneNumber(row[7].as<std::uint64_t>(0)),
+                .party = recorded_party_id(row[6].c_str()),
+                .reference = row[5].c_str()},
                {.id = {uuid_in(row[0])},
                 .sent_at = micros_from(row[1].c_str()),
                 .is_unexpected = row[2].as<bool>()});
-  }
   return recent;
 }
 

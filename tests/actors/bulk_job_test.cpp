@@ -1,6 +1,7 @@
 // The actor that has a file paid, over a store and an intake in memory.
 #include "actors/bulk/bulk_job.hpp"
 
+#include "domain/bulk/bulk_check.hpp"
 #include "domain/written/written_phone.hpp"
 #include "tests/sim/virtual_actors.hpp"
 
@@ -8,6 +9,7 @@
 #include <caf/typed_event_based_actor.hpp>
 
 #include <map>
+#include <set>
 
 namespace settled {
 BOOST_AUTO_TEST_SUITE(bulk_job_test)
@@ -23,6 +25,8 @@ struct Books {
   std::size_t recorded = 0;
   std::vector<BulkView> told;
   int lost_answers = 0;  // so many answers of the intake are lost after the orders were recorded
+  std::set<std::int64_t> paid_singly;  // The numbers of rows. Each of these payments is one event.
+  int comparisons = 0;
   /// What becomes of an order that has not been seen before.
   std::function<Submission(const NewSettlement&)> decide = [](const NewSettlement& order) {
     Settlement s;
@@ -70,6 +74,16 @@ BulkStoreActor::behavior_type store_in_memory(BulkStoreActor::pointer, const Boo
             }
         return found();
       },
+      [=](const LeaveOutPaidRows&) {
+        for (BulkRow& row : books->rows)
+          if (books->paid_singly.contains(row.number) && row.errors.empty()) {
+            row.errors = {cell_error("", "", {Errc::obligation_exists, "", verbatim("paid by hand")})};
+            ++books->job.refused;
+            ++books->job.failures_seen;
+          }
+        ++books->comparisons;
+        return PaidRowsLeftOut{std::ssize(books->paid_singly)};
+      },
       [=](const BeginBulkPortion&) { return BulkPortionBegun{books->job.state == BulkState::RUNNING}; },
       [](const ReadFailedRows&) { return BulkRows{}; },
       [=](const ChangeBulk& q) {
@@ -92,6 +106,8 @@ IntakeActor::behavior_type intake_in_memory(IntakeActor::pointer, const BooksPtr
       [=](const SubmitSettlements& call) -> caf::result<Submissions> {
         BOOST_TEST(call.caller.client == "awa");
         books->portions.push_back(call.orders.size());
+        if (call.orders.front().payroll_row.value().compared_up_to < std::ssize(books->paid_singly))
+          return Submissions{{call.orders.size(), {.refusal = {Errc::changed_meanwhile}}}};
         Submissions answer;
         for (const NewSettlement& order : call.orders) {
           if (const auto known = books->payments.find(order.idempotency_key);
@@ -193,6 +209,20 @@ struct Fixture {
 }  // namespace
 
 BOOST_FIXTURE_TEST_SUITE(job, Fixture)
+
+BOOST_AUTO_TEST_CASE(rows_that_were_read_ahead_are_left_out_if_single_payments_come_before_they_are_sent) {
+  books->job.policy = BulkPolicy::stop_on_error;
+  books->decide = [usual = books->decide, &paid_singly = books->paid_singly](const NewSettlement& order) {
+    if (order.order.amount.minor == 4) paid_singly = {5, 9, 36};  // Row 4 ends the first portion.
+    return usual(order);
+  };
+  run();
+  BOOST_TEST((books->job.state == BulkState::DONE));
+  BOOST_TEST(books->recorded == 32U);
+  BOOST_TEST(books->comparisons == 1);
+  for (const std::int64_t row : books->paid_singly)
+    BOOST_TEST(!books->payments.contains(bulk_key(books->job.id, row)));
+}
 
 BOOST_AUTO_TEST_CASE(each_row_is_paid_once_in_portions_and_the_job_ends) {
   run();

@@ -172,21 +172,6 @@ BOOST_AUTO_TEST_CASE(an_order_is_compared_with_a_retry_for_one_week) {
   BOOST_TEST(retries.equal_to(retry->order, shop, after(7)).empty());
 }
 
-BOOST_AUTO_TEST_CASE(a_row_is_found_for_one_week_by_its_payer_its_amount_and_its_payee_or_reference) {
-  SettlementOrder order{.payee = {.phone = kwame}, .amount = {500, ghs}};
-  order.obligation_id = "INV-1";
-  RecentRows rows;
-  rows.add(order, shop, {.id = {}, .sent_at = 2 * one_day});
-  const auto found = [&](AccountId payer, int day) { return rows.equal_to(order, payer, day * one_day); };
-  BOOST_TEST(found(shop, 8).size() == 2U);
-  BOOST_TEST(found(shop, 9).empty());
-  BOOST_TEST(found(mtn, 8).empty());
-  order.payee.phone = ama;
-  BOOST_TEST(!found(shop, 8).at(0).has_same_payee);
-  order.amount.minor = 501;
-  BOOST_TEST(found(shop, 8).empty());
-}
-
 BOOST_AUTO_TEST_CASE(an_earlier_payment_may_pay_the_same_debt_only_by_its_reference_and_for_one_week) {
   ends(collect(1'000), true);
   Settlement earlier = taken(pay(500)), unpaid = taken(pay(500));

@@ -58,6 +58,8 @@ BulkStoreActor SimPayroll::spawn_store() {
     return {handler<ReadRunningBulks>(), handler<ReadUnsentRows>(), handler<BeginBulkPortion>(),
             handler<KeepBulkPortion>(), handler<ChangeBulk>(), handler<ReadBulk>(),
             handler<ReadOpenBulkPayments>(),
+            // No single payment of the simulation pays a row.
+            [](const LeaveOutPaidRows&) { return PaidRowsLeftOut{std::numeric_limits<std::int64_t>::max()}; },
             // A job that runs does not ask these.
             [](const BeginBulk&) { return BulkFound{}; }, [](const FindPayees&) { return PayeesFound{}; },
             [](const KeepBulkRows&) { return Count{}; }, [](const EndBulkCheck&) { return BulkFound{}; },

@@ -160,6 +160,8 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "reference, so the row is not sent.",
      "Le paiement {id} a été ordonné après l'approbation de la paie. Il a le montant de cette ligne, et son "
      "bénéficiaire ou sa référence : la ligne n'est donc pas envoyée."},
+    {"compare_payroll_again", "The payroll must first be compared with the newest single payments.",
+     "La paie doit d'abord être comparée aux paiements isolés les plus récents."},
     {"row_in_new_file", "a new file with this row, if it is still owed",
      "un nouveau fichier avec cette ligne, si elle reste due"},
     {"equal_to_retry",

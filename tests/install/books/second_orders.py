@@ -2,14 +2,11 @@
 import datetime
 import json
 import re
-import time
 import unittest
 import uuid
 
 from house import IBAN, eventually
 from merchant_case import MerchantCase, slice_of
-
-OUTAGE_SECONDS = 15  # A running payroll looks for single payments more often than this.
 
 
 def soon():
@@ -373,11 +370,42 @@ class Payrolls(OrderCase):
             self.house.start()
             self.assertIn("still on its way", self.why_held(self.disburse(755, "+221773002001")))
             self.disburse(755, "+221773002101")
-            time.sleep(OUTAGE_SECONDS)
         finally:
             self.awa.post("connectors/pawapay/release", reason="it is back").ok()
         self.assertEqual((self.done(job)["paid"], self.done(job)["failed"]), (101, 1))
         self.assertEqual(self.ended("payments/" + self.disburse(755, "+221773002002")["id"])["outcome"], "succeeded")
+
+    def test_a_single_payment_is_reviewed_if_it_has_the_reference_of_a_row_that_a_rerun_paid_to_one_of_our_wallets(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        rows = [f"+22177300040{i},759,{reference}" for i, reference in enumerate(["INV-70", "INV-71", "Pay", "Pay"])]
+        for row in rows:
+            self.awa.post("accounts", kind="wallet", currency="XOF", msisdn=row.split(",")[0]).ok()
+        job = self.payroll("\n".join(rows), "msisdn,amount,reference", soon())
+        self.awa.post(f"bulk/{job['id']}/stop").ok()
+        self.rerun(job)
+        self.assertIn("has already paid", self.why_held(self.disburse(759, reference="INV-70")))
+        self.house.start()
+        self.assertIn("has already paid", self.why_held(self.disburse(759, reference="INV-71")))
+        self.assertEqual(self.ended("payments/" + self.disburse(759, reference="Pay")["id"])["outcome"], "succeeded")
+
+    def test_it_leaves_out_a_row_whose_single_payment_was_not_committed_yet_at_its_approval(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        job = self.payroll("+221773000410,760\n+221773000411,760", query=soon())
+        self.awa.post(f"bulk/{job['id']}/pause").ok()
+        self.disburse(760, "+221773000410")
+        self.house.in_books(f"update bulk_jobs set approved_at = now() where type_id('blk', id) = '{job['id']}'")
+        self.awa.post(f"bulk/{job['id']}/resume").ok()
+        self.assertEqual((self.done(job)["paid"], self.done(job)["failed"]), (1, 1))
+
+    def test_a_late_correction_hides_neither_a_single_payment_nor_an_earlier_file(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        earlier, single = self.done(self.payroll("+221773000420,761")), self.disburse(762, "+221773000421")
+        job = self.draft("+221773000420,761\n+221773000421,762\n+221773000422,763")
+        for amount in ("764", "765"):
+            job = self.shop.post(f"bulk/{job['id']}/correct", rows=[{"row": 4, "amount": amount}]).ok()
+            self.house.in_books(f"update bulk_jobs set uploaded_at = now() + interval '11 days' where type_id('blk', id) = '{job['id']}'")
+        for named in (earlier, single):
+            self.refused(self.approve(job), 409, named["id"])
 
     def test_one_single_payment_pays_one_row_and_none_if_it_was_refunded(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
