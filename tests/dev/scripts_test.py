@@ -84,6 +84,12 @@ class Report(InATree):
         ended = self.report("true")
         self.assertEqual((ended.returncode, ended.stdout.splitlines()[-1]), (1, "1 passed, 1 failed, 0 skipped"))
 
+    def test_a_failure_is_named_with_its_errors(self):
+        self.write("results.xml", """<testsuite><testcase name="a" status="fail">
+            <system-out>Running 2 test cases...\na.cpp(7): error: in "sum": 1 != 2</system-out></testcase></testsuite>""")
+        self.assertEqual(self.call(sys.executable, "tests/report.py", "results.xml").stdout,
+                         'FAILED  a\n        a.cpp(7): error: in "sum": 1 != 2\n0 passed, 1 failed, 0 skipped\n')
+
 
 class Check(InATree):
     def setUp(self):
