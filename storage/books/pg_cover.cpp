@@ -68,34 +68,43 @@ std::string strays_since(Micros since) {
         select booked_as, for_break, letters_of(reference) as letters from journal_entries j
         where id > {0} and (select kind in ('wallet','vostro') from accounts where id = j.account_id))
       select * from (
-        select id, account_id, posting, reference, opened_at as at, state <> 'open' as is_booked, in_suspense from breaks b
+        select id, account_id, posting, reference, opened_at as at, state <> 'open' as is_booked, in_suspense,
+               item_id as line, null::uuid as journal from breaks b
         where account_id in ($1, $2) and kind = 'unknown_to_us' and (state = 'open' or closed_at > {1} and {2} <> 'nothing')
           and not exists (select from funded where for_break = b.id and booked_as in ('break', 'owner'))
         union all
-        select null, account_id, amount, reference, at, true, 0 from journal_entries j
+        select null, account_id, amount, reference, at, true, 0, null, id from journal_entries j
         where id > {0} and account_id in ($1, $2) and (kind = 'funding' or kind = 'entry' and exists (
           select from manual_lines where journal_id = j.id and account_id = j.account_id and amount > 0))) moved
       where posting < 0 or letters_of(reference) not in (select letters from funded where letters <> '')) strays)",
                      id_at(since), moment(since), booked_to("b"));
 }
 
-/// Returns the credits that may be this transfer and that make the house richer, until a statement shows the
-/// transfer by itself. A credit that is still open needs no such care, because it counts as owed.
-Total read_booked_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer) {
+/// Returns the credits that may be this transfer and that make the house richer on this day, until a
+/// statement shows the transfer by itself. A credit that is still open needs no such care, because it counts
+/// as owed.
+Total read_booked_credits(pqxx::transaction_base& tx, const OwnTransfer& transfer, Date day) {
   if (transfer.credit_shown) return 0;
   const Settlement& s = transfer.settlement;
   const Date first = transfer.debit_shown.value() - 3 * a_day;
-  const auto query =
-      fmt::format(R"(
+  const auto query = fmt::format(R"(
       select sum(posting) from (
         select posting from {0} where is_booked and posting > 0 and in_suspense = 0
                                   and (at > {1} or id is not null or posting between $3::bigint - $3 / 10 and $3)
+          and (at < {3}  -- We have booked it later, but the bank had booked it by that day:
+               or exists (select from {4} v where v.id = line and v.day <= $6::date)
+               or exists (select from reconciliation_matches m
+                          join ledger_entries e on e.account_id = m.account_id and e.version = any(m.entries)
+                          where m.account_id = strays.account_id and m.state = 'matched' and e.journal_id = journal
+                            and m.first_day < m.last_day and m.first_day <= $6::date and m.last_day > $6::date))
         union all  -- it has reached another account of ours
         select posting from breaks where id > {2} and account_id not in ($1, $2) and posting > 0 and (state = 'open' or closed_by <> 'settled')
                                      and nullif(letters_of(reference), '') in (letters_of($4), letters_of($5))) credits)",
-                  strays_since(utc_start_of(first)), moment(s.created_at), id_at(utc_start_of(first)));
+                                 strays_since(utc_start_of(first)), moment(s.created_at),
+                                 id_at(utc_start_of(first)), moment(utc_end_of(day)), lines_sql);
   return total_from(tx.exec_params1(query, to_string(transfer.from().uuid), to_string(transfer.to().uuid),
-                                    transfer.committed(), s.reference, s.order.obligation_id)[0]
+                                    transfer.committed(), s.reference, s.order.obligation_id,
+                                    to_string(day))[0]
                         .c_str());
 }
 
@@ -166,7 +175,7 @@ Cover CoverReader::cover(Currency currency, Date day) {
         cover.correct(one.account.id, items);
   for (const OwnTransfer& transfer : read_own_transfers_around(tx_, currency, end))
     if (cover.may_count(transfer))
-      cover.count_in_transit(transfer, read_booked_credits(tx_, transfer));
+      cover.count_in_transit(transfer, read_booked_credits(tx_, transfer, day));
     else
       cover.count_once(transfer);
   return cover;

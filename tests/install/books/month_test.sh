@@ -25,3 +25,7 @@ test_the_safeguarding_check_follows_the_banks_clock() {
 test_what_people_book_late_counts_on_the_banks_day() {
   cases one_clock LateBookings
 }
+
+test_a_later_funding_does_not_change_the_check_of_a_day_with_a_transfer_in_transit() {
+  cases one_clock LateTransfer
+}

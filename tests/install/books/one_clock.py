@@ -70,6 +70,35 @@ class LateBookings(WeekCase):
         self.assertEqual(self.check(4), ("covered", "99000", {"debited": "-3000000"}))
 
 
+class LateTransfer(WeekCase):
+    """On Monday, 1,000,000 leave for another safeguarding account, and no statement shows their arrival."""
+
+    def test_a_credit_may_be_its_arrival_only_from_the_day_on_which_the_bank_has_booked_it(self):
+        target = self.house.account(0, kind="nostro", bank="PAWA-SN", external_id="PAWA-1")
+        self.house.agree("own_account/" + target["id"], safeguarding=True)
+        other_bank = BankAccount(target)
+
+        def morning(days):
+            self.next_morning(days)
+            self.house.accept(self.awa.call("POST", "bank-statements", other_bank.statement(self.today - DAY)).ok())
+
+        def surpluses():
+            return [self.check(days)[1] for days in range((self.today - MONDAY).days)]
+
+        self.bank.book(MONDAY, -1_000_000, self.move(self.house.treasury, target, 1_000_000)["reference"])
+        morning(1)
+        self.house.fund(self.house.treasury, 200_000, "CAPITAL-2")
+        self.bank.book(self.today, 200_000, "CAPITAL-2")
+        self.bank.book(self.today, 300_000, "CAPITAL-3")
+        self.bank.book(self.today, 50_000, "APPORT-4")
+        morning(2)
+        self.assertEqual(surpluses(), ["100000", "100000"])
+        self.house.fund(self.house.treasury, 300_000, "CAPITAL-3")
+        self.close(next(one for one in self.breaks_of(self.house.treasury) if one["amount"] == "50000"), book_to="equity")
+        self.awa.post("reconciliations").ok()
+        self.assertEqual((surpluses(), self.breaks_of(self.house.treasury)), (["100000", "100000"], []))
+
+
 class OneClock(WeekCase):
     def test_1_a_payout_that_only_the_statement_confirms_is_no_shortfall(self):
         self.house.bank_does_next("silent")
