@@ -13,7 +13,10 @@ export const recentSamples = computed(() => samples.value.filter((sample) => sam
 export const live = signal<{ live: boolean; since: number; stream: boolean }>({ live: true, since: Date.now(), stream: false });
 export const now = signal(Date.now());
 setInterval(() => (now.value = Date.now()), 1_000);
-export const troubled = computed(() => (banks.value ?? []).filter((bank) => bank.state !== "working"));
+/** Only payments end a connector's recovery, so without any it is no trouble. */
+const isWell = ({ state, waiting, in_doubt }: Connector) =>
+  state === "working" || (state === "recovering" && waiting.count + in_doubt.count === 0);
+export const troubled = computed(() => (banks.value ?? []).filter((bank) => !isWell(bank)));
 
 const listeners = new Set<(kind: string) => void>();
 let again = (): void => {};

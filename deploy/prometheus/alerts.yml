@@ -157,9 +157,12 @@ groups:
 
   - name: settled-banks
     rules:
-      # 1 is a bank that has begun to answer again.
+      # 1 is a bank that has begun to answer again. Only payments end that state, so it counts only while some wait.
       - alert: SettledBankSilent
-        expr: settled_breaker_state > 0
+        expr: >
+          settled_breaker_state == 2
+          or settled_breaker_state == 1
+            and on (instance, connector) label_replace(settled_waiting_for_rail > 0, "connector", "$1", "rail", "(.*)")
         for: 2m
         labels: {severity: page}
         annotations:

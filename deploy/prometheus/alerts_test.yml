@@ -39,6 +39,16 @@ tests:
       - {expr: 'max_over_time(ALERTS{alertstate="firing"}[8h])', eval_time: 8h, exp_samples: []}
       - {expr: 'avg_over_time(settled:available[8h])', eval_time: 8h, exp_samples: [{labels: '{job="settled",instance="a"}', value: 1}]}
 
+  - name: A bank answers again, and its alert lasts only while payments wait
+    interval: 1m
+    input_series:
+      - {series: 'settled_breaker_state{job="settled",instance="a",connector="DAKAR"}', values: '2 2 1+0x10'}
+      - {series: 'settled_waiting_for_rail{job="settled",instance="a",rail="DAKAR"}', values: '6+0x5 0+0x6'}
+      - {series: 'up{job="settled",instance="a"}', values: '1+0x12'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="SettledBankSilent",alertstate="firing"})', eval_time: 4m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertname="SettledBankSilent"})', eval_time: 8m, exp_samples: []}
+
   - name: A bank falls silent at two in the morning
     interval: 1m
     external_labels: {settled_url: 'https://settled.example'}

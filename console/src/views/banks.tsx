@@ -234,7 +234,7 @@ function Bank({ bank }: { bank: Connector }) {
             bank.waiting.count > 0 && ["", <Total sums={bank.waiting} />],
             bank.waiting.count > 0 && [
               t("first_fails"),
-              first ? t("in_time", { time: countdown(Date.parse(first) - now.value) }) : t("never_while_held"),
+              first ? t("in_time", { time: countdown(Date.parse(first) - now.value) }) : t(bank.hold ? "held_nothing_fails" : "no_cut_off"),
             ],
           ]}
         />

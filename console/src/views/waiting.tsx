@@ -62,7 +62,7 @@ export function Waiting() {
                       <Mark tone="held" /> {t("held_nothing_fails")}
                     </>
                   ) : time === Infinity ? (
-                    t("nothing_fails")
+                    t("no_cut_off")
                   ) : (
                     t("first_fails_in", { time: countdown(time) })
                   )}
