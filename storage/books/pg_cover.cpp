@@ -92,10 +92,10 @@ Total read_booked_credits(pqxx::transaction_base& tx, const OwnTransfer& transfe
         select posting from {0} where is_booked and posting > 0 and in_suspense = 0
                                   and (at > {1} or id is not null or posting between $3::bigint - $3 / 10 and $3)
           and (at < {3}  -- We have booked it later, but the bank had booked it by that day:
-               or exists (select from {4} v where v.id = line and v.day <= $6::date)
+               or exists (select from {4} v where v.id = strays.line and v.day <= $6::date)
                or exists (select from reconciliation_matches m
                           join ledger_entries e on e.account_id = m.account_id and e.version = any(m.entries)
-                          where m.account_id = strays.account_id and m.state = 'matched' and e.journal_id = journal
+                          where m.account_id = strays.account_id and m.state = 'matched' and e.journal_id = strays.journal
                             and m.first_day < m.last_day and m.first_day <= $6::date and m.last_day > $6::date))
         union all  -- it has reached another account of ours
         select posting from breaks where id > {2} and account_id not in ($1, $2) and posting > 0 and (state = 'open' or closed_by <> 'settled')
