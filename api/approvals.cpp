@@ -76,6 +76,7 @@ void decide_payroll(const FrontContext& context, const RequesterPtr& asker, Bulk
                           .digest = digest,
                           .allow_repeat = verdict.allow_repeat,
                           .repeat_of = verdict.repeat_of,
+                          .allow_matched_rows = verdict.allow_matched_rows,
                           .note = verbatim(verdict.reason)};
   context.ask<BulkFound>(
       &FrontActors::bulk, change, asker,

@@ -162,8 +162,12 @@ struct BulkJob {
     bool is_lost = false;  // in a restore, after these rows had left
   };
   std::vector<Twin> twins;  // of a draft: as they are now. Later: as they were at its approval
-  /// So many rows matched a single payment at its approval, and its approver has said that both are due.
-  std::int64_t rows_repeating_singles = 0;
+  /// The rows that single payments may have paid. Of a draft: as they are now. Later: those that its approver
+  /// has allowed.
+  struct MatchedRows {
+    std::int64_t count = 0;
+    SettlementId newest_payment = {};
+  } matched = {};
   BulkId rerun_of;               // it sends again what failed in that job
   BulkId replaces, replaced_by;  // a corrected file and its draft name each other
   std::int64_t last_row = 0;     // all rows up to this one have their settlement, or were refused

@@ -29,7 +29,9 @@ struct PaymentMarks {
     };
     if (phone) take(hash_with(phone.digits()), true);
     if (party) take(hash_with(party.text()), true);
-    if (!reference.empty()) take(hash_with(reference), false);
+    std::string in_capitals = reference;
+    for (char& c : in_capitals) c = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+    if (!in_capitals.empty()) take(hash_with(in_capitals), false);
   }
 };
 

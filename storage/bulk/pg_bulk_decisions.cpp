@@ -64,23 +64,13 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
 }
 
 /// A re-run cannot be corrected, so it is not refused. It leaves such rows out when it begins.
-std::optional<Refusal> refuse_rows_paid_singly(pqxx::transaction_base& tx, const BulkJob& job,
-                                               const ChangeBulk& q) {
-  const bool is_allowed = q.allow_repeat && (!q.repeat_of || std::ranges::contains(*q.repeat_of, job.id));
-  if (!q.checks_single_payments || job.rerun_of || is_allowed) return std::nullopt;
-  const auto paid = rows_paid_singly(tx, job);
-  if (paid.empty()) return std::nullopt;
-  return Refusal{
-      Errc::obligation_exists, q.allow_repeat ? "/repeat_of" : "/allow_repeat",
-      say_try("rows_may_be_paid", paid.front().row, paid.front().payment.text(), std::ssize(paid)),
-      q.allow_repeat ? say_try("own_id_in_repeat_of", job.id.text()) : say_try("drop_or_allow_repeat")};
-}
-
-/// Counts the rows that this approval lets pay although single payments match them.
-/// REQUIRES: the approval was not refused.
-std::int64_t count_allowed_rows(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
-  return q.checks_single_payments && q.allow_repeat && !job.rerun_of ? std::ssize(rows_paid_singly(tx, job))
-                                                                     : 0;
+std::optional<Refusal> refuse_rows_paid_singly(const BulkJob& job, const ChangeBulk& q,
+                                               const RowsPaidSingly& paid) {
+  const auto count = std::ssize(paid.rows);
+  if (job.rerun_of || count == 0 || count == q.allow_matched_rows) return std::nullopt;
+  return Refusal{Errc::obligation_exists, "/allow_matched_rows",
+                 say_try("rows_may_be_paid", paid.rows.front().row, paid.rows.front().payment.text(), count),
+                 say_try("drop_or_allow_matched", count)};
 }
 
 bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {
@@ -91,11 +81,8 @@ bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {
   return lacks_own_signature(records, job.uploaded_for, job.uploaded_by, job.first_person);
 }
 
-bool will_leave_out_rows(pqxx::transaction_base& tx, const BulkJob& draft, const ChangeBulk& q) {
-  return draft.rerun_of && q.checks_single_payments && !rows_paid_singly(tx, draft).empty();
-}
-
-std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q,
+                                       const RowsPaidSingly& paid) {
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
   if (auto refusal = refuse_revoked_key(tx, q.caller)) return refusal;
@@ -116,27 +103,27 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
                    say_bulk("bulk_another_person")};
   if (is_second)
     if (auto refusal = cannot_be_second(q.caller, job.first_person, job.uploaded_at)) return refusal;
-  auto of_files = refuse_repeat(tx, job, q), of_singles = refuse_rows_paid_singly(tx, job, q);
-  // One permission can cover both, so the approver must hear of both.
-  if (of_files && of_singles) of_files->detail = and_also(of_files->detail, of_singles->detail);
-  if (of_files || of_singles) return of_files ? of_files : of_singles;
+  // These come first, because their remedy may be a new draft.
+  if (auto refusal = refuse_rows_paid_singly(job, q, paid)) return refusal;
+  if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
   const auto payer = read_paying_account(tx, job);
   const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
-  // Without some of its rows it needs less, and it pauses if the money runs out after all.
-  if (has < needed.minor && !will_leave_out_rows(tx, job, q))
+  // A re-run that leaves out rows needs less, and it pauses if the money runs out after all.
+  if (has < needed.minor && (!job.rerun_of || paid.rows.empty()))
     return Refusal{Errc::insufficient_funds, "",
                    say_bulk("bulk_short", shown(needed.minor), job.account.text(), shown(has)),
                    say_bulk("bulk_fund")};
   return refuse_short_float(tx, job, q);
 }
 
-std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
+std::optional<Refusal> refuse_step(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q,
+                                   const RowsPaidSingly& paid) {
   // Otherwise one person could submit another's draft, and approve it as the second one.
   if (q.step == BulkStep::submit && q.caller.client != job.uploaded_by)
     return Refusal{Errc::forbidden, input::subject, say_merchant("only_uploader_submits", job.uploaded_by)};
   if (q.step != BulkStep::approve && q.step != BulkStep::resume) return std::nullopt;
   if (q.awaits_sign_off) return Refusal{Errc::illegal_transition, "", say_recovery("waits_for_sign_off")};
-  if (q.step == BulkStep::approve) return refuse_approval(tx, job, q);
+  if (q.step == BulkStep::approve) return refuse_approval(tx, job, q, paid);
   // Since the backup, another file may have replaced this one.
   if (!q.checked_unpaid && is_from_a_backup(tx, job))
     for (const BulkJob::Twin& twin : lost_twins_of(tx, job))
@@ -201,9 +188,13 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   if (!to)
     return done_before(*job, q) ? shown()
                                 : bulk_refused(wrong_state(*job, input::subject, say_bulk("bulk_verbs")));
-  if (q.step == BulkStep::approve) job->twins = twins_of(tx, *job);
-  if (auto refusal = refuse_step(tx, *job, q)) return bulk_refused(std::move(*refusal));
-  if (q.step == BulkStep::approve) job->rows_repeating_singles = count_allowed_rows(tx, *job, q);
+  RowsPaidSingly paid;
+  if (q.step == BulkStep::approve) {
+    job->twins = twins_of(tx, *job);
+    if (q.checks_single_payments) paid = rows_paid_singly(tx, *job);
+    if (!job->rerun_of) job->matched = paid.summary();
+  }
+  if (auto refusal = refuse_step(tx, *job, q, paid)) return bulk_refused(std::move(*refusal));
   if (q.step == BulkStep::approve && !sign(*job, q)) {
     record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
     return shown();

@@ -33,8 +33,7 @@ std::string bulk_event_payload(std::int64_t number, const BulkJob& job, bool che
     payload.raw("pays_again", json_array(job.twins, [](const BulkJob::Twin& twin) {
                   return JsonObject{}.text("job", twin.job.text()).number("rows", twin.rows).done();
                 }));
-  if (job.rows_repeating_singles > 0)
-    payload.number("rows_repeating_single_payments", job.rows_repeating_singles);
+  if (job.matched.count > 0) payload.number("matched_rows", job.matched.count);
   if (checked_unpaid) payload.raw("checked_unpaid", "true");
   return payload.done();
 }

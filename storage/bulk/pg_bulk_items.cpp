@@ -77,7 +77,9 @@ BulkView view_bulk_job(pqxx::transaction_base& tx, BulkJob job) {
   if (const auto payer = read_paying_account(tx, view.job))
     view.available.minor = funds_for_a_file(tx, *payer);
   if (view.job.awaits_people()) {
-    view.remarks = remarks_on_rows_paid_singly(tx, view.job);
+    const auto paid = rows_paid_singly(tx, view.job);
+    view.job.matched = paid.summary();
+    view.remarks = remarks_on(paid);
     std::ranges::move(remarks_on_payees(tx, view.job), std::back_inserter(view.remarks));
   }
   const auto warn = [&] { view.job.note = and_also(view.job.note, warning_of_lost_rows(tx, view.job)); };

@@ -90,26 +90,31 @@ constexpr PgColumnOfJob totals_column{"totals", Of::text,
                                                               .amount = number_member(one, "amount"),
                                                               .fee = number_member(one, "fee")});
                                       }};
-/// The item without a job counts the rows that repeat single payments.
+/// What else pays the same as the job: an item for each file, and one for all single payments.
 constexpr PgColumnOfJob twins_column{
     "twins", Of::text,
     [](PgArray& values, const J& j) {
-      auto twins = j.twins;
-      if (j.rows_repeating_singles > 0) twins.push_back({.job = {}, .rows = j.rows_repeating_singles});
-      values.text(json_array(twins, [](const J::Twin& twin) {
-        return JsonObject{}
-            .text("job", twin.job ? twin.job.text() : "")
-            .number("rows", twin.rows)
-            .flag("lost", twin.is_lost)
-            .done();
-      }));
+      std::vector<std::string> items;
+      items.reserve(j.twins.size() + 1);
+      for (const J::Twin& twin : j.twins)
+        items.push_back(JsonObject{}
+                            .text("job", twin.job.text())
+                            .number("rows", twin.rows)
+                            .flag("lost", twin.is_lost)
+                            .done());
+      if (j.matched.count > 0)
+        items.push_back(JsonObject{}
+                            .text("payment", j.matched.newest_payment.text())
+                            .number("rows", j.matched.count)
+                            .done());
+      values.text(json_array(items, std::identity()));
     },
     [](J& j, PgText text) {
       for (const JsonValue& one : items_of(text))
         if (const auto id = BulkId::from(text_member(one, "job")))
           j.twins.push_back({*id, number_member(one, "rows"), text_member(one, "lost") == "true"});
-        else
-          j.rows_repeating_singles = number_member(one, "rows");
+        else if (const auto payment = SettlementId::from(text_member(one, "payment")))
+          j.matched = {number_member(one, "rows"), *payment};
     }};
 constexpr PgColumnOfJob note_column{
     "note", Of::text, [](PgArray& values, const J& j) { values.text(j.note.empty() ? "" : kept(j.note)); },

@@ -16,15 +16,21 @@ struct RowPaidSingly {
   SettlementId payment;
 };
 
-/// Returns the unsent rows that have such a payment, in the order of the file. The payments count from
-/// `repeats_count_from`. But if the approver has allowed such rows, only the payments since that approval
-/// count, for the file and for its re-runs.
-std::vector<RowPaidSingly> rows_paid_singly(pqxx::transaction_base& tx, const BulkJob& job);
+struct RowsPaidSingly {
+  std::vector<RowPaidSingly> rows = {};  // in the order of the file
+  SettlementId newest_payment = {};      // of all that match a row, also if another one stands for that row
+
+  BulkJob::MatchedRows summary() const { return {std::ssize(rows), newest_payment}; }
+};
+
+/// Returns the unsent rows that have such a payment. The payments count from `repeats_count_from`, but not
+/// those that the approver of the file, or of the file that it re-runs, has allowed.
+RowsPaidSingly rows_paid_singly(pqxx::transaction_base& tx, const BulkJob& job);
 
 /// Marks those rows as failed, so that they are not sent. REQUIRES: the job is approved, and locked.
 void leave_out_rows_paid_singly(pqxx::transaction_base& tx, BulkJob& job);
 
 /// Returns sentences that name those rows to the uploader and the approver of a draft.
-std::vector<Text> remarks_on_rows_paid_singly(pqxx::transaction_base& tx, const BulkJob& draft);
+std::vector<Text> remarks_on(const RowsPaidSingly& paid);
 
 }  // namespace settled

@@ -137,19 +137,19 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "Rows like this: {count}. The file's remarks list them.",
      "La ligne {row} est peut-être déjà payée : le paiement isolé {id} a son montant, et son bénéficiaire ou "
      "sa référence. Lignes dans ce cas : {count}. Les remarques du fichier les énumèrent."},
-    {"drop_or_allow_repeat",
-     "a corrected file without the rows that are paid (settlectl bulk set --drop); or \"allow_repeat\": true "
-     "(settlectl: --allow-repeat), if they are due once more",
-     "un fichier corrigé sans les lignes déjà payées (settlectl bulk set --drop) ; ou « allow_repeat » : "
-     "true (settlectl : --allow-repeat), si elles sont dues une fois de plus"},
-    {"own_id_in_repeat_of", "this file's own id {job} in the list too, if these rows are due once more",
-     "aussi l'identifiant de ce fichier, {job}, dans la liste, si ces lignes sont dues une fois de plus"},
+    {"drop_or_allow_matched",
+     "a corrected file without the rows that are paid (settlectl bulk set --drop); or, if all of them are "
+     "due too, \"allow_matched_rows\": {count} (settlectl: --allow-matched-rows)",
+     "un fichier corrigé sans les lignes déjà payées (settlectl bulk set --drop) ; ou, si elles sont toutes "
+     "dues aussi, « allow_matched_rows » : {count} (settlectl : --allow-matched-rows)"},
     {"equal_to_open_row",
      "This order may be a duplicate. The payment {id} of a payroll has the same amount and the same payee or "
-     "reference, and is still on its way. If both are for one debt, cancel one of them.",
+     "reference, and was still on its way when this order came. If both are for one debt, cancel this order, "
+     "unless that payment has ended unpaid.",
      "Cet ordre est peut-être un doublon. Le paiement {id} d'une paie a le même montant et le même "
-     "bénéficiaire ou la même référence, et il est encore en cours. S'ils règlent une seule dette, annulez "
-     "l'un des deux."},
+     "bénéficiaire ou la même référence, et il était encore en cours à l'arrivée de cet ordre. S'ils règlent "
+     "une seule dette, annulez "
+     "cet ordre, sauf si ce paiement s'est terminé sans être payé."},
     {"equal_to_paid_row",
      "This order may be a duplicate. The payment {id} of a payroll has already paid the same amount, with "
      "the same payee or reference. The sender may not know that.",

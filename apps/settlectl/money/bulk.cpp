@@ -41,6 +41,7 @@ struct BulkFlags {
   std::vector<std::tuple<int, std::string, std::string>> set;  // row, field, text
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
        rerun = false, no_wait = false, checked_unpaid = false, draft = false, submit = false;
+  int allow_matched_rows = 0;
   ReadingFlags reading;
 };
 
@@ -201,9 +202,10 @@ int bulk(const Context& context, const BulkFlags& o) {
     json approval{{"digest", text(job, "digest")}};
     if (o.allow_repeat) {
       approval["allow_repeat"] = true;
-      approval["repeat_of"] = json::array({text(job, "id")});  // Its own id stands for single payments.
+      approval["repeat_of"] = json::array();
       for (const auto& twin : job.at("pays_again")) approval["repeat_of"].push_back(text(twin, "job"));
     }
+    if (o.allow_matched_rows > 0) approval["allow_matched_rows"] = o.allow_matched_rows;
     if (o.checked_unpaid) approval["checked_unpaid"] = true;
     job = change(client, job, "approve", approval);
     if (!context.json && text(job, "state") == "CHECKED") std::puts(text(job, "note").c_str());
@@ -256,8 +258,10 @@ void add_restore_flags(CLI::App& c, BulkFlags& o) {
 
 void add_approval_flags(CLI::App& c, BulkFlags& o) {
   c.add_flag("--no-wait", o.no_wait, "Return once it is approved, without waiting for the payments");
-  c.add_flag("--allow-repeat", o.allow_repeat,
-             "Approve it although an approved file or a single payment pays the same rows");
+  c.add_flag("--allow-repeat", o.allow_repeat, "Approve it although an approved file pays the same rows");
+  c.add_option("--allow-matched-rows", o.allow_matched_rows,
+               "Approve it although single payments may have paid exactly so many of its rows")
+      ->check(CLI::PositiveNumber);
   add_restore_flags(c, o);
 }
 

@@ -1100,6 +1100,14 @@ export const all = {
     "The file {job} was lost in a restore, but has sent {count} of these rows.",
     "Le fichier {job} a été perdu dans une restauration, mais a envoyé {count} de ces lignes.",
   ],
+  file_matched_rows: [
+    "Single payments may have paid {count} {count|row|rows} already. To pay nobody twice, close this dialog, and have the uploader open each such row and choose “Leave out”.",
+    "Des paiements isolés ont peut-être déjà payé {count} {count|ligne|lignes}. Pour ne payer personne deux fois, fermez cette fenêtre, et demandez à l'auteur du dépôt d'ouvrir chaque ligne concernée et de choisir « Retirer ».",
+  ],
+  file_matched_due: [
+    "Pay {count} {count|row|rows} on top of the single payments: both are due",
+    "Payer {count} {count|ligne|lignes} en plus des paiements isolés : les deux sont dus",
+  ],
   file_due_missing: ["Confirm that these payments are due once more.", "Confirmez que ces paiements sont dus une fois de plus."],
   file_from_backup: [
     "This file comes from a restored backup. Since then, another file may have paid its rows.",

@@ -405,6 +405,9 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
   // The same holds for payments that a restore has lost.
   const repeats = refused || job.pays_again.length > 0;
   const due = !!seen && job.pays_again.every((twin) => seen.includes(twin.job));
+  // How many rows were matched by single payments when their box was ticked. A further one clears it.
+  const [allowed, setAllowed] = useState(0);
+  const matched = job.rerun_of ? 0 : job.matched_rows;
   const sum = money(job.needed, job.currency);
   return (
     <Dialog
@@ -422,26 +425,37 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
         ...[...job.names.words, ...job.remarks.slice(0, 3)].map(({ message }) => message),
         job.to_be_held > 0 && t("file_holds", { count: job.to_be_held }),
         ...job.pays_again.map((twin) => <span class="act">{paysAgain(twin)}</span>),
+        matched > 0 && <span class="act">{t("file_matched_rows", { count: matched })}</span>,
         t("file_seal", { code: `${job.digest.slice(0, 4)} ${job.digest.slice(4, 8)}` }),
       ].filter(Boolean)}
       act={async () => {
         try {
-          // The file's own id stands for the single payments that its remarks name.
           await post(`${path}/${job.id}/approve`, {
             digest: job.digest,
-            ...(due ? { allow_repeat: true, repeat_of: [...(seen ?? []), job.id] } : {}),
+            ...(due ? { allow_repeat: true, repeat_of: seen } : {}),
+            allow_matched_rows: allowed,
           });
         } catch (error) {
           const refusal = error as Refusal;
           if (refusal.code !== "obligation_exists") throw error;
-          setRefused(true);
-          refusal.message = refusal.message.replace(/^\w+: /, ""); // a box stands for that field
+          if (!refusal.pointer.endsWith("allow_matched_rows")) setRefused(true);
+          refusal.message = refusal.message.replace(/^\w+\s?: /, ""); // a box stands for that field
           throw refusal;
         } finally {
           again();
         }
       }}
     >
+      {matched > 0 && (
+        <label class="check">
+          <input
+            type="checkbox"
+            checked={allowed === matched}
+            onChange={(event) => setAllowed(event.currentTarget.checked ? matched : 0)}
+          />
+          {t("file_matched_due", { count: matched })}
+        </label>
+      )}
       {repeats && (
         <label class="check">
           <input

@@ -71,8 +71,7 @@ const std::string& title_of(const BulkError& error, const BulkJob& job) {
 std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
   const auto* list =
       in.array("repeat_of", false, say_bulk("bulk_ids"),
-               {"The files of pays_again that the person has seen. allow_repeat then holds for no others. "
-                "The file's own id stands for the single payments that its remarks name."});
+               {"The files of pays_again that the person has seen. allow_repeat then holds for no others."});
   if (!list) return std::nullopt;
   std::vector<BulkId> ids;
   for (const JsonValue& item : *list) {
@@ -84,6 +83,14 @@ std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
     ids.push_back(*id);
   }
   return ids;
+}
+
+std::int64_t read_allow_matched_rows(Body& in) {
+  return in
+      .whole("allow_matched_rows", false, 0, 10'000'000,
+             {"Of a payroll: its matched_rows as the person has seen them, if they are due although single "
+              "payments match them. The approval is refused if their number has changed."})
+      .value_or(0);
 }
 
 const std::string& operator_of(const BulkItem& item) {
@@ -150,6 +157,9 @@ void bulk_shape(Shape out, const BulkView& view, Lang lang) {
   out.amount("available", view.available.minor, job.currency);
   totals_rows(out, job);
   twins_rows(out, job);
+  out.number(
+      "matched_rows", job.matched.count,
+      {"Of a draft: the rows that single payments may have paid. Later: those that its approver allowed."});
   out.number("expected_seconds", job.expected_seconds);
   out.flag("needs_second_person", needed.minor > view.alone_max);
   progress_rows(out, view);

@@ -121,9 +121,10 @@ Task give_verdict(Call& call) {
 OwnVerdict request_approval_body(Body& in) {
   in.named("RequestApproval");
   OwnVerdict own{.digest = read_digest(in, say_decision("digest_form"))};
-  own.verdict.allow_repeat = in.flag(
-      "allow_repeat", {"Of a payroll: what approved files or single payments pay, too, is due once more."});
+  own.verdict.allow_repeat =
+      in.flag("allow_repeat", {"Of a payroll: what approved files pay, too, is due once more."});
   own.verdict.repeat_of = read_repeat_of(in);
+  own.verdict.allow_matched_rows = read_allow_matched_rows(in);
   if (const auto code =
           in.line("code", false, 1, 32, {"Of a passkey: what the invited person reads out to you."}))
     own.verdict.code = digest_of_spoken_code(*code);

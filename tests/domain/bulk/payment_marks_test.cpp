@@ -47,7 +47,7 @@ BOOST_AUTO_TEST_CASE(only_a_single_payment_with_the_marks_of_a_row_needs_a_new_c
   other.amount = 501;
   singles.add(other, 11);
   BOOST_TEST(!singles.may_have_paid(salary, 10));
-  other = {.payer = salary.payer, .amount = 500, .reference = "INV-1"};
+  other = {.payer = salary.payer, .amount = 500, .reference = "inv-1"};
   singles.add(other, 12);
   BOOST_TEST(singles.may_have_paid(salary, 11));
   BOOST_TEST(!singles.may_have_paid(salary, 12));

@@ -297,8 +297,8 @@ class Payrolls(OrderCase):
         self.assertEqual([re.search(r"Row (\d+) .* (set_\w+)", one["message"]).groups() for one in job["remarks"]],
                          [("2", singles[0]), ("3", singles[1])])
         self.refused(self.approve(job), 409, singles[0])
-        self.approve(job, allow_repeat=True).ok()
-        self.assertEqual(self.done(job)["paid"], 4)
+        self.approve(job, allow_matched_rows=job["matched_rows"]).ok()
+        self.assertEqual((self.done(job)["paid"], self.done(job)["matched_rows"]), (4, 2))
 
     def test_a_single_payment_that_failed_does_not_stop_its_approval(self):
         old = self.unpaid(748)
@@ -404,8 +404,8 @@ class Payrolls(OrderCase):
         for amount in ("764", "765"):
             job = self.shop.post(f"bulk/{job['id']}/correct", rows=[{"row": 4, "amount": amount}]).ok()
             self.house.in_books(f"update bulk_jobs set uploaded_at = now() + interval '11 days' where type_id('blk', id) = '{job['id']}'")
-        for named in (earlier, single):
-            self.refused(self.approve(job), 409, named["id"])
+        self.refused(self.approve(job), 409, single["id"])
+        self.refused(self.approve(job, allow_matched_rows=1), 409, earlier["id"])
 
     def test_one_single_payment_pays_one_row_and_none_if_it_was_refunded(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
@@ -416,14 +416,26 @@ class Payrolls(OrderCase):
         job = self.draft("".join(f"+221773000380,756,INV-6{i}\n" for i in (1, 2, 3)) + "+221773000381,756,", "msisdn,amount,reference")
         self.assertEqual(re.findall(r"Row (\d+) may be paid", json.dumps(job["remarks"])), ["3"])
 
-    def test_the_permission_to_repeat_named_files_does_not_cover_single_payments(self):
+    def test_the_permission_to_repeat_files_does_not_cover_single_payments(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         earlier, single = self.done(self.payroll("+221773000390,757")), self.disburse(758, "+221773000391")
         job = self.draft("+221773000390,757\n+221773000391,758")
-        for named in (earlier, single):
-            self.refused(self.approve(job), 409, named["id"])
-        self.refused(self.approve(job, allow_repeat=True, repeat_of=[earlier["id"]]), 409, single["id"])
-        self.approve(job, allow_repeat=True, repeat_of=[earlier["id"], job["id"]]).ok()
+        self.refused(self.approve(job, allow_repeat=True), 409, single["id"])
+        self.refused(self.approve(job, allow_matched_rows=1), 409, earlier["id"])
+        self.approve(job, allow_repeat=True, repeat_of=[earlier["id"]], allow_matched_rows=1).ok()
+
+    def test_its_approver_allows_only_the_matched_rows_that_were_shown(self):
+        self.house.fund(self.shop.wallet, 100_000, self.name)
+        job = self.draft("".join(f"+22177300043{i},766,INV-8{i}\n" for i in range(3)), "msisdn,amount,reference", soon())
+        for _ in range(2):
+            self.disburse(766, "+221773000430")
+        self.assertEqual(self.awa.get("bulk/" + job["id"])["matched_rows"], 1)
+        self.disburse(766, "+221773000439", reference="inv-81")
+        for wrong in (1, 3):
+            self.refused(self.approve(job, allow_matched_rows=wrong), 409, "Rows like this: 2")
+        self.approve(job, allow_matched_rows=2).ok()
+        self.disburse(766, "+221773000432")
+        self.assertEqual((self.done(job)["paid"], self.done(job)["failed"]), (2, 1))
 
 
 unittest.main()
