@@ -1,7 +1,7 @@
 #include "storage/bulk/pg_bulk_twins.hpp"
 
 #include "storage/bulk/pg_bulk_rows.hpp"
-#include "storage/pg/pg_results.hpp"
+#include "storage/pg/pg_columns.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
 #include "text/time.hpp"
 
