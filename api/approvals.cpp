@@ -76,7 +76,7 @@ void decide_payroll(const FrontContext& context, const RequesterPtr& asker, Bulk
                           .digest = digest,
                           .allow_repeat = verdict.allow_repeat,
                           .repeat_of = verdict.repeat_of,
-                          .allow_matched_rows = verdict.allow_matched_rows,
+                          .allow_matches_up_to = verdict.allow_matches_up_to,
                           .note = verbatim(verdict.reason)};
   context.ask<BulkFound>(
       &FrontActors::bulk, change, asker,

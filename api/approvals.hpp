@@ -27,7 +27,7 @@ struct ApprovalVerdict {
   // Of a payroll; see ChangeBulk.
   bool allow_repeat = false;
   std::optional<std::vector<BulkId>> repeat_of = {};
-  std::int64_t allow_matched_rows = 0;
+  SettlementId allow_matches_up_to = {};
   bool is_one_of_many = false;  // Then the caller has the statements compared again, once.
 };
 struct RequestDecided {

@@ -74,11 +74,13 @@ struct ChangeBulk {
   bool allow_repeat = false;  // to approve: what other files have paid is due once more
   /// The files that `allow_repeat` is meant for: those that the person has seen. Nothing: any.
   std::optional<std::vector<BulkId>> repeat_of = {};
-  std::int64_t allow_matched_rows = 0;  // to approve: the person has seen so many, and they are due too
-  bool checked_unpaid = false;          // to resume: no file that a restore has lost has paid its rows
-  std::int64_t alone_max = 0;           // see BulkView; set by the supervisor
-  bool doubts_lost_files = false;       // set by the supervisor
-  bool awaits_sign_off = false;         // the same
+  /// To approve: the newest single payment that matches a row, as the person has seen it. Such rows are due
+  /// too.
+  SettlementId allow_matches_up_to = {};
+  bool checked_unpaid = false;     // to resume: no file that a restore has lost has paid its rows
+  std::int64_t alone_max = 0;      // see BulkView; set by the supervisor
+  bool doubts_lost_files = false;  // set by the supervisor
+  bool awaits_sign_off = false;    // the same
   /// Returns what an operator may charge for a payment. The supervisor sets it if there are prices.
   std::function<std::int64_t(const PricedPayment&)> operators_fee = {};
   Text note = {};                       // why the program itself pauses the job

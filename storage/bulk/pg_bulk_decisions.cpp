@@ -66,11 +66,11 @@ std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& 
 /// A re-run cannot be corrected, so it is not refused. It leaves such rows out when it begins.
 std::optional<Refusal> refuse_rows_paid_singly(const BulkJob& job, const ChangeBulk& q,
                                                const RowsPaidSingly& paid) {
-  const auto count = std::ssize(paid.rows);
-  if (job.rerun_of || count == 0 || count == q.allow_matched_rows) return std::nullopt;
-  return Refusal{Errc::obligation_exists, "/allow_matched_rows",
-                 say_try("rows_may_be_paid", paid.rows.front().row, paid.rows.front().payment.text(), count),
-                 say_try("drop_or_allow_matched", count)};
+  if (job.rerun_of || paid.rows.empty() || paid.newest_payment == q.allow_matches_up_to) return std::nullopt;
+  return Refusal{Errc::obligation_exists, "/allow_matches_up_to",
+                 say_try("rows_may_be_paid", paid.rows.front().row, paid.rows.front().payment.text(),
+                         std::ssize(paid.rows)),
+                 say_try("drop_or_allow_matched", paid.newest_payment.text())};
 }
 
 bool lacks_own_signature(pqxx::transaction_base& tx, const BulkJob& job) {

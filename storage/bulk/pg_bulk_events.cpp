@@ -33,7 +33,9 @@ std::string bulk_event_payload(std::int64_t number, const BulkJob& job, bool che
     payload.raw("pays_again", json_array(job.twins, [](const BulkJob::Twin& twin) {
                   return JsonObject{}.text("job", twin.job.text()).number("rows", twin.rows).done();
                 }));
-  if (job.matched.count > 0) payload.number("matched_rows", job.matched.count);
+  if (job.matched.count > 0)
+    payload.number("matched_rows", job.matched.count)
+        .text("last_matching_payment", job.matched.newest_payment.text());
   if (checked_unpaid) payload.raw("checked_unpaid", "true");
   return payload.done();
 }

@@ -139,9 +139,10 @@ inline constexpr auto try_catalogue = std::to_array<Phrase>({
      "sa référence. Lignes dans ce cas : {count}. Les remarques du fichier les énumèrent."},
     {"drop_or_allow_matched",
      "a corrected file without the rows that are paid (settlectl bulk set --drop); or, if all of them are "
-     "due too, \"allow_matched_rows\": {count} (settlectl: --allow-matched-rows)",
+     "due too, \"allow_matches_up_to\" with the newest such payment, {id} (settlectl: --allow-matches-up-to)",
      "un fichier corrigé sans les lignes déjà payées (settlectl bulk set --drop) ; ou, si elles sont toutes "
-     "dues aussi, « allow_matched_rows » : {count} (settlectl : --allow-matched-rows)"},
+     "dues aussi, « allow_matches_up_to » avec le plus récent de ces paiements, {id} (settlectl : "
+     "--allow-matches-up-to)"},
     {"equal_to_open_row",
      "This order may be a duplicate. The payment {id} of a payroll has the same amount and the same payee or "
      "reference, and was still on its way when this order came. If both are for one debt, cancel this order, "

@@ -41,7 +41,7 @@ struct BulkFlags {
   std::vector<std::tuple<int, std::string, std::string>> set;  // row, field, text
   bool approve = false, allow_repeat = false, watch = false, pause = false, resume = false, stop = false,
        rerun = false, no_wait = false, checked_unpaid = false, draft = false, submit = false;
-  int allow_matched_rows = 0;
+  std::string allow_matches_up_to;
   ReadingFlags reading;
 };
 
@@ -205,7 +205,7 @@ int bulk(const Context& context, const BulkFlags& o) {
       approval["repeat_of"] = json::array();
       for (const auto& twin : job.at("pays_again")) approval["repeat_of"].push_back(text(twin, "job"));
     }
-    if (o.allow_matched_rows > 0) approval["allow_matched_rows"] = o.allow_matched_rows;
+    if (!o.allow_matches_up_to.empty()) approval["allow_matches_up_to"] = o.allow_matches_up_to;
     if (o.checked_unpaid) approval["checked_unpaid"] = true;
     job = change(client, job, "approve", approval);
     if (!context.json && text(job, "state") == "CHECKED") std::puts(text(job, "note").c_str());
@@ -259,9 +259,9 @@ void add_restore_flags(CLI::App& c, BulkFlags& o) {
 void add_approval_flags(CLI::App& c, BulkFlags& o) {
   c.add_flag("--no-wait", o.no_wait, "Return once it is approved, without waiting for the payments");
   c.add_flag("--allow-repeat", o.allow_repeat, "Approve it although an approved file pays the same rows");
-  c.add_option("--allow-matched-rows", o.allow_matched_rows,
-               "Approve it although single payments may have paid exactly so many of its rows")
-      ->check(CLI::PositiveNumber);
+  c.add_option(
+      "--allow-matches-up-to", o.allow_matches_up_to,
+      "Approve it although single payments match its rows. Name the newest of them, as the refusal does");
   add_restore_flags(c, o);
 }
 

@@ -405,8 +405,8 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
   // The same holds for payments that a restore has lost.
   const repeats = refused || job.pays_again.length > 0;
   const due = !!seen && job.pays_again.every((twin) => seen.includes(twin.job));
-  // How many rows were matched by single payments when their box was ticked. A further one clears it.
-  const [allowed, setAllowed] = useState(0);
+  // The newest single payment that matched a row when their box was ticked. A newer one clears it.
+  const [allowed, setAllowed] = useState<string | null>(null);
   const matched = job.rerun_of ? 0 : job.matched_rows;
   const sum = money(job.needed, job.currency);
   return (
@@ -433,12 +433,12 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
           await post(`${path}/${job.id}/approve`, {
             digest: job.digest,
             ...(due ? { allow_repeat: true, repeat_of: seen } : {}),
-            allow_matched_rows: allowed,
+            ...(allowed ? { allow_matches_up_to: allowed } : {}),
           });
         } catch (error) {
           const refusal = error as Refusal;
           if (refusal.code !== "obligation_exists") throw error;
-          if (!refusal.pointer.endsWith("allow_matched_rows")) setRefused(true);
+          if (!refusal.pointer.endsWith("allow_matches_up_to")) setRefused(true);
           refusal.message = refusal.message.replace(/^\w+\s?: /, ""); // a box stands for that field
           throw refusal;
         } finally {
@@ -450,8 +450,8 @@ function Approve({ job, payer, close, again }: { job: Job; payer: string; close:
         <label class="check">
           <input
             type="checkbox"
-            checked={allowed === matched}
-            onChange={(event) => setAllowed(event.currentTarget.checked ? matched : 0)}
+            checked={allowed === job.last_matching_payment}
+            onChange={(event) => setAllowed(event.currentTarget.checked ? job.last_matching_payment : null)}
           />
           {t("file_matched_due", { count: matched })}
         </label>

@@ -93,7 +93,7 @@ ChangeBulk bulk_approval_body(Body& in) {
   request.digest = read_digest(in, say_bulk("bulk_digest_form"));
   request.allow_repeat = in.flag("allow_repeat", {"What approved files pay, too, is due once more."});
   request.repeat_of = read_repeat_of(in);
-  request.allow_matched_rows = read_allow_matched_rows(in);
+  request.allow_matches_up_to = read_allow_matches_up_to(in);
   request.checked_unpaid = read_checked_unpaid(in);
   return request;
 }

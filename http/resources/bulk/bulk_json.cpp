@@ -85,12 +85,14 @@ std::optional<std::vector<BulkId>> read_repeat_of(Body& in) {
   return ids;
 }
 
-std::int64_t read_allow_matched_rows(Body& in) {
-  return in
-      .whole("allow_matched_rows", false, 0, 10'000'000,
-             {"Of a payroll: its matched_rows as the person has seen them, if they are due although single "
-              "payments match them. The approval is refused if their number has changed."})
-      .value_or(0);
+SettlementId read_allow_matches_up_to(Body& in) {
+  const auto text = in.text(
+      "allow_matches_up_to", false,
+      {"Of a payroll: its last_matching_payment as the person has seen it, if the rows that single payments "
+       "match are due too. The approval is refused if a newer payment matches a row."});
+  const auto id = SettlementId::from(text.value_or(""));
+  if (text && !id) in.refuse_word("allow_matches_up_to", *text, verbatim("set_…"));
+  return id.value_or(SettlementId());
 }
 
 const std::string& operator_of(const BulkItem& item) {
@@ -160,6 +162,7 @@ void bulk_shape(Shape out, const BulkView& view, Lang lang) {
   out.number(
       "matched_rows", job.matched.count,
       {"Of a draft: the rows that single payments may have paid. Later: those that its approver allowed."});
+  out.id_or_null("last_matching_payment", job.matched.newest_payment);
   out.number("expected_seconds", job.expected_seconds);
   out.flag("needs_second_person", needed.minor > view.alone_max);
   progress_rows(out, view);

@@ -15,8 +15,8 @@ void bulk_item_shape(Shape out, const BulkItem& item, const BulkJob& job, Lang l
 const std::string& operator_of(const BulkItem& item);
 /// The error in sentences, with the title that the file gives its column.
 std::string message_of(const BulkError& error, const BulkJob& job, Lang lang);
-/// The fields `repeat_of` and `allow_matched_rows` of the approval of a payroll.
+/// The fields `repeat_of` and `allow_matches_up_to` of the approval of a payroll.
 std::optional<std::vector<BulkId>> read_repeat_of(Body& in);
-std::int64_t read_allow_matched_rows(Body& in);
+SettlementId read_allow_matches_up_to(Body& in);
 
 }  // namespace settled

@@ -124,7 +124,7 @@ OwnVerdict request_approval_body(Body& in) {
   own.verdict.allow_repeat =
       in.flag("allow_repeat", {"Of a payroll: what approved files pay, too, is due once more."});
   own.verdict.repeat_of = read_repeat_of(in);
-  own.verdict.allow_matched_rows = read_allow_matched_rows(in);
+  own.verdict.allow_matches_up_to = read_allow_matches_up_to(in);
   if (const auto code =
           in.line("code", false, 1, 32, {"Of a passkey: what the invited person reads out to you."}))
     own.verdict.code = digest_of_spoken_code(*code);

@@ -297,7 +297,7 @@ class Payrolls(OrderCase):
         self.assertEqual([re.search(r"Row (\d+) .* (set_\w+)", one["message"]).groups() for one in job["remarks"]],
                          [("2", singles[0]), ("3", singles[1])])
         self.refused(self.approve(job), 409, singles[0])
-        self.approve(job, allow_matched_rows=job["matched_rows"]).ok()
+        self.approve(job, allow_matches_up_to=job["last_matching_payment"]).ok()
         self.assertEqual((self.done(job)["paid"], self.done(job)["matched_rows"]), (4, 2))
 
     def test_a_single_payment_that_failed_does_not_stop_its_approval(self):
@@ -405,7 +405,7 @@ class Payrolls(OrderCase):
             job = self.shop.post(f"bulk/{job['id']}/correct", rows=[{"row": 4, "amount": amount}]).ok()
             self.house.in_books(f"update bulk_jobs set uploaded_at = now() + interval '11 days' where type_id('blk', id) = '{job['id']}'")
         self.refused(self.approve(job), 409, single["id"])
-        self.refused(self.approve(job, allow_matched_rows=1), 409, earlier["id"])
+        self.refused(self.approve(job, allow_matches_up_to=single["id"]), 409, earlier["id"])
 
     def test_one_single_payment_pays_one_row_and_none_if_it_was_refunded(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
@@ -421,19 +421,19 @@ class Payrolls(OrderCase):
         earlier, single = self.done(self.payroll("+221773000390,757")), self.disburse(758, "+221773000391")
         job = self.draft("+221773000390,757\n+221773000391,758")
         self.refused(self.approve(job, allow_repeat=True), 409, single["id"])
-        self.refused(self.approve(job, allow_matched_rows=1), 409, earlier["id"])
-        self.approve(job, allow_repeat=True, repeat_of=[earlier["id"]], allow_matched_rows=1).ok()
+        self.refused(self.approve(job, allow_matches_up_to=single["id"]), 409, earlier["id"])
+        self.approve(job, allow_repeat=True, repeat_of=[earlier["id"]], allow_matches_up_to=single["id"]).ok()
 
-    def test_its_approver_allows_only_the_matched_rows_that_were_shown(self):
+    def test_its_approver_allows_only_the_single_payments_that_were_shown(self):
         self.house.fund(self.shop.wallet, 100_000, self.name)
         job = self.draft("".join(f"+22177300043{i},766,INV-8{i}\n" for i in range(3)), "msisdn,amount,reference", soon())
-        for _ in range(2):
-            self.disburse(766, "+221773000430")
-        self.assertEqual(self.awa.get("bulk/" + job["id"])["matched_rows"], 1)
-        self.disburse(766, "+221773000439", reference="inv-81")
-        for wrong in (1, 3):
-            self.refused(self.approve(job, allow_matched_rows=wrong), 409, "Rows like this: 2")
-        self.approve(job, allow_matched_rows=2).ok()
+        seen = self.disburse(766, "+221773000439", reference="inv-81")["id"]
+        for _ in range(2):  # The second payment is for the same row as the first.
+            newer = self.disburse(766, "+221773000430")["id"]
+            self.refused(self.approve(job, allow_matches_up_to=seen), 409, "Rows like this: 2")
+            seen = self.awa.get("bulk/" + job["id"])["last_matching_payment"]
+            self.assertEqual(seen, newer)
+        self.approve(job, allow_matches_up_to=seen).ok()
         self.disburse(766, "+221773000432")
         self.assertEqual((self.done(job)["paid"], self.done(job)["failed"]), (2, 1))
 
