@@ -80,6 +80,23 @@ std::string strays_since(Micros since) {
                      id_at(since), moment(since), booked_to("b"));
 }
 
+/// A condition: the bank's balance of that day has the row of `strays`. A match that spans the day's end
+/// tells by its lines. Any other entry is at the bank if we had booked it by then, and it does not wait for
+/// its line.
+std::string is_at_bank_by(Date day) {
+  return fmt::format(R"((
+      exists (select from {0} v where v.id = strays.line and v.day <= '{1}')
+      or strays.journal is not null and (select coalesce(
+          (select bool_or(v.day <= '{1}') from reconciliation_matches m join {0} v on v.id = any(m.lines)
+           where m.account_id = strays.account_id and e.version = any(m.entries)
+             and (m.state = 'matched' and m.first_day < m.last_day and m.first_day <= '{1}' and m.last_day > '{1}'
+                  or m.state = 'suggested' and strays.at < {2})),
+          strays.at < {2} and not exists (select from reconciliation_open_items o
+                                          where o.account_id = strays.account_id and not o.is_line and o.id = e.version))
+        from entry_of(strays.account_id, strays.journal, strays.at) e(version))))",
+                     lines_sql, to_string(day), moment(utc_end_of(day)));
+}
+
 /// Returns the credits that may be this transfer and that make the house richer on this day, until a
 /// statement shows the transfer by itself. A credit that is still open needs no such care, because it counts
 /// as owed.
@@ -91,20 +108,14 @@ Total read_booked_credits(pqxx::transaction_base& tx, const OwnTransfer& transfe
       select sum(posting) from (
         select posting from {0} where is_booked and posting > 0 and in_suspense = 0
                                   and (at > {1} or id is not null or posting between $3::bigint - $3 / 10 and $3)
-          and (at < {3}  -- We have booked it later, but the bank had booked it by that day:
-               or exists (select from {4} v where v.id = strays.line and v.day <= $6::date)
-               or exists (select from reconciliation_matches m
-                          join ledger_entries e on e.account_id = m.account_id and e.version = any(m.entries)
-                          where m.account_id = strays.account_id and m.state = 'matched' and e.journal_id = strays.journal
-                            and m.first_day < m.last_day and m.first_day <= $6::date and m.last_day > $6::date))
+          and {3}
         union all  -- it has reached another account of ours
         select posting from breaks where id > {2} and account_id not in ($1, $2) and posting > 0 and (state = 'open' or closed_by <> 'settled')
                                      and nullif(letters_of(reference), '') in (letters_of($4), letters_of($5))) credits)",
                                  strays_since(utc_start_of(first)), moment(s.created_at),
-                                 id_at(utc_start_of(first)), moment(utc_end_of(day)), lines_sql);
+                                 id_at(utc_start_of(first)), is_at_bank_by(day));
   return total_from(tx.exec_params1(query, to_string(transfer.from().uuid), to_string(transfer.to().uuid),
-                                    transfer.committed(), s.reference, s.order.obligation_id,
-                                    to_string(day))[0]
+                                    transfer.committed(), s.reference, s.order.obligation_id)[0]
                         .c_str());
 }
 
