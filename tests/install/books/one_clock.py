@@ -86,10 +86,10 @@ class LateTransfer(WeekCase):
             return [self.check(days)[1] for days in range((self.today - MONDAY).days)]
 
         self.bank.book(MONDAY, -1_000_000, self.move(self.house.treasury, target, 1_000_000)["reference"])
-        self.house.fund(self.house.treasury, 400_000, "CAPITAL-5")
+        self.house.fund(self.house.treasury, 150_000, "CAPITAL-5")
         morning(1)
         self.assertEqual(surpluses(), ["100000"])
-        self.bank.book(self.today, 400_000, "CAPITAL-5")
+        self.bank.book(self.today, 150_000, "CAPITAL-5")
         self.house.fund(self.house.treasury, 200_000, "CAPITAL-2")
         self.bank.book(self.today, 200_000, "CAPITAL-2")
         self.bank.book(self.today, 300_000, "CAPITAL-3")
