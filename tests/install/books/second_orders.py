@@ -132,7 +132,7 @@ class Disbursements(OrderCase):
         self.assertIn(new["id"], self.why_held({"id": slice_of(self.payout(710, "INV-12")["id"])}))
         job = self.draft("+221773000010,710")
         self.refused(self.approve(job), 409, new["id"])
-        self.approve(job, allow_repeat=True).ok()
+        self.approve(job, allow_matches_up_to=job["last_matching_payment"]).ok()
         eventually(lambda: sum(new["id"] in one["why"] for one in self.house.held()) == 2)
         payee = self.awa.post("accounts", kind="wallet", currency="XOF", msisdn=old["payee_msisdn"]).ok()
         self.assertIn(new["id"], self.why_held(self.shop.transfer(self.shop.wallet, payee, 710).ok()))
