@@ -103,9 +103,10 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
                    say_bulk("bulk_another_person")};
   if (is_second)
     if (auto refusal = cannot_be_second(q.caller, job.first_person, job.uploaded_at)) return refusal;
-  // These come first, because their remedy may be a new draft.
-  if (auto refusal = refuse_rows_paid_singly(job, q, paid)) return refusal;
-  if (auto refusal = refuse_repeat(tx, job, q)) return refusal;
+  auto of_files = refuse_repeat(tx, job, q), of_singles = refuse_rows_paid_singly(job, q, paid);
+  // The approver hears of both at once, because single payments may call for a new draft.
+  if (of_files && of_singles) of_files->detail = and_also(of_files->detail, of_singles->detail);
+  if (of_files || of_singles) return of_files ? of_files : of_singles;
   const auto payer = read_paying_account(tx, job);
   const auto has = payer ? funds_for_a_file(tx, *payer) : 0;
   // A re-run that leaves out rows needs less, and it pauses if the money runs out after all.
