@@ -15,7 +15,6 @@ struct InitOptions {
   std::string certificate, key;    // empty: a certificate is made
   std::vector<std::string> names;  // for a certificate that is made
   std::vector<std::string> daily_max;
-  int controls = 2;
   std::string standby;      // the host of the second machine; empty: init sets up no standby
   std::string replication;  // for cluster.replication; empty: its default
   std::string user;

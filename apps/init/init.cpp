@@ -178,8 +178,6 @@ class Installer {
       throw StartFailure(EX_USAGE,
                          "development needs no init: run `settled`. Or write --environment staging.");
     TomlValues values{{"environment", toml_text(environment)},
-                      {"strict", "true"},
-                      {"security.controls", std::to_string(wish_.controls)},
                       {"archive.retain_days", "3653"},
                       {"statements.s3_retain_days", "3653"},
                       {"security.connector_secrets",

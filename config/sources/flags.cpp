@@ -62,10 +62,6 @@ CLI::App* add_init(CLI::App& app, InitOptions& request) {
                    "what one person may fund, pay for a participant, and move between our accounts in a day "
                    "(default: nothing)")
       ->type_name("XOF=AMOUNT");
-  init->add_option("--controls", request.controls,
-                   "the level of controls; 1 is for programs that level 2 stops (default 2)")
-      ->check(CLI::Range(1, 2))
-      ->type_name("LEVEL");
   auto* standby =
       init->add_option("--standby", request.standby,
                        "use Debian's PostgreSQL on this machine, with a synchronous standby on that one")
