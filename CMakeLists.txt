@@ -1,7 +1,7 @@
 # One library for each folder, one program for each file of apps/. docs/inside/architecture.md says which folder may
 # include which; tests/tree/include_rules_test.cpp checks it.
 cmake_minimum_required(VERSION 4.4)
-project(settled VERSION 0.2.0 LANGUAGES CXX)
+project(settled VERSION 0.6.0 LANGUAGES CXX)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "settled needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "

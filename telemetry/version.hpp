@@ -6,7 +6,7 @@
 namespace settled {
 
 struct Build {
-  std::string_view version;  // "0.2.0"
+  std::string_view version;  // "0.6.0"
   std::string_view commit;   // its short id, with "-dirty" if files were changed since; or "unknown"
   int schema = 0;            // of the database, after this program's migrations
 };

@@ -3,7 +3,7 @@ kind: Kustomization
 namespace: settled
 resources: [../base]
 images:
-  - {name: settled, newName: registry.example/settled, newTag: 0.2.0}
+  - {name: settled, newName: registry.example/settled, newTag: 0.6.0}
 patches:
   # Each node may become the owner, so each gets what an owner needs (docs/reference/performance.md).
   - target: {kind: Deployment}

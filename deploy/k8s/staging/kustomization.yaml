@@ -3,7 +3,7 @@ kind: Kustomization
 namespace: settled-staging
 resources: [../base]
 images:
-  - {name: settled, newName: registry.example/settled, newTag: 0.2.0}
+  - {name: settled, newName: registry.example/settled, newTag: 0.6.0}
 patches:
   # A Vault of its own, so that staging cannot read the secrets of production.
   - patch: |

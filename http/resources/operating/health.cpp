@@ -27,7 +27,7 @@ void health_shape(Shape out, const HealthReport& report) {
   out.named("Health");
   out.text("status", std::ranges::all_of(report.items, &HealthItem::ok) ? "ok" : "degraded",
            {.one_of = "ok|degraded"});
-  out.text("version", this_build.version, {.like = "0.2.0"});
+  out.text("version", this_build.version, {.like = "0.6.0"});
   out.text("commit", this_build.commit);
   out.number("schema", this_build.schema, {"The number of the last migration of the database."});
 }
