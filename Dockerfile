@@ -21,5 +21,5 @@ USER 10001:10001
 WORKDIR /var/lib/settled
 VOLUME /var/lib/settled
 EXPOSE 8086 50056
-HEALTHCHECK --interval=10s --timeout=8s --start-period=60s CMD ["settlectl", "ready"]
+HEALTHCHECK --interval=10s --timeout=8s --start-period=60s CMD ["settlectl", "server", "ready"]
 CMD ["settled"]

@@ -109,7 +109,7 @@ describe("the event log in NATS", () => {
   it("is sent again from any number", async () => {
     const last = await caughtUp();
     assertRefused(await door.call(house, "POST", "nats/resend", { from: last + 50 }), 422, /was never sent/);
-    assert.match(await door.settlectl("nats", "resend", `0-${last - 9}`), /again: 10\./);
+    assert.match(await door.settlectl("server", "nats", "resend", `0-${last - 9}`), /again: 10\./);
     await caughtUp();
     const again = (await nats.messages()).slice(last);
     assert.deepEqual(numbersOf(again), from(last - 9, 11));

@@ -23,7 +23,7 @@ async function activity(filters, key, cursor = "") {
 }
 async function draft(rows, ...flags) {
   writeFileSync(join(door.folder, "pay.csv"), ["msisdn,amount", ...rows, ""].join("\n"));
-  return JSON.parse(await door.settlectl("--json", "bulk", "pay.csv", "--account", employer, ...flags));
+  return JSON.parse(await door.settlectl("--json", "bulk", "send", "pay.csv", "--account", employer, ...flags));
 }
 const approve = ({ id, digest }) => door.call(door.second, "POST", `bulk/${id}/approve`, { digest });
 
@@ -132,7 +132,7 @@ test("an export has each row of several pages once, and no formula", async () =>
   const job = await draft(Array.from({ length: 2_100 }, (_, n) => `+2250755509999,${1_000 + n}`));
   await approve(job);
   await until("it is paid", async () => (await get(`bulk/${job.id}`)).state === "DONE", 120);
-  const lines = (await door.settlectl("activity", "--msisdn", "+2250755509999", "--format", "csv")).trim().split("\n");
+  const lines = (await door.settlectl("report", "activity", "--msisdn", "+2250755509999", "--format", "csv")).trim().split("\n");
   assert.deepEqual([lines.length, new Set(lines).size], [2_101, 2_101]);
   assert.match(lines[1], /'=1\+1/);
   assert.equal(rowsIn(Buffer.from(await (await file("activity/export?format=xlsx&msisdn=%2B2250755509999")).arrayBuffer())), 2_101);
@@ -181,7 +181,7 @@ test("a scheduled file waits through a resume and a crash, and the float that it
   const [{ account, state, queued, scheduled, to_add }] = (await get("liquidity")).data;
   assert.deepEqual([account.bank, state, queued, scheduled], ["MTN-CI", "urgent", "1850000", "9000000"]);
   assert.equal(Number(to_add), 10_850_000 - account.available);
-  await assert.rejects(door.settlectl("liquidity"), { code: 1, stdout: /MTN MoMo/ });
+  await assert.rejects(door.settlectl("account", "liquidity"), { code: 1, stdout: /MTN MoMo/ });
   await until(
     "the alert has its figure",
     async () => /liquidity_to_add.*MTN-CI.*\} [1-9]/.test(await (await fetch(`${door.url}/metrics`)).text()),
@@ -194,7 +194,7 @@ test("a change that is sent twice is one version, and the audit log names its au
   await put("1");
   assert.equal((await put("1")).body.history.length, 1);
   assertRefused(await put("2"), 409, /meanwhile/);
-  const { kind, payload } = JSON.parse(await door.settlectl("--json", "audit", "--kind", "record.", "--client", "default", "--limit", "1"));
+  const { kind, payload } = JSON.parse(await door.settlectl("--json", "report", "audit", "--kind", "record.", "--client", "default", "--limit", "1"));
   assert.deepEqual([kind, payload.name], ["record.proposed", "GHS"]);
   await door.settlectl("verify", "--all");
 });

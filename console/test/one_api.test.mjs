@@ -117,8 +117,8 @@ describe("a transfer over operators", () => {
 
   it("is refunded and found with settlectl", async () => {
     const { id } = await transfer();
-    assert.match(await door.settlectl("pay", "refund", id, "--wait"), /98.00 GHS {2}\+233201234567 → \+233241234567 {2}paid/);
-    assert.ok((await door.settlectl("pay", "list", "--outcome", "reversed", "--type", "transfer")).startsWith(id));
+    assert.match(await door.settlectl("payment", "refund", id, "--wait"), /98.00 GHS {2}\+233201234567 → \+233241234567 {2}paid/);
+    assert.ok((await door.settlectl("payment", "list", "--outcome", "reversed", "--type", "transfer")).startsWith(id));
   });
 
   it("keeps its fee if the schedule changes while the payer is asked", async () => {

@@ -220,7 +220,7 @@ describe("webhooks", () => {
 
   it("is forwarded to a local port by settlectl webhook listen", async () => {
     const local = await newReceiver();
-    const child = settlectl(keys.shop, "listen", `${local.port}/events`, "--types", "payment.*", "--count", "1");
+    const child = settlectl(keys.shop, "webhook", "listen", `${local.port}/events`, "--types", "payment.*", "--count", "1");
     const output = text(child.stdout);
     const [secret] = String(await once(child.stderr, "data")).match(/whsec_\S+/);
     await transfer();

@@ -108,7 +108,7 @@ BOOST_FIXTURE_TEST_CASE(each_actor_is_restarted_once_and_then_parked_until_a_per
     BOOST_REQUIRE_MESSAGE(eventually([&] { return actor(name)["state"] == "parked"; }), name);
     if (name == "figures") {
       BOOST_TEST(it.http().get("/api/v1/health/detailed").body.find("actor:figures") != std::string::npos);
-      const auto shown = run_settlectl(it, "actors");
+      const auto shown = run_settlectl(it, "server actor");
       BOOST_TEST(shown.code == 1);
       BOOST_TEST(shown.out.find("parked") != std::string::npos, shown.out);
     }

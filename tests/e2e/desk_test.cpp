@@ -144,7 +144,7 @@ BOOST_AUTO_TEST_CASE(a_silent_bank_is_on_the_first_screen_and_in_the_report_of_t
   const std::string id =
       post("/api/v1/settlements", order_body("LOST-1", "ABIDCIAB", "DAKRSNDA", "1250041", "XOF"), "lost-1")
           .at("id");
-  BOOST_REQUIRE(eventually([&] { return settlectl("unknowns").out.find(id) != std::string::npos; }));
+  BOOST_REQUIRE(eventually([&] { return settlectl("doubt").out.find(id) != std::string::npos; }));
   const auto screen = check("status", 1, "in doubt  1 payment  1 250 041 XOF", "COLUMNS=80");
   BOOST_TEST(widest(screen) <= 80U, screen);
   check("status", 1, "À SURVEILLER", "LANG=fr_SN.UTF-8 LC_ALL=");

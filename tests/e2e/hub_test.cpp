@@ -192,7 +192,7 @@ BOOST_AUTO_TEST_CASE(a_participant_declares_only_for_itself_and_sees_no_amount_o
   };
   settlectl("participant set mtn --kind wallet_operator --dfsp mtn-ci");
   settlectl("client set mtn-treasury --participant mtn --role operator");
-  Http mtn(Running::it->url(), settlectl("key create mtn-treasury").at("key").get<std::string>());
+  Http mtn(Running::it->url(), settlectl("key add mtn-treasury").at("key").get<std::string>());
   const auto id = new_settlement(), path = "/external-settlement/" + id;
   const auto foreign = mtn.post(path, notice("wave-sn", "own-1"));
   BOOST_TEST(foreign.status == 403);
@@ -213,11 +213,11 @@ BOOST_AUTO_TEST_CASE(people_see_who_is_missing_and_until_when) {
   BOOST_TEST(!one["cut_off"].is_null());
   BOOST_TEST(one["participants"].size() == 3U);
   BOOST_TEST(http.get("/api/v1/hub-settlements?limit=1").json()["data"][0]["id"].dump() == id);
-  const auto shown = run_settlectl(*Running::it, "hub " + id);
+  const auto shown = run_settlectl(*Running::it, "hub show " + id);
   BOOST_TEST(shown.code == 0);
   for (const char* part : {"mtn-ci", "people-1", "wave-sn", "missing"})
     BOOST_TEST(shown.out.find(part) != std::string::npos, shown.out);
-  BOOST_TEST(run_settlectl(*Running::it, "hub").out.find("wave-sn") != std::string::npos);
+  BOOST_TEST(run_settlectl(*Running::it, "hub list").out.find("wave-sn") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_settlement_with_half_a_franc_is_closed) {

@@ -190,7 +190,7 @@ BOOST_AUTO_TEST_CASE(orders_that_wait_for_funds_are_netted_on_the_command_line) 
   const auto ab = waits("g-ab", a, b, "100", "GHS", "liquidity");
   const auto ba = waits("g-ba", b, a, "90", "GHS", "liquidity");
   const auto command = [](const std::string& words, int code, const std::string& says) {
-    const auto [ended, said] = settlectl("net " + words);
+    const auto [ended, said] = settlectl("settlement net " + words);
     BOOST_TEST(ended == code, words << " ended with " << ended << ": " << said);
     BOOST_TEST(said.find(says) != std::string::npos, words << " said " << said);
   };

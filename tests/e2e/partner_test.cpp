@@ -49,7 +49,7 @@ struct Running {
     return json::parse(out, nullptr, false);
   }
   static std::string new_key(const std::string& client) {
-    return settlectl("key create " + client).at("key").get<std::string>();
+    return settlectl("key add " + client).at("key").get<std::string>();
   }
   static Reply pay(const std::string& key, const std::string& name, const std::string& from) {
     return Http(it->url(), key)
@@ -242,7 +242,7 @@ BOOST_AUTO_TEST_CASE(an_event_stream_tells_a_partner_only_of_its_own_bank) {
 }
 
 BOOST_AUTO_TEST_CASE(a_stream_ends_when_its_key_is_revoked) {
-  const auto key = Running::settlectl("key create abidjan-erp");
+  const auto key = Running::settlectl("key add abidjan-erp");
   EventStream stream(Running::it->url(), key.at("key").get<std::string>(), "/api/v1/events?after=0-0");
   BOOST_REQUIRE(eventually([&] { return stream.seen().find(Running::abidjan_order) != std::string::npos; }));
   Running::settlectl("key revoke " + key.at("id").get<std::string>());
@@ -250,7 +250,7 @@ BOOST_AUTO_TEST_CASE(a_stream_ends_when_its_key_is_revoked) {
 }
 
 BOOST_AUTO_TEST_CASE(a_key_is_rotated_with_an_overlap_and_revoked_at_once) {
-  const auto old = Running::settlectl("key create abidjan-erp --days 30");
+  const auto old = Running::settlectl("key add abidjan-erp --days 30");
   const auto old_key = old.at("key").get<std::string>(), old_id = old.at("id").get<std::string>();
   BOOST_TEST(old_key.starts_with("sk_test_" + old_id));
   const auto id = Running::pay(old_key, "rotated", "ABIDCIAB").text("id");

@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(an_error_has_the_clerks_title_and_the_employees_name_in_the
       row.text("data/0/errors/0/message")
           .starts_with("Colonne « Net à payer » : « abc » n'est pas un montant. Attendu : un nombre entier"),
       row.body);
-  const auto shown = run_settlectl(*House::it, "bulk " + job.text("id"), "COLUMNS=200");
+  const auto shown = run_settlectl(*House::it, "bulk show " + job.text("id"), "COLUMNS=200");
   BOOST_TEST(has(shown.out, "Row 2 (Awa Sy, M-7, +2250700000001): Column \"Net à payer\""), shown.out);
   const auto result = job_now(job, "/result?lang=fr");
   BOOST_TEST(has(result.header("content-disposition"), "paie-dec-resultat.csv"));

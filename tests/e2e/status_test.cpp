@@ -57,7 +57,7 @@ BOOST_FIXTURE_TEST_CASE(a_funding_a_file_and_an_action_each_wait_for_a_signature
   made("/api/v1/accounts", R"({"kind":"wallet","msisdn":"+221775550101","currency":"XOF"})");
   const auto file = written("salaries.csv", "msisdn,amount\n+221775550101,100\n");
   const auto job =
-      nlohmann::json::parse(run_settlectl(it, "bulk " + file + " --json --account " + vostro).out);
+      nlohmann::json::parse(run_settlectl(it, "bulk send " + file + " --json --account " + vostro).out);
   shows("status", 1,
         {"wait for approval: 2", "salaries.csv", "settlectl bulk show " + job.at("id").get<std::string>()});
 

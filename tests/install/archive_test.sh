@@ -11,17 +11,17 @@ use_folder() {
 run_archive_after() { # so many days
   in_books "alter table archives disable trigger append_only; update archives set ends = ends - interval '$1 days';
             update archive_files set due_since = due_since - interval '$1 days'"
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
 }
 
 # A month is not due while its last period is being checked, and the jobs write events at any time.
-archives_so_that() { ends_with 0 settlectl jobs run archive && books_say "$1"; }
+archives_so_that() { ends_with 0 settlectl server job run archive && books_say "$1"; }
 
 test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   live_a_month settlectl demo
   local old all account day
   old=$(id_of "idem_key = 'old-key'")
-  ends_with 0 settlectl refund "$(id_of "idem_key = 'second'")"
+  ends_with 0 settlectl transfer refund "$(id_of "idem_key = 'second'")"
   eventually all_is_sealed
   all=$(in_books 'select count(*) from settlement_transactions')
   call 200 settlements/summary
@@ -49,7 +49,7 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   said obligation_exists "$old"
   transfer 410 third 1
   call 200 "transfers/$(id_of "idem_key = 'second'")" # its refund needs it
-  ends_with 65 settlectl evidence "$old"
+  ends_with 65 settlectl evidence export "$old"
 
   account=$(in_books "select type_id('acc', id) from accounts where msisdn = 221779990002")
   day=$(in_books 'select last_at::date from archive_end')
@@ -58,7 +58,7 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   said '"opening_balance":"1200"' '"closing_balance":"1100"'
   call 410 "matches/$(in_books "select min(id) from reconciliation_matches where state = 'matched'
     and (account_id, entries[1]) not in (select account_id, version from ledger_entries)")/undo" -X POST
-  ends_with 0 settlectl jobs run reconcile
+  ends_with 0 settlectl server job run reconcile
   books_say "count(distinct (account_id, book_balance, open_entries, opening_difference)) = count(distinct account_id)
              from (select *, rank() over (partition by account_id order by id desc) from reconciliation_reports) r where rank <= 2"
 
@@ -68,9 +68,9 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   eventually archives_so_that "count(*) = 0 from settlement_transactions where idem_key in ('second', 'new-key')"
   books_are_right
   stop_settled
-  settlectl backup books.dump >said
+  settlectl server backup books.dump >said
   mv settled-dev/postgres lost
-  ends_with 0 settlectl restore books.dump --nothing-lost
+  ends_with 0 settlectl server restore books.dump --nothing-lost
   start_development
   order 410 new-key NEW-1
 }
@@ -115,11 +115,11 @@ test_a_kill_or_a_disk_that_takes_nothing_leaves_the_month_in_the_database() {
   done
   start_development
   mv archive unmounted
-  ends_with 1 settlectl jobs run archive
+  ends_with 1 settlectl server job run archive
   said 'no folder'
   books_say 'count(*) = 3 from settlement_transactions'
   mv unmounted archive
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   said '3 settlements archived'
   [[ $(find archive -type f | wc -l) == 3 ]]
   books_are_right
@@ -129,12 +129,12 @@ test_a_refund_during_the_export_keeps_its_payment_in_the_database() {
   live_a_month
   use_folder
   FAILPOINT='before_archive_lock:delay=10000@1' restart
-  settlectl jobs run archive >interrupted &
+  settlectl server job run archive >interrupted &
   eventually compgen -G 'archive/*.manifest'
-  ends_with 0 settlectl refund "$(id_of "idem_key = 'first'")"
+  ends_with 0 settlectl transfer refund "$(id_of "idem_key = 'first'")"
   ends_with 1 wait $!
   grep -q 'has changed' interrupted
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   said '2 settlements archived'
   books_are_right
 }
@@ -143,7 +143,7 @@ test_a_full_disk_leaves_no_part_of_a_file() {
   live_a_month
   use_folder
   FAILPOINT='after_archive_file:delay=5000@1' restart
-  settlectl jobs run archive >full &
+  settlectl server job run archive >full &
   eventually compgen -G 'archive/*.ledger.00001.zst'
   ln -s /dev/full "$(echo archive/*.zst | sed s/ledger/details/).part"
   ends_with 1 wait $!
@@ -192,11 +192,11 @@ test_only_the_offline_key_reads_details_and_backups_and_the_archive_is_checked_w
   gpg --batch --export-secret-keys books >books.sec
   live_a_month
   use_folder
-  ends_with 78 settlectl backup refused --encrypt-for books.sec
+  ends_with 78 settlectl server backup refused --encrypt-for books.sec
   said 'has a secret key'
   export SETTLED_STORAGE_ENCRYPT_FOR=$PWD/books.pub
-  ends_with 0 settlectl backup before-the-restart
-  ends_with 78 env -u SETTLED_STORAGE_ENCRYPT_FOR settlectl backup refused
+  ends_with 0 settlectl server backup before-the-restart
+  ends_with 78 env -u SETTLED_STORAGE_ENCRYPT_FOR settlectl server backup refused
   restart
   eventually archives_so_that 'count(*) = 1 from archives'
   ends_with 0 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
@@ -208,24 +208,24 @@ test_only_the_offline_key_reads_details_and_backups_and_the_archive_is_checked_w
 
   stop_settled
   mkdir backups
-  ends_with 78 env -u SETTLED_STORAGE_ENCRYPT_FOR settlectl backup backups
-  ends_with 0 settlectl backup backups
+  ends_with 78 env -u SETTLED_STORAGE_ENCRYPT_FOR settlectl server backup backups
+  ends_with 0 settlectl server backup backups
   [[ $(find backups -type f | wc -l) == 2 ]]
   mv settled-dev/postgres lost
-  ends_with 65 settlectl restore backups/*.dump.gpg
+  ends_with 65 settlectl server restore backups/*.dump.gpg
   said 'is encrypted'
   gpg --quiet --output books.dump --decrypt backups/*.dump.gpg
-  ends_with 0 settlectl restore books.dump
+  ends_with 0 settlectl server restore books.dump
 }
 
 test_an_export_that_the_database_does_not_know_is_named_when_its_time_is_over() {
   use_folder
   start_development
   touch archive/{notes.txt,"$(date +%Y-%m)-0badcafe.details.00001.zst"}
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   said '1 files are unknown'
   touch archive/2010-01-0badcafe.details.00001.zst
-  ends_with 1 settlectl jobs run archive
+  ends_with 1 settlectl server job run archive
   said 2010-01-0badcafe
 }
 
@@ -244,9 +244,9 @@ test_no_month_goes_to_an_empty_mount_point() {
   live_a_month
   use_folder
   restart
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   mv archive unmounted && mkdir archive
-  ends_with 1 settlectl jobs run archive
+  ends_with 1 settlectl server job run archive
   said "Mount the archive's disk"
   books_say 'count(*) = 0 from archive_files'
 }
@@ -254,7 +254,7 @@ test_no_month_goes_to_an_empty_mount_point() {
 test_each_table_can_be_published() {
   live_a_month
   in_books "update fund_locks set ended_at = ended_at - interval '999 days'"
-  ends_with 0 settlectl jobs run cleanup
+  ends_with 0 settlectl server job run cleanup
   books_say "count(*) > 0 from fund_locks_archive"
   books_say "count(*) = 0 from pg_class t where relkind = 'r' and relnamespace = 'public'::regnamespace
              and relreplident <> 'f' and pg_get_replica_identity_index(t.oid) is null"
@@ -265,12 +265,12 @@ test_a_changed_file_is_noticed_and_names_are_purged_before_the_rest() {
   use_folder
   export SETTLED_ARCHIVE_ANONYMOUS_AFTER_DAYS=600
   restart
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   local ledger
   ledger=$(echo archive/*.ledger.*)
   cp "$ledger" good
   printf changed | dd of="$ledger" bs=1 seek=200 conv=notrunc status=none
-  ends_with 1 settlectl jobs run archive
+  ends_with 1 settlectl server job run archive
   said "${ledger#archive/}"
   ends_with 1 settlectl evidence check archive/*.manifest
   cp good "$ledger"

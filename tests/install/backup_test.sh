@@ -4,33 +4,33 @@ test_a_backup_comes_back_whole_and_a_new_data_folder_starts_in_quarantine() {
   open_accounts
   pay BEFORE
   mkdir backups
-  ends_with 0 settlectl backup backups
+  ends_with 0 settlectl server backup backups
   local dump=(backups/settled-*.dump)
   (cd backups && sha256sum --quiet -c ./*.sha256)
   [[ $(stat -c %a "${dump[0]}") == 600 ]]
   pay AFTER
-  ends_with 73 settlectl restore "${dump[0]}"
+  ends_with 73 settlectl server restore "${dump[0]}"
   said "has tables, and was not touched"
   [[ $(obligations) == "AFTER BEFORE" ]]
   stop_settled
 
   export SETTLED_DATA_DIR=new
-  ends_with 0 settlectl restore "${dump[0]}"
+  ends_with 0 settlectl server restore "${dump[0]}"
   said "Settlements: 1."
   start_settled new --data-dir new --http-port 0
   [[ $(obligations) == BEFORE ]]
-  ends_with 1 settlectl ready
+  ends_with 1 settlectl server ready
   said "quarantine" "does not know how far"
   stop_settled
   start_settled new --data-dir new --http-port 0 --lift-quarantine "$(sed 's/.*--lift-quarantine \([0-9]*\).*/\1/' said)"
-  eventually settlectl ready
+  eventually settlectl server ready
   pay LATER
   stop_settled
 }
 
 starts_in_quarantine() {
   start_development
-  ends_with 1 settlectl ready
+  ends_with 1 settlectl server ready
   said --lift-quarantine
 }
 
@@ -39,7 +39,7 @@ lose_the_machine() {
   start_development
   open_accounts
   stop_settled
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   cp -a settled-dev copy
   start_development
   pay LOST
@@ -51,39 +51,39 @@ lose_the_machine() {
 test_a_restore_starts_in_quarantine_although_the_data_folder_is_as_old_as_the_backup() {
   lose_the_machine
   rm -r settled-dev/postgres
-  ends_with 0 settlectl restore books.dump
+  ends_with 0 settlectl server restore books.dump
   mv said restored
   starts_in_quarantine
   grep -q 'will start in quarantine' restored
 }
 
 test_one_command_sets_the_quarantine_for_a_snapshot_of_the_whole_machine() {
-  ends_with 69 settlectl quarantine
+  ends_with 69 settlectl server quarantine
   lose_the_machine
   blocks_of operate/runbook.md '```sh mark' >steps
   ends_with 0 bash -e steps
   said 'is marked' 'will start in quarantine'
   starts_in_quarantine
   lift_the_quarantine
-  eventually settlectl ready
+  eventually settlectl server ready
 }
 
 test_a_move_that_loses_nothing_needs_no_quarantine() {
   start_development
   open_accounts
   stop_settled
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   rm -r settled-dev
-  ends_with 0 settlectl restore books.dump --nothing-lost
+  ends_with 0 settlectl server restore books.dump --nothing-lost
   said 'will send payments at once'
   start_development
-  eventually settlectl ready
+  eventually settlectl server ready
   pay LATER
 
   # The data folder knows better than the operator.
   stop_settled
   rm -r settled-dev/postgres
-  ends_with 0 settlectl restore books.dump --nothing-lost
+  ends_with 0 settlectl server restore books.dump --nothing-lost
   starts_in_quarantine
 }
 
@@ -91,12 +91,12 @@ test_a_database_that_cannot_be_marked_is_named() {
   start_postgres
   local books
   books=$(new_database books)
-  ends_with 65 settlectl quarantine --database-url "$books"
+  ends_with 65 settlectl server quarantine --database-url "$books"
   said 'has no ledger'
   start_development --database-url "$books"
   stop_settled
   sql 'revoke update on installation from settled' "$books"
-  ends_with 73 settlectl quarantine --database-url "$books"
+  ends_with 73 settlectl server quarantine --database-url "$books"
   said 'NOT marked' 'permission denied'
 }
 
@@ -104,24 +104,24 @@ test_a_backup_that_is_cut_or_finds_no_room_harms_nothing() {
   start_development
   open_accounts
   stop_settled
-  ends_with 0 settlectl backup good.dump
-  ends_with 73 settlectl backup good.dump
+  ends_with 0 settlectl server backup good.dump
+  ends_with 73 settlectl server backup good.dump
   sha256sum --quiet -c good.dump.sha256
 
   head -c "$(($(stat -c %s good.dump) - 200))" good.dump >cut.dump
-  ends_with 65 settlectl --data-dir new restore cut.dump
+  ends_with 65 settlectl --data-dir new server restore cut.dump
   said "is cut, damaged or no backup" "Nothing was restored"
   cp good.dump.sha256 cut.dump.sha256
-  ends_with 65 settlectl --data-dir new restore cut.dump
+  ends_with 65 settlectl --data-dir new server restore cut.dump
   said "checksum"
-  ends_with 65 settlectl --data-dir new restore settled.log
-  ends_with 0 settlectl --data-dir new restore good.dump
+  ends_with 65 settlectl --data-dir new server restore settled.log
+  ends_with 0 settlectl --data-dir new server restore good.dump
 
   # A limit on the size of files stands in for a full disk, which only root could make.
   start_development
   mkdir small
   # A program that counts its lines would write those counts beyond the limit.
-  GCOV_PREFIX=/dev/null GCOV_ERROR_FILE=/dev/null ends_with 73 prlimit --fsize=20000 settlectl backup small/books.dump
+  GCOV_PREFIX=/dev/null GCOV_ERROR_FILE=/dev/null ends_with 73 prlimit --fsize=20000 settlectl server backup small/books.dump
   said "no part of it was kept" "MB free"
   [[ -z $(ls -A small) ]]
   stop_settled
@@ -134,8 +134,8 @@ test_a_backup_of_a_later_version_is_refused_before_anything_is_written() {
   start_development --database-url "$books"
   stop_settled
   sql "insert into schema_migrations(number, name) values (9999, 'of a later version')" "$books"
-  ends_with 0 settlectl backup later.dump --database-url "$books"
-  ends_with 65 settlectl restore later.dump --database-url "$empty"
+  ends_with 0 settlectl server backup later.dump --database-url "$books"
+  ends_with 65 settlectl server restore later.dump --database-url "$empty"
   said "schema 9999" "Install a newer settled"
   [[ $(sql "select count(*) from pg_tables where schemaname = 'public'" "$empty") == 0 ]]
 }
@@ -147,7 +147,7 @@ test_a_restore_brings_no_identity_back_that_had_ended() {
     ends_with 0 settlectl client set "$name" --participant house --role viewer
     echo "{\"issuer\":\"shared_secret\",\"subject\":\"$name\",\"client\":\"$name\"}" | ends_with 0 settlectl record set identity "$name" -
   done
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   api DELETE records/identity/removed >said
   api DELETE records/client/dismissed >said
   restore_the_backup
@@ -171,7 +171,7 @@ test_a_database_that_publishes_all_tables_is_migrated_and_restored() {
   DATABASE_URL=$books start_development
   open_accounts
   pay one
-  ends_with 0 settlectl backup books.dump
-  ends_with 0 settlectl restore books.dump --database-url "$(new_database copy)"
+  ends_with 0 settlectl server backup books.dump
+  ends_with 0 settlectl server restore books.dump --database-url "$(new_database copy)"
   said 'left out'
 }

@@ -55,7 +55,7 @@ start_two_nodes() {
   start_node a
   start_node b
   use b
-  eventually settlectl cluster
+  eventually settlectl server cluster
 }
 
 # Sets `replica` to its URL.
@@ -80,7 +80,7 @@ use() {
 has_figure() { curl -s "$(node_url "$1")/metrics" | grep "^$2" >/dev/null; }
 owns() { has_figure "$1" 'settled_cluster_owner 1'; }
 answers_with() { [[ $(curl -s -o said -w '%{http_code}' "$(node_url "$2")/api/v1/$3" "${@:4}") == "$1" ]]; } # status, node, path, for curl
-cluster_says() { settlectl cluster >said 2>&1 || true && said "$@"; }
+cluster_says() { settlectl server cluster >said 2>&1 || true && said "$@"; }
 
 post_order() { # status, node, key, for curl
   answers_with "$1" "$2" settlements -H "X-API-Key: $(<api_key)" -H "Idempotency-Key: $3" "${@:4}" \

@@ -7,7 +7,7 @@ test_breaks_statements_backups_and_dead_letters_are_listed_in_production() {
 
 test_a_failed_job_is_known_after_a_restart_until_it_succeeds() {
   start_development
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   eventually counts 1 "jobs where name = 'archive'"
   sql "update jobs set last_ok = false, last_result = 'the disk is not mounted' where name = 'archive'" "$(database)"
   kill_and_start
@@ -16,7 +16,7 @@ test_a_failed_job_is_known_after_a_restart_until_it_succeeds() {
   metric 'settled_job_failing{name="archive"} 1'
   ends_with 1 settlectl status
   said 'the disk is not mounted'
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   ends_with 0 settlectl status
 }
 
@@ -37,16 +37,16 @@ test_a_clock_that_is_two_years_ahead_is_doubted_until_a_person_confirms_the_day(
   # shellcheck source=tests/install/history_fixture.sh
   source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
   start_development
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   in_books "update installation set believed_at = believed_at - interval '2 years'"
   for _ in 1 2; do
     restart
-    ends_with 0 settlectl jobs run history
+    ends_with 0 settlectl server job run history
     ends_with 1 settlectl status
     said history.today_is
   done
   SETTLED_HISTORY_TODAY_IS=$(date -u +%F) restart
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   restart
   eventually ends_with 0 settlectl status
 }

@@ -60,10 +60,10 @@ test_a_frozen_session_of_the_ledger_is_a_concern() {
 test_a_backup_and_verify_read_a_replica_only_when_told() {
   start_with_replica
   books=$replica eventually counts 1 "settlement_transactions where status = 'COMPLETED'"
-  ends_with 69 settlectl backup books.dump --database-url "$replica"
-  ends_with 0 settlectl backup books.dump --replica --database-url "$replica"
+  ends_with 69 settlectl server backup books.dump --database-url "$replica"
+  ends_with 0 settlectl server backup books.dump --replica --database-url "$replica"
   ends_with 0 settlectl verify --replica --database-url "$replica"
-  settlectl restore books.dump --json --database-url "$(new_database trial)" >report.json
+  settlectl server restore books.dump --json --database-url "$(new_database trial)" >report.json
   holds 'it["recorded"] == 1'
 }
 

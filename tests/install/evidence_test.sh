@@ -4,7 +4,7 @@
 source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
 
 # The command also ends with 1 while its last check is too old, so its words must be there too.
-change_is_noticed() { ends_with 1 settlectl invariants && grep -q 'a changed event, entry or payment' said; }
+change_is_noticed() { ends_with 1 settlectl server invariants && grep -q 'a changed event, entry or payment' said; }
 
 test_a_payout_comes_with_its_bank_messages_and_statement_lines_and_is_checked_without_a_server() {
   start_development
@@ -13,13 +13,13 @@ test_a_payout_comes_with_its_bank_messages_and_statement_lines_and_is_checked_wi
   books_are_right
   local key
   key=$(settlectl evidence key)
-  ends_with 0 settlectl evidence "$(id_of "payout is not null and status = 'COMPLETED'")" --out one
+  ends_with 0 settlectl evidence export "$(id_of "payout is not null and status = 'COMPLETED'")" --out one
   cp one said
   said $'row\tbank_files\t' $'row\tbank_statement_lines\t' $'row\tsettlement_attempts\t' settlement.completed
   [[ $(grep -c ^payment one) == 1 && $(grep -c ^entry one) -ge 2 ]]
-  ends_with 0 settlectl evidence --from 2020-01-01 --to 2999-12-31 --out all.zst
+  ends_with 0 settlectl evidence export --from 2020-01-01 --to 2999-12-31 --out all.zst
   books_say "count(*) = $(zstdcat all.zst | grep -c ^entry) from ledger_entries"
-  ends_with 73 settlectl evidence "$(id_of true)" --out one
+  ends_with 73 settlectl evidence export "$(id_of true)" --out one
   stop_settled
   rm -r settled-dev
   ends_with 0 settlectl evidence check all.zst --key "$key"
@@ -34,15 +34,15 @@ test_a_payee_that_is_changed_after_its_seal_stops_payments_and_fails_the_evidenc
   start_development
   pay_a_little
   in_books "update settlement_transactions set to_bank = 'THIEFSND' where idem_key = 'old-key'"
-  ends_with 1 settlectl evidence "$(id_of true)" --out forged
+  ends_with 1 settlectl evidence export "$(id_of true)" --out forged
   ends_with 1 settlectl evidence check forged
   said 'was changed after it was sealed'
   eventually change_is_noticed
 
   # Without its seals the books look right, but the node has seen them.
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   remove_seals
-  ends_with 1 settlectl jobs run history
+  ends_with 1 settlectl server job run history
   said 'not the one that this node has seen'
   curl -s "$url/metrics" >said
   said 'settled_job_failing{name="history"} 1'
@@ -65,7 +65,7 @@ test_at_level_2_the_seal_covers_the_obligation_the_reference_of_the_bank_and_the
 test_no_value_in_the_database_switches_the_anchor_off_and_a_reseal_counts_once() {
   start_development
   pay_a_little
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   remove_seals
   in_books "update installation set era = extract(epoch from now()) * 1e6; insert into reseals values (9e15, '', '', '', '')"
   restart
@@ -74,12 +74,12 @@ test_no_value_in_the_database_switches_the_anchor_off_and_a_reseal_counts_once()
   restart
   forgery_is_noticed
   ends_with 1 settlectl verify
-  ends_with 1 settlectl evidence "$(id_of true)" --out forged
+  ends_with 1 settlectl evidence export "$(id_of true)" --out forged
   [[ ! -e forged ]]
 
   ends_with 0 settlectl evidence reseal --reason explained
   eventually all_is_sealed
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   books_are_right
   books_say "former_seal like 'seal%' from reseals where reason = 'explained'"
   remove_seals
@@ -94,9 +94,9 @@ test_no_value_in_the_database_keeps_a_period_from_its_check_or_its_evidence() {
   order 200 later LATER
   eventually all_is_sealed
   in_books "insert into archives select number, 'false', last_at, first_id_at('epoch'), 0, now() from seals where number = $period"
-  ends_with 1 settlectl evidence "$(id_of true)"
+  ends_with 1 settlectl evidence export "$(id_of true)"
   said 'no node has signed'
-  ends_with 1 settlectl jobs run history
+  ends_with 1 settlectl server job run history
   in_books "truncate archives; update settlement_transactions set to_bank = 'THIEFSND' where idem_key = 'old-key';
             update seals set checked_at = 'infinity' where number <= $period"
   eventually change_is_noticed
@@ -105,7 +105,7 @@ test_no_value_in_the_database_keeps_a_period_from_its_check_or_its_evidence() {
 test_the_end_of_a_quarantine_accepts_the_seals_of_its_backup() {
   start_development
   pay_a_little
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   transfer 201 lost 3
   eventually all_is_sealed
   restore_the_backup
@@ -118,12 +118,12 @@ test_the_end_of_a_quarantine_accepts_the_seals_of_its_backup() {
 test_a_false_quarantine_hides_no_forgery_and_no_lift_that_was_left_set_ends_it() {
   start_development --lift-quarantine 7
   pay_a_little
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   remove_seals
   in_books "update installation set quarantine = 'quarantine 7: x', quarantine_number = 7, lift_was_set = false"
   stop_settled
   start_development --lift-quarantine 7
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   books_say 'count(*) = 0 from reseals'
   call 200 concerns
   said 'may be forged'
@@ -157,10 +157,10 @@ test_a_kill_while_sealing_and_a_new_secret_key_stop_no_payment() {
   order 200 new-key NEW-1
   eventually all_is_sealed
   ends_with 1 settlectl verify
-  ends_with 1 settlectl jobs run history
+  ends_with 1 settlectl server job run history
   said "$former" history.former_keys
   SETTLED_HISTORY_FORMER_KEYS=$former restart
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   books_are_right
 }
 

@@ -72,11 +72,11 @@ stop_settled() {
 restore_the_backup() { # of a development installation, from books.dump
   stop_settled
   mv settled-dev/postgres lost
-  ends_with 0 settlectl restore books.dump
+  ends_with 0 settlectl server restore books.dump
   start_settled settled-dev --http-port 0
 }
 lift_the_quarantine() {
-  ends_with 1 settlectl ready
+  ends_with 1 settlectl server ready
   stop_settled
   start_development --lift-quarantine "$(sed 's/.*--lift-quarantine \([0-9]*\).*/\1/' said)"
 }
@@ -134,7 +134,7 @@ open_accounts() {
 
 pay() { # obligation
   printf 'obligation_id,from_bank,to_bank,amount,currency\n%s,ABIDCIAB,DAKRSNDA,100,XOF\n' "$1" >order.csv
-  ends_with 0 settlectl settle order.csv --yes
+  ends_with 0 settlectl settlement send order.csv --yes
 }
 obligations() { settlectl settlement list --json | sed 's/.*"obligation_id":"\([^"]*\)".*/\1/' | sort | xargs; }
 

@@ -56,17 +56,17 @@ restart() {
 books_are_right() {
   ends_with 0 settlectl verify
   in_books 'update seals set checked_at = null where isfinite(checked_at)' # the next check reads each period
-  ends_with 0 settlectl jobs run check_invariants
+  ends_with 0 settlectl server job run check_invariants
   said 'the books are right'
 }
 
 remove_seals() { eventually in_books 'truncate seals, seal_balances, seal_accounts, seal_sums, seal_day_sums, seal_movements, search_blocks'; }
 forgery_is_noticed() {
-  eventually ends_with 1 settlectl jobs run history
+  eventually ends_with 1 settlectl server job run history
   said 'not the one that this node has seen'
   ends_with 1 settlectl status
   said 'may be forged'
   eventually books_say 'count(*) > 0 from seals'
-  ends_with 0 settlectl jobs run check_invariants
+  ends_with 0 settlectl server job run check_invariants
   books_say 'count(sealed_at) = 0 from seals'
 }

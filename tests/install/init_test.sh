@@ -87,6 +87,6 @@ test_the_data_folder_of_another_user_is_not_touched() {
   ls -A "$folder" >before
   ends_with 73 settled --data-dir "$folder" --http-port 0
   said "belongs to the user $owner" "sudo -u $owner"
-  ends_with 77 settlectl --data-dir "$folder" backup books.dump
+  ends_with 77 settlectl --data-dir "$folder" server backup books.dump
   diff before <(ls -A "$folder")
 }

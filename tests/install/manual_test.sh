@@ -56,13 +56,13 @@ test_the_commands_lead_from_an_empty_database_to_a_payment_over_tls() {
   said "record approve"
   ends_with 0 settlectl --ca-file bank/certificate.pem verify --bank-log "dakar=$bank_url"
   said "executed 1 = completed 1"
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
 
   # Production refuses what invents money.
   ends_with 77 settlectl --api-key @awa.key demo
-  ends_with 77 settlectl --api-key @awa.key load
+  ends_with 77 settlectl --api-key @awa.key server load
   said "--production"
-  ends_with 64 settlectl --api-key @awa.key load --production
+  ends_with 64 settlectl --api-key @awa.key server load --production
   said "--from-bank"
   stop_settled
 

@@ -11,11 +11,11 @@ test_the_commands_of_the_guide_collect_tell_and_refund() {
 
 test_a_mistyped_merchant_can_be_tried_again_but_a_name_in_use_gets_no_key() {
   start_development
-  ends_with 65 settlectl merchant add shop --msisdn 123 --currency GHS
-  ends_with 0 settlectl merchant add shop --msisdn +233551112223 --currency GHS
-  ends_with 65 settlectl merchant add shop --msisdn +233551112224 --currency GHS
+  ends_with 65 settlectl participant merchant add shop --msisdn 123 --currency GHS
+  ends_with 0 settlectl participant merchant add shop --msisdn +233551112223 --currency GHS
+  ends_with 65 settlectl participant merchant add shop --msisdn +233551112224 --currency GHS
   said 'is or was in use'
-  ends_with 65 settlectl merchant add other --msisdn +233551112223 --currency GHS
+  ends_with 65 settlectl participant merchant add other --msisdn +233551112223 --currency GHS
   counts 0 "records where name = 'other'"
   counts 1 "records where kind = 'key'"
 }

@@ -16,7 +16,7 @@ trap "kill $!; wait" EXIT
 settlectl demo >demo.log 2>&1 || { tail -n 20 demo.log settled.log; exit 1; }
 tail -n 4 demo.log
 grep -qx "The books are right." demo.log
-settlectl ready
+settlectl server ready
 for page in /console /manual/ /api/docs /api/redoc /console/assets/main.js; do
   exec 3<>/dev/tcp/127.0.0.1/$(sed -n "s|^The console: .*:\([0-9]*\)/console|\1|p" demo.log)
   printf "GET $page HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n" >&3
@@ -103,7 +103,7 @@ check_image() {
     tail -n 30 "$cache/image.log"
     return 1
   }
-  "${buildah[@]}" inspect --type image --format '{{.Docker.Config.Healthcheck.Test}}' settled | grep 'settlectl ready'
+  "${buildah[@]}" inspect --type image --format '{{.Docker.Config.Healthcheck.Test}}' settled | grep 'settlectl server ready'
   container=$("${buildah[@]}" from --pull-never settled)
   "${buildah[@]}" run --isolation chroot --env SETTLED_SERVER_HTTP_HOST=127.0.0.1 "$container" -- \
     bash -ec "id; ((EUID != 0)); settled --version; test ! -e /usr/bin/cc; cd /tmp; $demo"

@@ -22,7 +22,7 @@ add_file_bank() { # BIC, more settings
 file_bank() { run_bank "$1" && open_treasury "$1" && add_file_bank "$@"; }
 
 payout() { # amount, more flags
-  settlectl --json payout send "$1" XOF --account "$(<payer)" --name "${payee:-Aïssatou Ndiaye}" \
+  settlectl --json payout transfer send "$1" XOF --account "$(<payer)" --name "${payee:-Aïssatou Ndiaye}" \
     --iban "${iban:-SN08SN0100152000048500003035}" --bank "${bic:-DAKRSNDA}" "${@:2}"
 }
 # Of the newest payout:
@@ -32,7 +32,7 @@ last_slice() { newest "['slices'][-1]['${1:-id}']"; }
 
 two_people() { # the command that asks
   settlectl --json "$@" >action.json
-  ends_with 0 settlectl --as-approver actions approve "$(member 'it["id"]' <action.json)" --digest "$(member 'it["digest"]' <action.json)"
+  ends_with 0 settlectl --as-approver action approve "$(member 'it["id"]' <action.json)" --digest "$(member 'it["digest"]' <action.json)"
 }
 books_are_right() { # banks
   local bank logs=()

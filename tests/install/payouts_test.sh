@@ -60,7 +60,7 @@ test_the_reason_of_a_refusal_decides_what_follows() {
   ends_with 1 payout 200 --wait
   local dead
   dead=$(last_slice)
-  ends_with 65 settlectl retry "$dead"
+  ends_with 65 settlectl settlement retry "$dead"
   said "payout replay $dead"
   LANG=fr_FR.UTF-8 ends_with 0 settlectl payout dead-letters
   said "$dead" "La banque l'a refusé" AC04
@@ -72,7 +72,7 @@ test_the_reason_of_a_refusal_decides_what_follows() {
   ends_with 1 payout 300 --wait
   ends_with 0 settlectl payout replay "$(last_slice)"
   [[ $(last_slice waiting) == compliance ]]
-  two_people decide "$(last_slice)" --verdict release --reason 'the bank has its papers now'
+  two_people settlement decide "$(last_slice)" --verdict release --reason 'the bank has its papers now'
   eventually slices_are failed settled
   payer_has 999400
   counts 0 payout_dead_letters
@@ -92,7 +92,7 @@ test_screening_and_cancelling_take_the_whole_payout() {
   payee='Ivan Blockov' ends_with 0 payout 250
   slices_are pending pending pending
   shows held "it['data'][0]['beneficiary'] == 'Ivan Blockov'"
-  two_people decide "$(last_slice)" --verdict release --reason 'another man'
+  two_people settlement decide "$(last_slice)" --verdict release --reason 'another man'
   eventually counts 3 'settlement_transactions where accepted_at is not null'
   ends_with 0 settlectl payout cancel "$(last_slice payout)"
   payer_has 1000000
@@ -155,10 +155,10 @@ test_a_participant_has_only_its_own_payouts() {
   ends_with 0 settlectl participant set dakar --bic DAKRSNDA
   ends_with 0 settlectl client set dakar-erp --participant dakar --role operator
   local key
-  key=$(settlectl key create dakar-erp 2>said)
+  key=$(settlectl key add dakar-erp 2>said)
   SETTLED_API_KEY=$key ends_with 65 settlectl payout show "$(last_slice payout)"
-  SETTLED_API_KEY=$key ends_with 65 settlectl timeline "$(last_slice)"
-  SETTLED_API_KEY=$key ends_with 77 settlectl bank-files
+  SETTLED_API_KEY=$key ends_with 65 settlectl settlement timeline "$(last_slice)"
+  SETTLED_API_KEY=$key ends_with 77 settlectl bank file list
   curl -s "${url:?}/api/v1/settlements/$(last_slice)/timeline" -H "X-API-Key: $key" >report.json
   holds 'not it.get("data")'
   ends_with 28 curl -sN -m 2 "$url/api/v1/events" -H "X-API-Key: $key" -H 'Last-Event-ID: 0'
@@ -180,14 +180,14 @@ test_what_comes_back_is_booked_once_and_the_statement_agrees() {
   [[ $(last_slice reason_code) == AC04 ]]
   ends_with 0 settlectl status "$(last_slice)"
   said 'has returned 100 XOF' AC04
-  ends_with 65 settlectl compensate "$(last_slice)" --reason again
+  ends_with 65 settlectl settlement compensate "$(last_slice)" --reason again
 
   ends_with 0 payout 200 --wait
   refuses_next FILASNDA NOAS
-  two_people recall "$(last_slice)" --reason 'ordered twice'
+  two_people settlement recall "$(last_slice)" --reason 'ordered twice'
   eventually shows payouts "it['data'][0]['slices'][0]['recall'] == 'refused'"
   payer_has 999800
-  two_people recall "$(last_slice)" --code DUPL --reason 'the beneficiary agrees'
+  two_people settlement recall "$(last_slice)" --code DUPL --reason 'the beneficiary agrees'
   eventually slices_are returned
 
   cp FILASNDA/files/archive/* FILASNDA/files/
@@ -255,8 +255,8 @@ test_the_result_of_a_payroll_keeps_its_banks_also_under_a_low_rate_limit() {
   open_treasury SANDSNDA
   printf '%s\n' name,IBAN,BIC,amount Yao,00123456,LOMETGTG,300 Awa,SN08SN0100152000048500003035,ABIDCIAB,200 >payroll.csv
   api PUT records/rate_limit/default '{"value":{"requests":1,"seconds":1}}' >said
-  ends_with 1 settlectl bulk payroll.csv --account "$(<payer)" --out first.csv
-  ends_with 1 settlectl bulk first.csv --account "$(<payer)" --out second.csv
+  ends_with 1 settlectl bulk send payroll.csv --account "$(<payer)" --out first.csv
+  ends_with 1 settlectl bulk send first.csv --account "$(<payer)" --out second.csv
   grep -q 'VALIDATED.*00123456,LOMETGTG' first.csv
   diff first.csv second.csv
 }
@@ -266,16 +266,16 @@ test_a_payroll_pays_wallets_and_banks_together() {
   open_treasury SANDSNDA
   open_account nostro MTN-CI 1000 XOF >said
   printf 'code,bic\nSN010,DAKRSNDA\n' >banks.csv
-  ends_with 0 settlectl directory load SN banks.csv
+  ends_with 0 settlectl bank directory load SN banks.csv
   ends_with 0 approve bank_directory SN
   printf '%s\r\n' 'Nom;Téléphone;IBAN / RIB;Code BIC;Net à payer' 'Koffi;+2250505123456;;;100' 'Awa;;SN010 01520 000485000030 35;;200' \
     'Yao;;00123456;lometgtg;300' 'Fatou;;SN09SN0100152000048500003035;;400' ';;SN08SN0100152000048500003035;;500' \
     'Ama;;CI93CI0080111301134291200589;;600' 'Total;;;;2 100' >payroll.csv
   refuses_next settled-dev/sandbox AC04
-  ends_with 1 settlectl bulk payroll.csv --account "$(<payer)" --approve
+  ends_with 1 settlectl bulk send payroll.csv --account "$(<payer)" --approve
   said 'check digits' "account's holder" 'directory of CI'
   api POST "bulk/$(api GET bulk | member 'it["data"][0]["id"]')/rerun" >report.json
-  ends_with 0 settlectl bulk "$(member 'it["id"]' <report.json)" --approve
+  ends_with 0 settlectl bulk approve "$(member 'it["id"]' <report.json)"
   payer_has 999400
   eventually shows 'webhook-events?cursor=0&types=bulk.finished' "[e['data']['file_name'] for e in it['data']] == ['payroll.csv'] * 2"
   books_are_right

@@ -70,7 +70,7 @@ test_a_bucket_without_a_lock_imports_nothing() {
   start_with_bucket
   ends_with 75 settlectl statement import day.sta
   said 'nothing was imported' 'object lock'
-  ends_with 1 settlectl jobs run history
+  ends_with 1 settlectl server job run history
   ends_with 1 settlectl status
   said 'object lock'
   ends_with 0 settlectl statement list
@@ -93,9 +93,9 @@ test_an_archived_month_is_locked_until_its_retention_ends() {
   live_a_month true
   export SETTLED_ARCHIVE_S3_ACCESS_KEY=testkey S3_SECRET=testsecret1 SETTLED_ARCHIVE_S3_SECRET_KEY=env:S3_SECRET
   SETTLED_ARCHIVE_S3_URL=$s3_url/unlocked restart
-  ends_with 1 settlectl jobs run archive
+  ends_with 1 settlectl server job run archive
   SETTLED_ARCHIVE_S3_URL=$s3_url/audit restart
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   said '3 settlements archived'
   local object
   for object in $(in_books "select name || '?versionId=' || version from archive_files where archive is not null"); do
@@ -113,16 +113,16 @@ test_a_wrong_region_is_a_concern_and_a_failed_export_is_not_locked_in_twice() {
   export SETTLED_ARCHIVE_S3_ACCESS_KEY=testkey S3_SECRET=testsecret1 SETTLED_ARCHIVE_S3_SECRET_KEY=env:S3_SECRET \
     SETTLED_ARCHIVE_S3_URL=$s3_url/audit/books
   SETTLED_ARCHIVE_S3_REGION=af-south-1 restart
-  ends_with 1 settlectl jobs run history
+  ends_with 1 settlectl server job run history
   ends_with 1 settlectl status
   said s3_region
   FAILPOINT='before_archive_lock:throw@1' restart
-  eventually ends_with 1 settlectl jobs run archive
+  eventually ends_with 1 settlectl server job run archive
   [[ $(s3 audit/books/2099-01-0badcafe.manifest -X PUT --data stray) == 200 ]]
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   said '3 settlements archived' '1 files are unknown'
   books_say 'count(*) = 3 and count(archive) = 3 from archive_files'
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
 }
 
 test_a_node_with_a_new_disk_finds_the_anchor_in_the_bucket() {
@@ -133,14 +133,14 @@ test_a_node_with_a_new_disk_finds_the_anchor_in_the_bucket() {
     SETTLED_ARCHIVE_S3_URL=$s3_url/audit SETTLED_HISTORY_ANCHOR_IN_ARCHIVE=true
   start_development
   pay_a_little
-  ends_with 0 settlectl jobs run history
+  ends_with 0 settlectl server job run history
   remove_seals
   stop_settled
   rm settled-dev/last_seal
   SETTLED_ARCHIVE_S3_ACCESS_KEY=wrong start_development
   ends_with 1 settlectl verify
   said 'has not read the anchor'
-  ends_with 1 settlectl evidence "$(id_of true)" --out forged
+  ends_with 1 settlectl evidence export "$(id_of true)" --out forged
   [[ ! -e forged ]]
   stop_settled
   start_development

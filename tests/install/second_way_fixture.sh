@@ -23,11 +23,11 @@ breaks_are() { shows breaks "' '.join(sorted(b['kind'] + ':' + b['amount'] for b
 the_break() { api GET breaks | member "[b['id'] for b in it['data'] if b['kind'] == '$1' and b['state'] == 'open'][0]"; } # kind
 said_of_break() { shows breaks "any(b['kind'] == '$1' and '$2' in b['detail'] for b in it['data'])"; }                    # kind, words
 two_people_close() {                                                                                                      # a break, more flags
-  ends_with 0 settlectl breaks close "$1" --reason 'we have asked the bank' "${@:2}"
+  ends_with 0 settlectl break close "$1" --reason 'we have asked the bank' "${@:2}"
   ends_with 0 approve break_closing "$1"
 }
 
-look_for_debts() { ends_with 0 settlectl jobs run retry; }
+look_for_debts() { ends_with 0 settlectl server job run retry; }
 
 bank_sends() { # a document; returns when it was read
   local name=message-$((++messages)).xml
@@ -79,7 +79,7 @@ bank_advises() { # these lines, and never books them
 }
 
 resolve_as_executed() {
-  two_people unknowns resolve "$(last_slice)" --verdict executed --reason 'a statement has it'
+  two_people doubt resolve "$(last_slice)" --verdict executed --reason 'a statement has it'
   compare
 }
 

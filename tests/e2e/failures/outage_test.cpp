@@ -71,8 +71,8 @@ BOOST_FIXTURE_TEST_CASE(an_outage_is_seen_held_over_a_restart_and_ends_with_ever
   const auto again = use("hold", "again");
   BOOST_TEST(again.status == 409);
   BOOST_TEST(again.text("code") == "already_held");
-  ctl("incidents note " + incident + " --text 'called the bank, case 7719'");
-  BOOST_TEST(ctl("incidents").find("case 7719") != std::string::npos);
+  ctl("bank incident note " + incident + " --text 'called the bank, case 7719'");
+  BOOST_TEST(ctl("bank incident").find("case 7719") != std::string::npos);
 
   // The bank is back, but nobody has released it.
   settled.end(SIGKILL);
@@ -89,7 +89,8 @@ BOOST_FIXTURE_TEST_CASE(an_outage_is_seen_held_over_a_restart_and_ends_with_ever
   // An order that has not left can be cancelled.
   const std::string unwanted = history.back().id;
   history.pop_back();
-  BOOST_TEST(ctl("cancel " + unwanted + " --reason 'sent twice'").find("ROLLED_BACK") != std::string::npos);
+  BOOST_TEST(ctl("settlement cancel " + unwanted + " --reason 'sent twice'").find("ROLLED_BACK") !=
+             std::string::npos);
 
   BOOST_TEST(use("release", "the bank is ready").status == 200);
   BOOST_TEST(use("release", "again").text("code") == "not_held");
@@ -118,7 +119,7 @@ BOOST_FIXTURE_TEST_CASE(a_bank_that_refuses_our_key_is_shown_as_that_and_no_paym
   BOOST_REQUIRE(
       eventually([&] { return bank().at("incident").is_string() && bank().at("breaker") == "OPEN"; }));
   BOOST_TEST(state_is("locked_out"));
-  BOOST_TEST(ctl("incidents").find("401") != std::string::npos);
+  BOOST_TEST(ctl("bank incident").find("401") != std::string::npos);
   BOOST_TEST(run_settlectl(settled, "status").out.find("401") != std::string::npos);
   BOOST_TEST(settled.http().get("/api/v1/health/detailed").body.find("HTTP 401") != std::string::npos);
   settled.clear_faults();
@@ -148,12 +149,12 @@ BOOST_FIXTURE_TEST_CASE(two_people_end_the_doubts_of_a_bank_with_one_list, Night
   settled.fault("drop_answer", R"("rate":1,"op":"ANY")");
   send("lost", 4);
   BOOST_REQUIRE(eventually([&] { return bank().at("in_doubt").at("count") == 4; }));
-  ctl("resolve --connector sandbox --outcome executed --reason 'statement, page 3'");
+  ctl("doubt resolve-all --connector sandbox --outcome executed --reason 'statement, page 3'");
   const auto actions = settled.http().get("/api/v1/actions").json().at("data");
   BOOST_REQUIRE(actions.size() == 1U);
   BOOST_TEST(actions[0].at("settlements").size() == 4U);
   const std::string id = actions[0].at("id"), digest = actions[0].at("digest");
-  BOOST_TEST(ctl("actions approve " + id + " --as-approver --digest " + digest).find("4 payments") !=
+  BOOST_TEST(ctl("action approve " + id + " --as-approver --digest " + digest).find("4 payments") !=
              std::string::npos);
   await_all_final(settled);
   for (const Sent& order : history)

@@ -121,7 +121,8 @@ BOOST_AUTO_TEST_CASE(one_sum_of_the_bank_is_matched_with_the_payments_of_the_day
   house.import(house.statement({{.amount = -725}}));
   house.import(house.statement({}, 1, StatementHouse::funds - 725));
   BOOST_TEST(house.proof().at("entry_count") == 0, house.proof());
-  const auto shown = run_settlectl(house.it, "match list --state matched --account " + house.nostro).out;
+  const auto shown =
+      run_settlectl(house.it, "statement match list --state matched --account " + house.nostro).out;
   BOOST_TEST((shown.find("sum of the day's open entries") != std::string::npos), shown);
 }
 
@@ -140,10 +141,10 @@ BOOST_AUTO_TEST_CASE(the_proof_is_printed_in_both_languages_and_the_banks_text_s
   for (const char* words : {",'=CMD(),", "Balance in our books,88765433", ",-40\r\n"})
     BOOST_TEST((sheet.find(words) != std::string::npos), words << " in " << sheet);
 
-  const auto ran = run_settlectl(house.it, "proof " + house.nostro);
+  const auto ran = run_settlectl(house.it, "account proof " + house.nostro);
   BOOST_TEST(ran.code == 0, ran.out);
   BOOST_TEST((ran.out.find("89 999 960") != std::string::npos), ran.out);
-  BOOST_TEST(run_settlectl(house.it, "reconcile --account " + house.nostro).code == 2);
+  BOOST_TEST(run_settlectl(house.it, "statement reconcile --account " + house.nostro).code == 2);
   const auto metrics = house.it.http().get("/metrics").body;
   BOOST_TEST((metrics.find("molam_bank_statement_lines_unmatched{bank_profile=\"DDDDCIAB\"} 1\n") !=
               std::string::npos));

@@ -310,7 +310,7 @@ BOOST_AUTO_TEST_CASE(above_the_limit_a_second_person_approves) {
                           {{"X-API-Key", Running::it->api_key()}, {"Content-Type", "application/json"}},
                           R"({"value":{"participant":"house","role":"operator"}})")
                     .status == 200);
-  const std::string key = json::parse(run_settlectl(*Running::it, "--json key create payroll").out).at("key");
+  const std::string key = json::parse(run_settlectl(*Running::it, "--json key add payroll").out).at("key");
   const auto of_system =
       Http(Running::it->url(), key)
           .post("/api/v1/bulk?account=" + Running::account, "msisdn,amount\n" + phone(4) + ",1002\n");
@@ -382,7 +382,7 @@ BOOST_AUTO_TEST_CASE(a_file_is_paid_on_the_command_line) {
   BOOST_TEST(checked.out.find("n'est pas un montant") != std::string::npos, checked.out);
   const auto id = checked.out.substr(checked.out.find("blk_"), 30);
   const auto paid =
-      run_settlectl(*Running::it, "bulk " + id + " --approve --watch --out '" + out.string() + "'");
+      run_settlectl(*Running::it, "bulk approve " + id + " --watch --out '" + out.string() + "'");
   BOOST_TEST(paid.out.find("1 paid") != std::string::npos, paid.out);
   std::ifstream result(out);
   std::string line;

@@ -79,14 +79,14 @@ BOOST_AUTO_TEST_CASE(a_doubt_is_ended_on_the_command_line_by_two_people) {
   Running::it->fault("drop_answer", R"("rate":1,"op":"SEND")");
   Running::it->fault("error", R"("rate":1,"op":"INQUIRY","status":500)");
   const auto id = order("doubt");
-  BOOST_REQUIRE(eventually([&] { return settlectl("unknowns").out.find(id) != std::string::npos; }));
+  BOOST_REQUIRE(eventually([&] { return settlectl("doubt").out.find(id) != std::string::npos; }));
   check("locks --settlement " + id, 0, "no word from");
   check("unknowns approve " + id + " --as-approver", 65, "Nothing waits for approval");
   check("unknowns resolve " + id + " --verdict perhaps --reason x", 65, "executed, not_executed");
   check("unknowns resolve " + id + " --verdict executed", 64, "--reason is required");
   check("unknowns resolve " + id + " --verdict executed --reason 'on the statement'", 0,
         "settlectl action approve act_");
-  const auto listed = settlectl("actions --json");
+  const auto listed = settlectl("action --json");
   BOOST_REQUIRE(listed.code == 0);
   const std::string digest = json::parse(listed.out).at("digest");
   // Without a terminal and without a digest nobody has read anything.
@@ -100,7 +100,7 @@ BOOST_AUTO_TEST_CASE(a_doubt_is_ended_on_the_command_line_by_two_people) {
   check("unknowns", 0, "No outcome is unknown");
 
   check("compensate " + id + " --reason 'wrong bank'", 0, "Nothing has changed yet");
-  const std::string back = json::parse(settlectl("actions --json").out).at("digest");
+  const std::string back = json::parse(settlectl("action --json").out).at("digest");
   check("actions approve " + id + " --as-approver --digest " + back, 0, "The money went back with jrn_");
   check("compensate " + id + " --reason again", 65, "already_resolved");
   check("actions --state all", 0, "wrong bank");
@@ -204,13 +204,13 @@ BOOST_AUTO_TEST_CASE(rules_are_changed_while_the_service_runs) {
   check("calendars --name UEMOA", 0, "A day off");
   check("calendars drop UEMOA " + day_off, 0, "no single holiday");
   check("calendars --name Mars", 65, "no calendar");
-  const auto shown = settlectl("calendars show UEMOA --json");
+  const auto shown = settlectl("calendar show UEMOA --json");
   BOOST_REQUIRE(shown.code == 0);
   auto calendar = json::parse(shown.out);
   const auto rules = calendar.at("rules").size();
   calendar["rules"].push_back({{"name", "House day"}, {"kind", "fixed"}, {"month", 12}, {"day", 24}});
   check("calendars put UEMOA " + written("uemoa.json", calendar.dump()), 0, "House day");
-  BOOST_TEST(json::parse(settlectl("calendars show UEMOA --json").out).at("rules").size() == rules + 1);
+  BOOST_TEST(json::parse(settlectl("calendar show UEMOA --json").out).at("rules").size() == rules + 1);
   check("calendars put House " + written("rules.json", calendar["rules"].dump()), 0, "House has");
   check("calendars list", 0, "House day");
   calendar["rules"].back()["day"] = 32;

@@ -251,7 +251,7 @@ BOOST_AUTO_TEST_CASE(each_operators_refusal_has_the_same_word) {
 
 BOOST_AUTO_TEST_CASE(a_transfer_whose_money_came_back_is_no_success) {
   const auto sent =
-      run_settlectl(*Running::it, "--json pay send 5 GHS " + std::string(ama) + " +233201299300 --wait");
+      run_settlectl(*Running::it, "--json payment send 5 GHS " + std::string(ama) + " +233201299300 --wait");
   BOOST_TEST(sent.code == 1, sent.out);
   const auto payment = Json::parse(sent.out);
   BOOST_TEST(payment.at("status") == "REFUNDED");
@@ -281,12 +281,12 @@ BOOST_AUTO_TEST_CASE(what_no_operator_can_take_is_refused_by_name) {
 }
 
 BOOST_AUTO_TEST_CASE(settlectl_pays_and_explains_in_the_readers_language) {
-  const auto paid = run_settlectl(*Running::it, "pay collect 5 GHS " + std::string(ama) + " --account " +
+  const auto paid = run_settlectl(*Running::it, "payment collect 5 GHS " + std::string(ama) + " --account " +
                                                     Running::shop + " --wait --key by-hand");
   BOOST_TEST(paid.code == 0, paid.out);
   BOOST_TEST(paid.out.find("paid") != std::string::npos, paid.out);
   const auto id = paid.out.substr(paid.out.find("set_"), 30);
-  const auto shown = run_settlectl(*Running::it, "payment " + id, "LC_ALL=fr_FR.UTF-8");
+  const auto shown = run_settlectl(*Running::it, "payment show " + id, "LC_ALL=fr_FR.UTF-8");
   BOOST_TEST(shown.code == 0);
   for (const char* words : {"payé", "Le trajet de l'argent", "MTN-GH", "choisi"})
     BOOST_TEST(shown.out.find(words) != std::string::npos, shown.out);

@@ -72,7 +72,7 @@ BOOST_FIXTURE_TEST_CASE(a_payment_that_a_rule_holds_is_released_by_two_people_an
   BOOST_TEST(held.status == 202);
   BOOST_TEST(held.text("status") == "VALIDATING");
   const auto id = held.text("id");
-  const auto listed = run_settlectl(it, "held --json");
+  const auto listed = run_settlectl(it, "settlement held --json");
   BOOST_TEST(listed.out.find(id) != std::string::npos);
   BOOST_TEST(listed.out.find("ask the customer") != std::string::npos);
 

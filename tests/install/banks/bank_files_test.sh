@@ -17,7 +17,7 @@ test_other_programs_read_and_verify_a_signed_sepa_file() {
       ends_with 0 settlectl payout send "$amount" EUR --account "$(<payer)" --name 'Jürgen Weiß' --iban DE89370400440532013000 --bank COBADEFF --method SEPA
     done
     eventually slices_are settled
-    settlectl bank-files "$(last_slice file)" --content >"$version.xml"
+    settlectl bank file show "$(last_slice file)" --content >"$version.xml"
     grep -q "pain.001.001.$version" "$version.xml"
     ends_with 0 xmlsec1 --verify --trusted-pem ours.pem "$version.xml"
     ends_with 0 aqbanking-cli -n -D cfg import --importer=xml --profile=pain_001_001_03 -f "$version.xml" -c "$version.ctx"

@@ -61,7 +61,7 @@ test_a_bank_that_ignores_hidden_names_gets_a_cut_upload_again() {
 test_an_upload_under_the_final_name_needs_no_rename_and_is_not_made_twice() {
   forbids=rename,posix-rename gateway_bank upload_under_final_name=true
   send 100
-  settlectl bank-files "$(last_slice file)" --content | cmp - "FILASNDA/files/outbox/$file.xml"
+  settlectl bank file show "$(last_slice file)" --content | cmp - "FILASNDA/files/outbox/$file.xml"
   touch takes cuts_once
   ends_with 0 payout 200
   eventually slices_are unknown

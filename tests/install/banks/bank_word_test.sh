@@ -49,7 +49,7 @@ test_the_only_copy_that_is_refused_as_a_duplicate_is_in_doubt_at_once() {
   eventually open_breaks 2
   has_break "$(last_slice)" AM05
   payer_holds 200
-  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank has paid one of the three'
+  two_people doubt resolve "$(last_slice)" --verdict not_executed --reason 'the bank has paid one of the three'
   payer_holds 100
   open_breaks 1
   books_are_right
@@ -57,7 +57,7 @@ test_the_only_copy_that_is_refused_as_a_duplicate_is_in_doubt_at_once() {
 
 recall_is_delivered() { shows bank-files "[f['state'] for f in it['data'] if 'camt.055' in f['format']] == ['delivered']"; }
 recall() { # code
-  two_people recall "$(last_slice)" --code "$1" --reason 'the payer asks for it'
+  two_people settlement recall "$(last_slice)" --code "$1" --reason 'the payer asks for it'
   eventually recall_is_delivered
 }
 
@@ -82,7 +82,7 @@ test_a_granted_recall_and_its_refusal_as_a_duplicate_call_people() {
   status_report "$(line "${refs[0]}" RJCT DUPL)" | bank_says
   eventually has_break "$(last_slice)" DUPL
   slices_are unknown
-  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank has cancelled it'
+  two_people doubt resolve "$(last_slice)" --verdict not_executed --reason 'the bank has cancelled it'
   payer_has 1000000
   ends_with 65 settlectl payout replay "$(last_slice)"
   said recalled
@@ -110,7 +110,7 @@ test_a_return_through_another_bank_is_found_by_any_of_our_ids() {
   local swift=(--method SWIFT --town Thiès --country SN) theirs lines=()
   theirs=$(tag OrgnlGrpInf "$(tag OrgnlMsgId OF-A-BANK-ON-THE-WAY)")
   paid 100 "${swift[@]}"
-  ends_with 0 settlectl bank-files "$(last_slice file)" --content
+  ends_with 0 settlectl bank file show "$(last_slice file)" --content
   lines+=("$(returned NOTPROVIDED 100 R1 "$theirs$(tag OrgnlUETR "$(grep -oP '(?<=<UETR>)[^<]+' said)")")")
   paid 200 "${swift[@]}"
   lines+=("$(returned NOTPROVIDED 200 R2 "$theirs$(tag OrgnlInstrId "${refs[0]:0:16}")")")
@@ -125,7 +125,7 @@ test_a_return_through_another_bank_is_found_by_any_of_our_ids() {
 
 # Two people end the last slice as not paid, and it is replayed.
 replay_waits() {
-  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'nothing is debited'
+  two_people doubt resolve "$(last_slice)" --verdict not_executed --reason 'nothing is debited'
   ends_with 0 settlectl payout replay "$(last_slice)"
   [[ $(last_slice waiting) == compliance ]]
 }
@@ -177,7 +177,7 @@ test_a_connector_with_a_new_name_recalls_a_payment_and_books_its_return() {
   agreed remove FILASNDA
   at=$(url_of FILASNDA)/files add_file_bank renamed paying_bank=FILASNDA
   eventually grep 'connector_stopped connector=FILASNDA' settled.log
-  eventually settlectl recall "$(last_slice)" --code CUST --reason 'the new connector runs'
+  eventually settlectl settlement recall "$(last_slice)" --code CUST --reason 'the new connector runs'
   recall CUST
   returns "$(returned "${refs[0]}" 100 R1)" | bank_says
   payer_has 1000000
@@ -210,7 +210,7 @@ test_an_archived_payment_opens_its_own_break_and_the_other_returns_are_booked() 
   eventually end_the_month second
   paid 100
   eventually all_is_sealed
-  ends_with 0 settlectl jobs run archive
+  ends_with 0 settlectl server job run archive
   counts 0 "settlement_transactions where reference = '$old'"
   returns "$(returned "$old" 55 R1)" "$(returned "${refs[0]}" 100 R2)" | bank_says
   payer_has 999945
@@ -265,11 +265,11 @@ test_a_report_that_contradicts_an_earlier_one_moves_no_money_and_its_other_lines
 test_a_payment_that_is_recalled_before_it_has_left_never_leaves() {
   gather=3600000 quiet_bank before_cut_off_s=0
   ends_with 0 payout 50 --date "$(date -d '+5 days' +%F)"
-  ends_with 65 settlectl recall "$(last_slice)" --reason 'ordered twice'
+  ends_with 65 settlectl settlement recall "$(last_slice)" --reason 'ordered twice'
   said "$(last_slice)" 'nothing to give back'
   ends_with 0 payout 100
   eventually counts 1 'settlement_transactions where accepted_at is not null'
-  two_people recall "$(last_slice)" --code FRAD --reason 'the payer did not order it'
+  two_people settlement recall "$(last_slice)" --code FRAD --reason 'the payer did not order it'
   agreed set FILASNDA gather_ms=100
   eventually payer_has 1000000
   ends_with 65 settlectl payout replay "$(last_slice)"

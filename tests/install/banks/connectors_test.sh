@@ -10,7 +10,7 @@ start_with_bank() {
 
 test_a_connector_pays_after_its_approval_and_logs_its_calls() {
   start_with_bank
-  settlectl secret put bank/dakar#hmac <hmac >said
+  settlectl connector secret set bank/dakar#hmac <hmac >said
   ends_with 0 settlectl connector add dakar "url=$(url_of dakar)" key_id=settled secret=vault:bank/dakar#hmac banks=DAKRSNDA
   pay BEFORE
   paid_once_each 0 dakar
@@ -22,7 +22,7 @@ test_a_connector_pays_after_its_approval_and_logs_its_calls() {
   eventually shows "settlements/$id" 'it["status"] == "COMPLETED" and it["purpose"] == "card 411111******1111"'
   paid_once_each 1 dakar
   eventually shows "settlements/$id/timeline" '[e["outcome"] for e in it["exchanges"]] == ["accepted", "completed"]'
-  ends_with 0 settlectl timeline "$id"
+  ends_with 0 settlectl settlement timeline "$id"
   said '"beneficiary":{"name":"A*** D***","account":"5555555555554444"}' "GET $(url_of dakar)/payments/bp_"
   ends_with 0 settlectl connector health dakar
   shows connectors/dakar/stats '{o["operation"]: o["calls"] for o in it["operations"]} == {"send": 1, "inquiry": 2, "health": 1}'
@@ -103,7 +103,7 @@ test_new_orders_take_the_next_connector_and_one_in_doubt_stays() {
   heal dakar
   ends_with 0 settlectl connector reset --all --reason 'it is back'
   shows connectors/first 'it["breaker"] == "CLOSED"'
-  ends_with 0 settlectl watch --kind connector.circuit_reset --after 0-0 --count 1 --json
+  ends_with 0 settlectl server watch --kind connector.circuit_reset --after 0-0 --count 1 --json
   said 'it is back'
   eventually shows "settlements/$id" 'it["status"] == "COMPLETED" and it["connector"] == "first"'
   pay BACK
@@ -205,12 +205,12 @@ test_a_key_rotates_while_newer_settings_cannot_be_used() {
 
 test_a_restore_that_has_lost_a_connector_holds_the_others() {
   start_with_bank
-  ends_with 0 settlectl backup before.dump
+  ends_with 0 settlectl server backup before.dump
   add_bank dakar dakar
   pay LOST
   stop_settled
   rm -r settled-dev/postgres
-  ends_with 0 settlectl restore before.dump
+  ends_with 0 settlectl server restore before.dump
   start_development
   shows connectors/sandbox '"another connector" in it["hold"]["reason"]'
 }

@@ -3,7 +3,7 @@
 
 load() { # country, then rows
   printf '%s\r\n' 'Liste des banques' '' 'Code banque;Code SWIFT;Dénomination' "${@:2}" >banks.csv
-  settlectl directory load "$1" banks.csv
+  settlectl bank directory load "$1" banks.csv
 }
 listed() { ends_with 0 load "$@" && ends_with 0 approve bank_directory "$1"; }
 
@@ -22,23 +22,23 @@ test_a_file_without_bics_is_paid_once_whatever_the_directory_says_later() {
     transfer RIB '' '<Othr><Id>SN010 01520 000485000030 35</Id></Othr>'
     transfer CLEARING '<ClrSysMmbId><MmbId>SN010</MmbId></ClrSysMmbId>' '<Othr><Id>48500003</Id></Othr>'
   } | pain001
-  ends_with 69 settlectl settle orders.xml --dry-run
+  ends_with 69 settlectl settlement send orders.xml --dry-run
   start_development
   open_accounts
   listed CI 'CI008;ABIDCIAB;Banque de la Lagune'
   ends_with 0 load SN 'sn 010;DAKR SN DA XXX;Banque de Dakar' 'SN099;;Caisse'
   said 'left out: 1'
-  ends_with 1 settlectl settle orders.xml --dry-run
+  ends_with 1 settlectl settlement send orders.xml --dry-run
   said 'the directory of SN has no bank'
   ends_with 0 approve bank_directory SN
-  ends_with 0 settlectl settle orders.xml --yes
+  ends_with 0 settlectl settlement send orders.xml --yes
   counts 3 "settlement_transactions where from_bank = 'ABIDCIAB' and to_bank = 'DAKRSNDA' and status = 'COMPLETED'"
 
   kill_and_start
-  ends_with 0 settlectl settle orders.xml --yes
+  ends_with 0 settlectl settlement send orders.xml --yes
   settlectl account fund 1000 XOF --bank OTHRCIAB --kind vostro --open --reference OTHER >said
   listed CI 'CI008;OTHRCIAB;'
-  ends_with 1 settlectl settle orders.xml --yes
+  ends_with 1 settlectl settlement send orders.xml --yes
   said idempotency_mismatch
   paid_once_each 3 settled-dev/sandbox
 }
@@ -51,13 +51,13 @@ test_wrong_numbers_and_wrong_lists_are_named() {
   shows proposals 'it["records"] == []'
 
   listed CI 'CI008;ABIDCIAB;'
-  ends_with 0 settlectl directory find CI008 01113 011342912005 89
+  ends_with 0 settlectl bank directory find CI008 01113 011342912005 89
   said CI93CI0080111301134291200589 ABIDCIAB
   {
     transfer TYPO '' '<IBAN>SN08SN0100152000048500003053</IBAN>'
     transfer ABROAD '<BICFI>COTOBJBJ</BICFI>' '<IBAN>SN08SN0100152000048500003035</IBAN>'
   } | pain001
-  ends_with 1 settlectl settle orders.xml --dry-run
+  ends_with 1 settlectl settlement send orders.xml --dry-run
   said 'CdtrAcct: the check digits' 'COTOBJBJ is not a bank of the country SN'
 }
 
@@ -65,7 +65,7 @@ test_the_largest_directory_is_loaded_and_a_larger_one_is_refused() {
   start_development
   local rows=({100001..105000}';ACCRGHAC;A bank with a name of the usual length')
   listed GH "${rows[@]}"
-  ends_with 0 settlectl directory find 10-50-00 --country gh
+  ends_with 0 settlectl bank directory find 10-50-00 --country gh
   said ACCRGHAC
   ends_with 65 load GH "${rows[@]}" '105001;ACCRGHAC;'
   said '1 to 5000 codes'
@@ -79,7 +79,7 @@ test_a_sort_code_reaches_the_bank_over_swift() {
   begin_payouts
   file_bank FILASNDA message=pacs.008.001.08
   ends_with 0 to_account 60-16-13 --bank LONDGB2L --town Leeds --country GB --method SWIFT --wait
-  ends_with 0 settlectl bank-files "$(last_slice file)" --content
+  ends_with 0 settlectl bank file show "$(last_slice file)" --content
   said '<ClrSysMmbId><ClrSysId><Cd>GBDSC</Cd></ClrSysId><MmbId>601613</MmbId></ClrSysMmbId>'
 }
 

@@ -49,14 +49,14 @@ class Approvals(Case):
         rest = approver.get("approvals?limit=1&cursor=" + approver.get("approvals?limit=1")["next_cursor"])
         self.assertEqual((rest["data"], rest["next_cursor"]), ([large], None))
         self.assertNotIn(small["id"], str(self.house.held()))
-        self.assertIn("Moulins du Sahel", approver.ctl("approvals", "list"))
+        self.assertIn("Moulins du Sahel", approver.ctl("participant", "approval", "list"))
         stranger = self.team_of("butcher", 1)[2]
         self.assertEqual(stranger.get("approvals")["data"], [])
         for client, status in ((admin, 403), (shop, 403), (self.kofi, 403), (stranger, 409)):
             self.assertEqual(client.post(f"approvals/{small['id']}/approve", digest=small["digest"]).status, status)
         self.refused(approver.post(f"approvals/{large['id']}/approve", digest=small["digest"]), 409, "digest_mismatch")
-        approver.ctl("approvals", "reject", small["id"], "--reason", "not ours")
-        approver.ctl("approvals", "approve", large["id"], "--digest", large["digest"])
+        approver.ctl("participant", "approval", "reject", small["id"], "--reason", "not ours")
+        approver.ctl("participant", "approval", "approve", large["id"], "--digest", large["digest"])
         eventually(lambda: self.house.balance(shop.wallet) == 75_000)
         self.kofi.ctl("verify")
 

@@ -81,7 +81,7 @@ class Breaks(Case):
         self.awa.post("reconciliations", account=nostro["id"]).ok()
         suggestion = self.awa.get("matches?state=suggested&account=" + nostro["id"])["data"][0]
         self.refused(self.book(nostro, "unknown_to_us"), 409, f"match accept {suggestion['id']}")
-        self.awa.ctl("match", "undo", str(suggestion["id"]))
+        self.awa.ctl("statement", "match", "undo", str(suggestion["id"]))
         self.book(nostro, "unknown_to_us").ok(202)
 
     def test_an_upload_does_not_hide_a_line_in_a_total(self):

@@ -65,7 +65,7 @@ class Concerns(Case):
 
     def test_a_backup_is_missed_until_one_is_made(self):
         self.assertEqual(len(self.listed("no_backup")), 1)
-        self.kofi.ctl("backup", "books.dump")
+        self.kofi.ctl("server", "backup", "books.dump")
         self.assertEqual(self.listed("no_backup"), [])
 
     def test_one_copy_of_the_ledger_is_a_notice(self):

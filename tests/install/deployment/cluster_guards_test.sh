@@ -32,7 +32,7 @@ test_a_node_with_other_settings_for_money_takes_over_only_with_a_higher_revision
   cluster_says "b reaches no owner"
   SETTLED_CLUSTER_SETTINGS_REVISION=1 start_node a
   owns a
-  eventually settlectl cluster
+  eventually settlectl server cluster
 }
 
 test_an_older_database_is_in_quarantine_on_all_nodes_also_if_only_a_standby_has_seen_more() {
@@ -114,7 +114,7 @@ test_a_clock_that_is_a_minute_ahead_is_named_and_ids_keep_their_order() {
   eventually cluster_says "a: its clock is 60 s away"
   open_accounts
   pay first
-  eventually settlectl cluster handover
+  eventually settlectl server cluster handover
   pay second
   shows settlements '[one["obligation_id"] for one in it["data"]] == ["second", "first"]'
   ends_with 0 settlectl verify

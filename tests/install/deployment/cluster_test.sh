@@ -25,20 +25,20 @@ test_a_standby_takes_rest_grpc_uploads_and_streams() {
 test_a_hand_over_and_sigterm_fail_no_request() {
   start_two_nodes
   open_accounts
-  ends_with 65 settlectl cluster handover --to nobody
+  ends_with 65 settlectl server cluster handover --to nobody
   said "nobody is no standby"
   keep_ordering a
   keep_ordering b
-  ends_with 0 settlectl cluster handover
+  ends_with 0 settlectl server cluster handover
   said "a has handed the ledger over to b"
-  eventually settlectl cluster handover --to a
+  eventually settlectl server cluster handover --to a
   no_order_has_failed
   counts 2 "events where kind = 'cluster.handover'"
   keep_ordering b
   stop_node a
   no_order_has_failed
   owns b
-  ends_with 1 settlectl cluster
+  ends_with 1 settlectl server cluster
 
   start_node a
   fault bank '{"kind":"pending","count":1,"ms":600000}'
@@ -156,7 +156,7 @@ test_a_rolling_upgrade_fails_no_request_and_only_the_owner_migrates() {
   eventually owns b
   counts 0 "schema_migrations where number = 9000"
   program=settled-next start_node a
-  ends_with 0 settlectl cluster handover --to c
+  ends_with 0 settlectl server cluster handover --to c
   counts 1 "schema_migrations where number = 9000"
   eventually cluster_says "b: the database has schema 9000" "Upgrade the node"
   shows settlements 'len(it["data"]) > 0'

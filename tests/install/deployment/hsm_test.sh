@@ -28,25 +28,25 @@ test_xmlsec1_accepts_what_a_key_in_the_token_signs() {
   make_token
   local pair
   for pair in rsa:RSA-SHA256 rsa:RSA-SHA512 EC:ECDSA-SHA256; do
-    settlectl xml sign plain.xml --key "hsm:${pair%:*}" --algorithm "${pair#*:}" >signed.xml
+    settlectl connector xml sign plain.xml --key "hsm:${pair%:*}" --algorithm "${pair#*:}" >signed.xml
     grep -qi "#${pair#*:}" signed.xml
     ends_with 0 xmlsec1 --verify --pubkey-pem "${pair%:*}.pub" signed.xml
-    ends_with 0 settlectl xml verify signed.xml --certificate "${pair%:*}.pem"
+    ends_with 0 settlectl connector xml verify signed.xml --certificate "${pair%:*}.pem"
   done
-  ends_with 65 settlectl xml sign plain.xml --key hsm:EC
+  ends_with 65 settlectl connector xml sign plain.xml --key hsm:EC
   said 'none for RSA-SHA256'
-  ends_with 65 settlectl xml sign plain.xml --key hsm:other
+  ends_with 65 settlectl connector xml sign plain.xml --key hsm:other
   said 'no private key with the label other'
 }
 
 test_only_a_signature_of_the_pinned_key_over_the_whole_document_counts() {
   make_token
-  refused() { ends_with 65 settlectl xml verify "$2" --certificate "${3:-issuer.pem}" && said "$1"; }
-  settlectl xml sign plain.xml --key issuer.key --algorithm ECDSA-SHA256 --certificate issuer.pem >signed.xml
+  refused() { ends_with 65 settlectl connector xml verify "$2" --certificate "${3:-issuer.pem}" && said "$1"; }
+  settlectl connector xml sign plain.xml --key issuer.key --algorithm ECDSA-SHA256 --certificate issuer.pem >signed.xml
   ends_with 0 xmlsec1 --verify --trusted-pem issuer.pem signed.xml
   sed -z 's#<ds:KeyInfo>.*</ds:KeyInfo>##' signed.xml >template.xml
   xmlsec1 --sign --privkey-pem issuer.key template.xml >theirs.xml
-  ends_with 0 settlectl xml verify theirs.xml --certificate issuer.pem
+  ends_with 0 settlectl connector xml verify theirs.xml --certificate issuer.pem
   refused 'signature is wrong' signed.xml EC.pem
   refused 'no signature' plain.xml
   sed 's/XOF/EUR/' signed.xml >changed.xml
@@ -75,7 +75,7 @@ test_a_wrong_pin_is_tried_once() {
     ends_with 65 settlectl connector set dakar signing_key=hsm:rsa
     said 'refused the PIN'
   done
-  ends_with 65 settlectl xml sign plain.xml --key hsm:rsa
+  ends_with 65 settlectl connector xml sign plain.xml --key hsm:rsa
   said 'refused the PIN'
   [[ $(grep -c ': C_Login$' spy) == 1 ]]
   echo 246813 >pin

@@ -12,7 +12,7 @@ test_payments_go_on_when_the_primary_is_killed() {
   ln -s settled-cluster-*/sandbox bank
   open_accounts
   pay before
-  ends_with 0 settlectl cluster
+  ends_with 0 settlectl server cluster
   said "each commit waits for a standby" "(sync)"
   primary=$(grep -lE "listen: .*:$(sql "select inet_server_port()" "$(database)")\"" settled-cluster-*/pg?/patroni.yml | xargs dirname)
   for child in $(<"/proc/$cluster/task/$cluster/children"); do

@@ -54,7 +54,7 @@ test_a_renewed_certificate_is_taken_without_a_restart_and_half_of_one_is_not() {
   make_certificate new 10
   cp new.pem port.pem
   eventually health_says old.pem "does not fit the certificate"
-  ends_with 0 settlectl ready
+  ends_with 0 settlectl server ready
 
   cp new.key port.key
   eventually health_says new.pem "Put a renewed one"
@@ -70,8 +70,8 @@ test_with_a_client_ca_only_its_clients_get_in() {
   make_certificate stranger
   SETTLED_SERVER_TLS_CLIENT_CA=ca.pem start_with_tls
   ends_with 0 ask port.pem /health --cert client.pem --key client.key
-  ends_with 0 settlectl --client-cert client.pem --client-key client.key ready
-  ends_with 1 settlectl --client-cert stranger.pem --client-key stranger.key ready
+  ends_with 0 settlectl --client-cert client.pem --client-key client.key server ready
+  ends_with 1 settlectl --client-cert stranger.pem --client-key stranger.key server ready
   ends_with 69 settlectl account list
   said "--client-cert"
   stop_settled

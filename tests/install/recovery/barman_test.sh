@@ -71,6 +71,6 @@ test_a_recovery_of_the_whole_log_has_the_newest_order_and_needs_only_the_operato
   ends_with 0 settlectl server nothing-lost
   start_development
   [[ $(obligations) == NEWEST ]]
-  eventually settlectl ready
+  eventually settlectl server ready
   stop_settled
 }

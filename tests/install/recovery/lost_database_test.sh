@@ -14,7 +14,7 @@ postgres_has_ended() { ! kill -0 "$1"; }
 test_a_lost_private_database_is_not_replaced_and_its_restore_keeps_a_key_revoked() {
   init_production
   start_settled etc/data
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   ends_with 0 settlectl --api-key @awa.key key revoke "$(settlectl --api-key @awa.key key list --json | grep '"kofi"' | member 'it["id"]')"
   ends_with 77 is_accepted kofi.key
   local postgres
@@ -31,7 +31,7 @@ test_a_lost_private_database_is_not_replaced_and_its_restore_keeps_a_key_revoked
 
   # The killed server's endpoint.json names a database that is gone.
   cp crashed/endpoint.json etc/data
-  ends_with 0 settlectl restore books.dump
+  ends_with 0 settlectl server restore books.dump
   start_settled etc/data
   ends_with 0 is_accepted awa.key
   ends_with 77 is_accepted kofi.key

@@ -86,7 +86,7 @@ banks = ["DAKRSNDA"]
 not_found_final_after_ms = 2000
 TOML
   start_paying a
-  eventually ctl a ready
+  eventually ctl a server ready
   ends_with 0 ctl a account fund 100000 XOF --bank DAKRSNDA --kind nostro --open --reference IN-1
   ends_with 0 ctl a account fund 100000 XOF --bank ABIDCIAB --kind vostro --open --reference IN-2
   grep -qF 'sudo tar -C /etc -c settled | ssh b sudo tar -C /etc -x' printed
@@ -121,7 +121,7 @@ test_the_standby_has_every_acknowledged_order_when_the_primary_is_destroyed_unde
 
   follow b 'if this machine is lost, on b:'
   start_paying b
-  eventually ctl b ready
+  eventually ctl b server ready
   [[ -z $(comm -23 <(sort acknowledged) <(ledger b 'select obligation_id from settlement_transactions' | sort)) ]]
   send b AFTER >said
   eventually all_are_paid_once b
@@ -214,7 +214,7 @@ test_a_planned_hand_over_loses_nothing_also_if_the_promotion_is_interrupted() {
   ends_with 1 on b env PATH=/usr/sbin:/usr/bin "$SETTLED_BIN/settled-standby" promote --nothing-lost # It finds no settlectl.
   ends_with 0 on b settled-standby promote --nothing-lost
   start_paying b
-  eventually ctl b ready
+  eventually ctl b server ready
   all_are_paid_once b
   ends_with 69 on b settled-standby promote --nothing-lost
 }
@@ -222,13 +222,13 @@ test_a_planned_hand_over_loses_nothing_also_if_the_promotion_is_interrupted() {
 test_a_backup_is_restored_into_a_prepared_database_and_a_standby_with_a_new_address_joins_it() {
   install_both
   follow a 'here:'
-  ends_with 0 ctl a backup books.dump
+  ends_with 0 ctl a server backup books.dump
   on a bash -c "kill $(<a/lib/settled/settled.lock)"
   eventually test ! -e a/lib/settled/endpoint.json
   ends_with 73 on a settled-standby prepare b
   eventually on a runuser -u postgres -- psql -c 'alter database settled rename to damaged'
   ends_with 0 on a settled-standby prepare 10.0.0.9
-  ends_with 0 ctl a restore books.dump
+  ends_with 0 ctl a server restore books.dump
   ends_with 69 on b settled-standby join a
   said 'settled-standby allow b'
   ends_with 0 on a settled-standby allow b

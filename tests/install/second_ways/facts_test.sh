@@ -15,7 +15,7 @@ test_the_recall_of_a_second_debit_gives_the_payer_nothing() {
   bank_books -250 "$(of_last_slice)"
   bank_states
   breaks_are paid_twice:250
-  two_people recall "$(last_slice)" --code DUPL --reason 'the bank has paid it twice'
+  two_people settlement recall "$(last_slice)" --code DUPL --reason 'the bank has paid it twice'
   eventually grep -q PmtRtr -r FILASNDA/files/archive
   payer_has 999750
   bank_books 250 "$(returned_for DUPL)"
@@ -48,7 +48,7 @@ test_what_people_have_given_back_by_a_break_is_not_given_again() {
   two_people_close "$(the_break returned)" --book-to "$(<payer)"
   [[ $(newest '["returned"]') == 985 ]]
   eventually told_of payout.succeeded payout.partial
-  ends_with 65 settlectl compensate "$(last_slice)" --reason 'it has come back'
+  ends_with 65 settlectl settlement compensate "$(last_slice)" --reason 'it has come back'
   bank_returns 985 LATE
   payer_has 999985
   books_agree_with_the_bank
@@ -114,7 +114,7 @@ test_a_payer_gets_either_the_return_or_the_debit_that_was_booked_as_missing() {
   bank_books 100 "$(returned_for AC04)"
   bank_states
   payer_has 1000000
-  ends_with 65 settlectl breaks close "$missing" --book-to "$(<payer)" --reason 'it was never debited'
+  ends_with 65 settlectl break close "$missing" --book-to "$(<payer)" --reason 'it was never debited'
   books_agree_with_the_bank
 }
 
@@ -153,7 +153,7 @@ test_a_compensation_that_the_statement_belies_is_taken_back_from_the_payer() {
   pay_out 100 --reference INVOICE-1
   local first
   first=$(newest '["id"]')
-  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  two_people settlement compensate "$(last_slice)" --reason 'the payee has nothing'
   bank_states
   two_people_close "$(the_break not_at_bank)"
   payer_has 999900
@@ -166,7 +166,7 @@ compensate_and_see_a_part() { # how the bank shows it
   begin_with_a_bank
   pay_out 100
   bank_states
-  two_people compensate "$(last_slice)" --reason 'it has come back in two parts'
+  two_people settlement compensate "$(last_slice)" --reason 'it has come back in two parts'
   bank_books 30 "$(returned_for AC04)"
   "$1"
   breaks_are ''
@@ -193,7 +193,7 @@ compensate_a_payout_with_a_fee() {
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
   agreed_record fee_schedule XOF-payout '{"bands":[{"flat":"5"}]}'
   pay_out 100
-  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  two_people settlement compensate "$(last_slice)" --reason 'the payee has nothing'
   bank_states
 }
 
@@ -226,7 +226,7 @@ test_a_payment_is_not_compensated_after_its_payer_has_got_a_credit_like_it() {
   bank_books 100
   bank_states
   two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
-  ends_with 65 settlectl compensate "$(last_slice)" --reason 'it has come back'
+  ends_with 65 settlectl settlement compensate "$(last_slice)" --reason 'it has come back'
   said 'may be the return'
 }
 
@@ -279,7 +279,7 @@ a_return_lapses_after_its_replay() {
 
 test_a_payer_is_not_charged_for_a_return_that_lapses_after_its_replay() {
   a_return_lapses_after_its_replay
-  ends_with 65 settlectl breaks close "$(the_break not_at_bank)" --book-to "$(<payer)" --reason 'nothing has come back'
+  ends_with 65 settlectl break close "$(the_break not_at_bank)" --book-to "$(<payer)" --reason 'nothing has come back'
   said 'another attempt'
   two_people_close "$(the_break not_at_bank)"
   look_for_debts
@@ -293,7 +293,7 @@ test_a_written_off_return_is_charged_to_its_payer_once_the_other_try_has_come_ba
   local loss
   loss=$(the_break not_at_bank)
   two_people_close "$loss"
-  ends_with 65 settlectl breaks close "$loss" --book-to "$(<payer)" --reason 'too early'
+  ends_with 65 settlectl break close "$loss" --book-to "$(<payer)" --reason 'too early'
   bank_books 300 "$(returned_for AC04)"
   bank_states
   payer_has 1000000
@@ -332,7 +332,7 @@ test_a_debt_that_people_leave_with_the_house_does_not_call_them_again() {
   bank_books 300 "$(returned_for AC04)"
   bank_states
   look_for_debts
-  ends_with 0 settlectl breaks close "$(the_break payer_owes)" --reason 'the payer is insolvent'
+  ends_with 0 settlectl break close "$(the_break payer_owes)" --reason 'the payer is insolvent'
   look_for_debts
   accounts_have suspense -300
   books_agree_with_the_bank
@@ -355,7 +355,7 @@ returns_without_a_reference_after_a_belied_compensation() { # where people book 
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
   pay_out 100
-  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  two_people settlement compensate "$(last_slice)" --reason 'the payee has nothing'
   bank_states
   two_people_close "$(the_break not_at_bank)"
   bank_books 100 "$(with_text 'Retour de fonds')"
@@ -384,7 +384,7 @@ test_a_compensation_does_not_hide_the_return_of_a_second_debit() {
     bank_books 250 "$(of_last_slice)"
     bank_states
   done
-  two_people compensate "$(last_slice)" --reason 'it has come back'
+  two_people settlement compensate "$(last_slice)" --reason 'it has come back'
   compare
   two_people_close "$(the_break returned)"
   payer_has 1000000
@@ -425,7 +425,7 @@ test_a_compensated_payment_counts_as_paid_and_is_charged_if_only_its_copy_has_co
   pay_out 250 --reference INVOICE-1
   local first
   first=$(newest '["id"]')
-  two_people compensate "$(last_slice)" --reason 'the bank has advised a return'
+  two_people settlement compensate "$(last_slice)" --reason 'the bank has advised a return'
   bank_books -250 "$(of_last_slice)"
   bank_books 250 "$(of_last_slice)"
   bank_states
@@ -440,7 +440,7 @@ test_a_payer_and_the_house_each_recover_their_part_of_a_compensated_payment_that
   begin_with_a_bank
   agreed_record reconciliation_rule "$(account_of treasury)" '{"due_days":0}'
   pay_out 250
-  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  two_people settlement compensate "$(last_slice)" --reason 'the payee has nothing'
   bank_books -250 "$(of_last_slice)"
   bank_states
   for _ in payer house; do
@@ -498,7 +498,7 @@ test_returns_in_parts_add_up_and_the_rest_can_be_recalled() {
   shows payouts "it['data'][0]['returned'] == '100' and it['data'][0]['status'] != 'RETURNED' and it['data'][0]['outcome'] != 'reversed'"
   ends_with 65 settlectl payout replay "$(last_slice)"
   fault FILASNDA '{"kind":"drop_before","op":"FILE","count":1}'
-  two_people recall "$(last_slice)" --code FRAD --reason 'the rest is still there'
+  two_people settlement recall "$(last_slice)" --code FRAD --reason 'the rest is still there'
   eventually counts 1 "bank_files where format like 'camt.05%' and state = 'delivered'"
   bank_books 50 "$(returned_for AC04)"
   bank_books 50 "$(returned_for AC04)"
@@ -614,10 +614,10 @@ test_two_people_give_an_item_in_suspense_to_its_owner_once() {
   credit=$(the_break unknown_to_us)
   two_people_close "$credit"
   accounts_have suspense 700
-  ends_with 0 settlectl breaks close "$credit" --book-to "$(<payer)" --reason 'its owner has called'
+  ends_with 0 settlectl break close "$credit" --book-to "$(<payer)" --reason 'its owner has called'
   payer_has 1000000
   ends_with 0 approve break_closing "$credit"
-  ends_with 65 settlectl breaks close "$credit" --book-to "$(open_wallet)" --reason 'another one has called'
+  ends_with 65 settlectl break close "$credit" --book-to "$(open_wallet)" --reason 'another one has called'
   said already_resolved
   payer_has 1000700
   accounts_have suspense 0

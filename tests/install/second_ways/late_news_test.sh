@@ -27,7 +27,7 @@ test_after_a_restore_a_slice_that_waited_needs_two_people() {
   ends_with 0 payout 41
   eventually slices_are sent
   ends_with 0 payout 42
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   agreed set FILASNDA slices_in_flight_max=10
   eventually has_paid FILASNDA 2
   restore_the_backup
@@ -35,7 +35,7 @@ test_after_a_restore_a_slice_that_waited_needs_two_people() {
   ends_with 65 payout 43
   said 'restored from a backup'
   import_the_statement_and_go_on
-  two_people decide "$(last_slice)" --verdict release --reason 'the statement is imported'
+  two_people settlement decide "$(last_slice)" --verdict release --reason 'the statement is imported'
   reconciling_ends_the_doubt
   payer_has 999917
   paid_once_each 2 FILASNDA
@@ -46,8 +46,8 @@ test_after_a_restore_an_order_between_banks_that_waited_needs_two_people() {
   file_bank FILASNDA message=pacs.008.001.08
   open_accounts
   printf '%s\n' obligation_id,from_bank,to_bank,amount,currency,settlement_date "LATER,ABIDCIAB,DAKRSNDA,100,XOF,$(date -d '+5 days' +%F)" >order.csv
-  settlectl settle order.csv --yes --no-wait >said || (($? == 2))
-  ends_with 0 settlectl backup books.dump
+  settlectl settlement send order.csv --yes --no-wait >said || (($? == 2))
+  ends_with 0 settlectl server backup books.dump
   pay LOST
   restore_the_backup
   eventually shows held "'restored from a backup' in it['data'][0]['why']"
@@ -58,7 +58,7 @@ test_a_lost_payout_that_a_statement_shows_is_not_paid_again() {
   run_bank FILASNDA --pay-duplicates
   open_treasury FILASNDA
   add_file_bank FILASNDA
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   ends_with 0 payout 100 --key lost --wait
   restore_the_backup
   import_the_statement_and_go_on
@@ -96,7 +96,7 @@ test_a_lost_payout_waits_for_the_statement_and_is_not_paid_again() {
   run_bank FILASNDA --pay-duplicates
   open_treasury FILASNDA
   add_file_bank FILASNDA
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   lose_a_payout
   only_the_new_payout_is_paid
 }
@@ -105,7 +105,7 @@ test_a_lost_payout_that_the_next_bank_has_paid_needs_two_people() {
   begin_payouts
   file_bank FILBSNDA priority=1
   file_bank FILASNDA priority=2
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   refuses_next FILBSNDA TM01
   lose_a_payout
   lift_the_quarantine
@@ -135,7 +135,7 @@ send_a_lost_payout_to_another_bank() {
   for account in $(api GET accounts | member '" ".join(a["id"] for a in it["data"] if a["kind"] == "treasury")'); do
     agreed_record reconciliation_rule "$account" '{"due_days":0}'
   done
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   ends_with 0 payout 100 --key lost --wait
   bank_books -100 "$(of_last_slice)"
   restore_the_backup
@@ -154,7 +154,7 @@ is_charged_once_and_both_banks_agree() {
   compare
   compare
   breaks_are ''
-  ends_with 65 settlectl breaks close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
+  ends_with 65 settlectl break close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
   payer_has 999900
   accounts_have suspense 0
   shows accounts "[a['balance'] for a in it['data'] if a['kind'] == 'treasury' and a['bank'] == 'FILBSNDA'] == ['1000000']"
@@ -169,7 +169,7 @@ test_a_lost_payout_that_goes_to_another_bank_takes_its_debit_out_of_suspense_and
   bank_books 100 "$(returned_for AC04)"
   bank_states
   two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
-  ends_with 65 settlectl compensate "$(last_slice)" --reason 'it has come back'
+  ends_with 65 settlectl settlement compensate "$(last_slice)" --reason 'it has come back'
   payer_has 1000000
 }
 
@@ -181,14 +181,14 @@ test_a_lost_payout_that_goes_to_another_bank_comes_back_in_parts() {
     bank_books "$part" "$(returned_for AC04)"
     bank_states
     two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
-    ends_with 65 settlectl compensate "$(last_slice)" --reason 'it has come back'
+    ends_with 65 settlectl settlement compensate "$(last_slice)" --reason 'it has come back'
   done
   payer_has 1000000
 }
 
 test_a_lost_payout_whose_debit_is_a_break_is_not_replayed_by_one_key() {
   send_a_lost_payout_to_another_bank
-  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'this bank has no file'
+  two_people doubt resolve "$(last_slice)" --verdict not_executed --reason 'this bank has no file'
   ends_with 0 settlectl payout replay "$(last_slice)"
   shows payouts "it['data'][0]['slices'][-1]['status'] == 'pending'"
   counts 1 "settlement_transactions where waiting = 'compliance'"
@@ -223,13 +223,13 @@ test_the_return_of_a_lost_payout_that_both_banks_have_paid_recovers_its_write_of
 test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
   begin_payouts
   file_bank FILASNDA
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   lose_a_payout
   import_the_statement_and_go_on
   local debit
   eventually shows breaks "[b['kind'] for b in it['data']] == ['unknown_to_us']"
   debit=$(member 'it["data"][0]["id"]' <report.json)
-  ends_with 0 settlectl breaks close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
+  ends_with 0 settlectl break close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
   ends_with 0 approve break_closing "$debit"
   ends_with 65 payout 100 --key lost
   said 'it was paid before' already_resolved
@@ -240,7 +240,7 @@ test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
 test_a_statement_that_may_be_older_than_a_lost_payout_does_not_end_its_wait() {
   begin_payouts
   file_bank FILASNDA
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   curl -sf "$(url_of FILASNDA)/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053" >morning.xml
   lose_a_payout
   lift_the_quarantine
@@ -255,7 +255,7 @@ test_a_lost_payout_waits_also_if_its_treasury_account_was_lost() {
   begin_payouts
   run_bank FILASNDA --pay-duplicates
   add_file_bank FILASNDA
-  ends_with 0 settlectl backup books.dump
+  ends_with 0 settlectl server backup books.dump
   open_treasury FILASNDA
   lose_a_payout
   open_treasury FILASNDA
@@ -270,7 +270,7 @@ give_up_a_slice() {
   ends_with 0 payout 100
   eventually slices_are sent
   report "$(our_message)" 100 >paid
-  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
+  two_people doubt resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
 }
 
 test_a_late_receipt_calls_people_and_a_late_payment_ends_the_replay_that_waits() {
@@ -280,7 +280,7 @@ test_a_late_receipt_calls_people_and_a_late_payment_ends_the_replay_that_waits()
   said 'accepted and never refused'
   mv paid FILASNDA/files/inbox
   eventually slices_are failed cancelled
-  two_people unknowns resolve "$(last_slice follows)" --verdict executed --reason 'the report of the bank'
+  two_people doubt resolve "$(last_slice follows)" --verdict executed --reason 'the report of the bank'
   payer_has 999900
   paid_once_each 1 FILASNDA
   books_are_right FILASNDA
@@ -353,7 +353,7 @@ test_a_recall_that_the_bank_turns_away_calls_people_and_stops_no_payment() {
   file_bank FILASNDA give_up_after_s=5
   ends_with 0 payout 100 --wait
   fault FILASNDA '{"kind":"error","op":"UPLOAD","status":415,"rate":1}'
-  two_people recall "$(last_slice)" --reason 'ordered twice'
+  two_people settlement recall "$(last_slice)" --reason 'ordered twice'
   eventually shows breaks "'a recall, was given up' in it['data'][0]['detail']"
   curl -sf -X DELETE "$(url_of FILASNDA)/sandbox/faults"
   ends_with 0 payout 200 --wait

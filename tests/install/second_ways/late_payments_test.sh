@@ -8,10 +8,10 @@ pay_late() { # what the bank debits (100)
   fault FILASNDA '{"kind":"drop_before","op":"FILE","rate":1}'
   ends_with 0 payout 100
   eventually slices_are sent
-  two_people unknowns resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
+  two_people doubt resolve "$(last_slice)" --verdict not_executed --reason 'the bank finds no file'
   bank_books "-${1:-100}" "$(of_last_slice)"
 }
-write_off() { ends_with 0 settlectl breaks close "$(the_break late_success)" --reason 'the payer has nothing'; }
+write_off() { ends_with 0 settlectl break close "$(the_break late_success)" --reason 'the payer has nothing'; }
 
 charge_after_the_write_off() { # what happens between the two
   pay_late
@@ -48,10 +48,10 @@ test_a_payer_gets_no_return_of_a_payment_that_it_was_not_charged_for() {
   a_part_returns_before_its_late_debit
   local early
   early=$(the_break unknown_to_us)
-  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it has come back'
+  ends_with 65 settlectl break close "$early" --book-to "$(<payer)" --reason 'it has come back'
   said 'is owed 0'
   two_people_close "$early"
-  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it has come back'
+  ends_with 65 settlectl break close "$early" --book-to "$(<payer)" --reason 'it has come back'
   said 'is owed 0'
 }
 
@@ -64,7 +64,7 @@ charge_after_an_early_return() { # what people do with the loss
   bank_states
   "$1"
   resolve_as_executed
-  ends_with 65 settlectl breaks close "$early" --book-to "$(<payer)" --reason 'it is the return'
+  ends_with 65 settlectl break close "$early" --book-to "$(<payer)" --reason 'it is the return'
   payer_has 999970
   accounts_have suspense 0
   books_agree_with_the_bank
@@ -160,7 +160,7 @@ test_a_payer_that_was_not_charged_does_not_get_what_a_late_debit_lacks() {
   bank_states
   write_off
   compare
-  ends_with 65 settlectl breaks close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it was not debited'
+  ends_with 65 settlectl break close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it was not debited'
   said 'is owed 0'
 }
 
@@ -171,7 +171,7 @@ test_a_payer_that_was_not_charged_does_not_pay_what_a_late_debit_has_too_much() 
   bank_states
   write_off
   compare
-  ends_with 65 settlectl breaks close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it is a charge'
+  ends_with 65 settlectl break close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it is a charge'
   said 'only once'
 }
 
@@ -205,7 +205,7 @@ test_a_late_debit_that_people_have_booked_by_itself_leaves_suspense_when_the_pay
   lines=() booked=0
   bank_books -60 "$(of_last_slice)"
   bank_states
-  ends_with 0 settlectl breaks close "$(the_break late_success)" --book-to nothing --reason 'it is not the payment'
+  ends_with 0 settlectl break close "$(the_break late_success)" --book-to nothing --reason 'it is not the payment'
   compare
   two_people_close "$(the_break unknown_to_us)"
   resolve_as_executed
@@ -219,7 +219,7 @@ test_a_late_debit_in_a_file_that_is_not_accepted_is_not_booked() {
   pay_late
   echo "<Document>$(statement)</Document>" >upload.xml
   ends_with 0 settlectl statement import upload.xml
-  ends_with 65 settlectl breaks close "$(the_break unknown_to_us)" --reason 'it was paid'
+  ends_with 65 settlectl break close "$(the_break unknown_to_us)" --reason 'it was paid'
   said 'is not accepted'
 }
 
@@ -257,7 +257,7 @@ test_a_payer_pays_a_late_payment_part_by_part_as_its_replay_comes_back() {
     two_people_close "$loss" --book-to "$(<payer)"
     payer_has 999900
   done
-  ends_with 65 settlectl breaks close "$loss" --book-to "$(<payer)" --reason 'once more'
+  ends_with 65 settlectl break close "$loss" --book-to "$(<payer)" --reason 'once more'
   accounts_have suspense 0
   books_agree_with_the_bank
 }
@@ -377,7 +377,7 @@ test_people_are_called_to_a_written_off_late_payment_when_its_replay_has_come_ba
   look_for_debts
   breaks_are payer_owes:100
   said_of_break payer_owes 'Resolve it as executed'
-  two_people unknowns resolve "$late" --verdict executed --reason 'its replay has come back'
+  two_people doubt resolve "$late" --verdict executed --reason 'its replay has come back'
   breaks_are ''
   payer_has 999900
   accounts_have suspense 0

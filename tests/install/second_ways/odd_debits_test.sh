@@ -30,7 +30,7 @@ test_a_smaller_second_debit_is_recovered_part_by_part() {
   write_off_the_difference
   bank_credits 30
   ends_so 999900 -30
-  ends_with 65 settlectl breaks close "$difference" --book-to "$(<payer)" --reason 'its payee has it'
+  ends_with 65 settlectl break close "$difference" --book-to "$(<payer)" --reason 'its payee has it'
   bank_credits 30
   ends_so 999900 0
   bank_credits 100
@@ -145,7 +145,7 @@ test_a_wrong_debit_that_is_taken_back_and_made_again_costs_the_house_nothing() {
 
 test_the_house_recovers_a_difference_before_a_payer_that_was_charged_again() {
   bank_debits 130
-  two_people compensate "$(last_slice)" --reason 'the payee has nothing'
+  two_people settlement compensate "$(last_slice)" --reason 'the payee has nothing'
   write_off_the_difference
   compare
   two_people_close "$(the_break not_at_bank)"
@@ -156,7 +156,7 @@ test_the_house_recovers_a_difference_before_a_payer_that_was_charged_again() {
 test_a_payer_that_has_got_what_was_not_debited_does_not_get_it_again() {
   bank_debits 70
   write_off_the_difference --book-to "$(<payer)"
-  ends_with 65 settlectl compensate "$(last_slice)" --reason 'the payee has nothing'
+  ends_with 65 settlectl settlement compensate "$(last_slice)" --reason 'the payee has nothing'
   bank_books -30 "$(of_last_slice)"
   write_off_the_difference
   bank_credits 100
@@ -175,10 +175,10 @@ test_a_debit_of_twice_the_amount_is_not_passed_on_to_the_payer() {
   bank_debits 200
   bank_states
   difference=$(the_break amount_differs)
-  ends_with 65 settlectl breaks close "$difference" --book-to "$(<payer)" --reason 'it is a charge'
+  ends_with 65 settlectl break close "$difference" --book-to "$(<payer)" --reason 'it is a charge'
   said 'only once'
   two_people_close "$difference"
-  ends_with 65 settlectl breaks close "$difference" --book-to "$(<payer)" --reason 'it is a charge'
+  ends_with 65 settlectl break close "$difference" --book-to "$(<payer)" --reason 'it is a charge'
   ends_so 999900 -100
 }
 
@@ -187,7 +187,7 @@ test_the_charges_that_are_passed_on_never_add_up_to_a_second_payment() {
   write_off_the_difference --book-to "$(<payer)"
   bank_books -40 "$(of_last_slice)"
   bank_states
-  ends_with 65 settlectl breaks close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it is a charge'
+  ends_with 65 settlectl break close "$(the_break amount_differs)" --book-to "$(<payer)" --reason 'it is a charge'
   two_people_close "$(the_break amount_differs)"
   ends_so 999840 -40
 }

@@ -28,7 +28,7 @@ test_a_recalled_payment_is_paid_neither_by_the_next_bank_nor_by_one_key() {
   for code in TM01 DS02; do
     ends_with 0 payout 250 --reference "$code"
     eventually slices_are sent
-    two_people recall "$(last_slice)" --code FRAD --reason 'the key was stolen'
+    two_people settlement recall "$(last_slice)" --code FRAD --reason 'the key was stolen'
     bank_reports "$(our_message)" "$(last_slice end_to_end_id)" RJCT "$code"
     eventually counts 0 'payout_slices where finalized_at is null'
     payer_has 1000000
@@ -45,7 +45,7 @@ test_a_recalled_payment_is_paid_neither_by_the_next_bank_nor_by_one_key() {
 test_a_thiefs_payout_that_comes_back_after_the_revocation_is_not_replayed() {
   begin_with_a_bank
   ends_with 0 settlectl client set till --participant house --role operator
-  settlectl --json key create till >stolen
+  settlectl --json key add till >stolen
   ends_with 0 payout 250 --wait --api-key "$(member 'it["key"]' <stolen)"
   ends_with 0 settlectl key revoke "$(member 'it["id"]' <stolen)" --stolen-since 2020-01-01 --yes
   said "$(last_slice) is paid"
@@ -62,7 +62,7 @@ test_after_the_recall_of_one_slice_the_replay_of_another_waits_for_two_people() 
   ends_with 0 payout 200
   eventually counts 0 'payout_slices where finalized_at is null'
   slice_that_is() { sql "select type_id('set', id) from payout_slices where status = '$1'" "$(database)"; }
-  two_people recall "$(slice_that_is settled)" --code FRAD --reason 'the key was stolen'
+  two_people settlement recall "$(slice_that_is settled)" --code FRAD --reason 'the key was stolen'
   ends_with 0 settlectl payout replay "$(slice_that_is failed)"
   [[ $(last_slice waiting) == compliance ]]
 }
@@ -71,7 +71,7 @@ test_a_payment_that_is_recalled_before_it_has_left_is_cancelled() {
   gather=3600000 begin_with_a_bank before_cut_off_s=0
   ends_with 0 payout 250
   eventually counts 1 'settlement_transactions where accepted_at is not null'
-  two_people recall "$(last_slice)" --code FRAD --reason 'the key was stolen'
+  two_people settlement recall "$(last_slice)" --code FRAD --reason 'the key was stolen'
   ends_with 0 payout 1 --priority URGENT --wait
   eventually counts 1 "payout_slices where amount = 250 and status = 'cancelled'"
   counts 1 'bank_files where not incoming'
@@ -86,7 +86,7 @@ give_it_up() {
   IFS='|' read -r first reference message < <(sql "select type_id('set', s.id), s.reference, f.message_id
     from settlement_transactions s, bank_files f where not f.incoming" "$(database)")
   eventually counts 1 "bank_files where state = 'delivered'"
-  two_people unknowns resolve "$first" --verdict not_executed --reason 'the bank finds no file'
+  two_people doubt resolve "$first" --verdict not_executed --reason 'the bank finds no file'
   agreed set FILASNDA gather_ms=3600000
 }
 second_try_stays_after_a_late_payment() {
@@ -95,7 +95,7 @@ second_try_stays_after_a_late_payment() {
   agreed set FILASNDA gather_ms=100
   eventually counts 0 'settlement_transactions where finalized_at is null'
   paid_once_each 1 FILASNDA
-  two_people unknowns resolve "$first" --verdict executed --reason 'the report of the bank'
+  two_people doubt resolve "$first" --verdict executed --reason 'the report of the bank'
   payer_has 999900
   books_are_right FILASNDA
 }
@@ -140,11 +140,11 @@ test_a_rerun_does_not_leave_once_the_bank_has_paid_the_first_try() {
   begin_with_a_bank before_cut_off_s=0
   fault FILASNDA '{"kind":"silent","count":1}'
   printf '%s\n' name,IBAN,BIC,amount Awa,SN08SN0100152000048500003035,DAKRSNDA,100 >payroll.csv
-  ends_with 2 settlectl bulk payroll.csv --account "$(<payer)" --approve --no-wait
+  ends_with 2 settlectl bulk send payroll.csv --account "$(<payer)" --approve --no-wait
   give_it_up
   eventually shows bulk "it['data'][0]['ended_at'] is not None"
   api POST "bulk/$(member 'it["data"][0]["id"]' <report.json)/rerun" >rerun.json
-  ends_with 2 settlectl bulk "$(member 'it["id"]' <rerun.json)" --approve --no-wait
+  ends_with 2 settlectl bulk approve "$(member 'it["id"]' <rerun.json)" --no-wait
   second_try_stays_after_a_late_payment
 }
 
@@ -190,7 +190,7 @@ test_a_replay_after_an_equal_payout_waits_for_two_people() {
   ends_with 0 settlectl payout replay "$dead" --name Awa --iban CI93CI0080111301134291200589 --bank ABIDCIAB
   shows held "['$(last_slice payout)' in one['why'] for one in it['data']] == [True]"
   payer_has 999900
-  two_people decide "$(api GET held | member 'it["data"][0]["settlement"]')" --verdict release --reason 'there are two invoices'
+  two_people settlement decide "$(api GET held | member 'it["data"][0]["settlement"]')" --verdict release --reason 'there are two invoices'
   eventually payer_has 999800
   books_are_right FILASNDA
 }
@@ -256,13 +256,13 @@ test_one_pain_001_is_paid_once_through_both_doors() {
   begin_with_a_bank
   open_account nostro DAKRSNDA 10000 XOF >said
   one_transfer ORDER-FIRST
-  ends_with 0 settlectl settle ORDER-FIRST.xml --yes
-  ends_with 65 settlectl bulk ORDER-FIRST.xml --account "$(<payer)" --approve
+  ends_with 0 settlectl settlement send ORDER-FIRST.xml --yes
+  ends_with 65 settlectl bulk send ORDER-FIRST.xml --account "$(<payer)" --approve
   said 'no row can be paid'
   payer_has 999150
   one_transfer PAYROLL-FIRST
-  ends_with 0 settlectl bulk PAYROLL-FIRST.xml --account "$(<payer)" --approve
-  ends_with 1 settlectl settle PAYROLL-FIRST.xml --yes
+  ends_with 0 settlectl bulk send PAYROLL-FIRST.xml --account "$(<payer)" --approve
+  ends_with 1 settlectl settlement send PAYROLL-FIRST.xml --yes
   payer_has 998300
   books_are_right FILASNDA
 }
@@ -330,7 +330,7 @@ test_a_payment_that_is_recalled_while_its_file_is_marked_as_leaving_does_not_lea
     execute function wait_at_the_gate()" "$(database)"
   payout 100 >said
   eventually counts 1 "pg_stat_activity where wait_event = 'PgSleep'"
-  two_people recall "$(last_slice)" --code FRAD --reason 'the order is forged'
+  two_people settlement recall "$(last_slice)" --code FRAD --reason 'the order is forged'
   sql 'update gate set open = true' "$(database)"
   eventually counts 1 "bank_files where payments > 0 and state in ('withdrawn', 'delivered')"
   counts 1 "bank_files where state = 'withdrawn' and uploads = 0"
