@@ -85,8 +85,8 @@ BOOST_AUTO_TEST_CASE(a_large_sum_that_comes_in_is_recorded_by_two_people_and_onc
 
 BOOST_AUTO_TEST_CASE(sentences_titles_and_errors_follow_lang_and_json_does_not) {
   const std::string french = "LANG=fr_SN.UTF-8 LC_ALL= LC_MESSAGES=";
-  check("held", 0, "No order is in review.", "LC_ALL=C");
-  check("held", 0, "Aucun ordre n'est en examen", french);
+  check("settlement held", 0, "No order is in review.", "LC_ALL=C");
+  check("settlement held", 0, "Aucun ordre n'est en examen", french);
   check("account list", 0, "disponible", french);
   check("account set " + Running::vostro, 64, "Rien à modifier", french);
   check("account list --json", 0, "\"available\"", french);
@@ -98,9 +98,9 @@ BOOST_AUTO_TEST_CASE(a_file_from_a_french_spreadsheet_is_shown_then_paid_then_fo
                             "F-1;ABIDCIAB;DAKRSNDA;1 250,00;XOF;Eau\r\n"
                             "F-2;ABIDCIAB;DAKRSNDA;\"150\u202F041,00\";XOF;Loyer\r\n");
   const auto out = " --out '" + (Running::it->folder() / "decembre.out.csv").string() + "'";
-  check("settle " + file + " --dry-run", 0, "Payments: 2, together 151 291 XOF.");
+  check("settlement send " + file + " --dry-run", 0, "Payments: 2, together 151 291 XOF.");
   BOOST_TEST(settlectl("settlement list --obligation F-1 --json").out.empty());
-  check("settle " + file + out, 0, "2 completed");
+  check("settlement send " + file + out, 0, "2 completed");
   check("find 150 041", 0, "150 041 XOF");
   check("find F-1", 0, "obligation_id");
   check("find nothing-like-this", 1, "Nothing found");
@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_CASE(a_file_from_a_french_spreadsheet_is_shown_then_paid_then_fo
                              "Facture;Payeur;Bénéficiaire;Montant;Devise\nF-3;ABIDCIAB;DAKR;6,50E+08;XOF\n"
                              "F-4;ABIDCIAB;DAKRSNDA;5;XOF\n");
   const auto told =
-      check("settle " + wrong + " --dry-run", 1, "Rien n'a été envoyé.", "LANG=fr_FR.UTF-8 LC_ALL=");
+      check("settlement send " + wrong + " --dry-run", 1, "Rien n'a été envoyé.", "LANG=fr_FR.UTF-8 LC_ALL=");
   for (const char* problem : {"to_bank", "6,50E+08", "Paiements : 1, en tout 5 XOF"})
     BOOST_TEST(told.find(problem) != std::string::npos, told);
 }
@@ -128,12 +128,12 @@ BOOST_AUTO_TEST_CASE(an_order_that_failed_is_sent_again_when_there_is_money) {
   const auto body = order_body("BIG-1", "ABIDCIAB", "DAKRSNDA", "90000000", "XOF");
   const std::string id = post("/api/v1/settlements", body, "big-1").at("id");
   check("status " + id, 1, "insufficient_funds");
-  check("retry " + id, 1, "Sent again as");  // still no money
-  check("retry " + id, 1, "Nothing was sent now");
+  check("settlement retry " + id, 1, "Sent again as");  // still no money
+  check("settlement retry " + id, 1, "Nothing was sent now");
   const std::string paid =
       post("/api/v1/settlements", order_body("OK-1", "ABIDCIAB", "DAKRSNDA", "7", "XOF"), "ok-1").at("id");
   await_all_final(*Running::it);
-  check("retry " + paid, 65, "illegal_transition");
+  check("settlement retry " + paid, 65, "illegal_transition");
 }
 
 BOOST_AUTO_TEST_CASE(a_silent_bank_is_on_the_first_screen_and_in_the_report_of_the_shift) {
@@ -149,9 +149,9 @@ BOOST_AUTO_TEST_CASE(a_silent_bank_is_on_the_first_screen_and_in_the_report_of_t
   BOOST_TEST(widest(screen) <= 80U, screen);
   check("status", 1, "À SURVEILLER", "LANG=fr_SN.UTF-8 LC_ALL=");
   check("settlement list --in-doubt --amount 1250041", 0, id);
-  const auto report = check("report", 0, "in doubt now", "COLUMNS=80");
+  const auto report = check("report shift", 0, "in doubt now", "COLUMNS=80");
   BOOST_TEST(widest(report) <= 80U, report);
-  for (const char* list : {"unknowns", "locks", "account list", "settlement list"})
+  for (const char* list : {"doubt", "account holds", "account list", "settlement list"})
     BOOST_TEST(widest(settlectl(list, "COLUMNS=80").out) <= 80U, list);
   Running::it->clear_faults();
   await_all_final(*Running::it);

@@ -54,7 +54,8 @@ Ran with_file(const std::string& command, const std::string& name, const std::st
   return run_settlectl(*House::it, command + " '" + file.string() + "' " + flags);
 }
 Ran settle(const std::string& rows, const std::string& flags = "") {
-  return with_file("settle", "orders.csv", "obligation_id,from_bank,to_bank,amount,currency,date\n" + rows,
+  return with_file("settlement send", "orders.csv",
+                   "obligation_id,from_bank,to_bank,amount,currency,date\n" + rows,
                    "--out '" + (House::it->folder() / "result.csv").string() + "' " + flags);
 }
 
@@ -92,7 +93,7 @@ BOOST_AUTO_TEST_CASE(a_clerks_workbook_is_paid_to_the_franc_by_one_command_that_
                               {{"Awa Sy"}, {"Chef"}, {"700000001", number}, {"150000.00000000003", number}},
                               {{"Moussa Ba"}, {}, {"05 05 00 00 02"}, {"95 000"}},
                               {{"Total"}, {}, {}, {"245000", number}}});
-  const auto paid = with_file("bulk", "paie.xlsx", workbook,
+  const auto paid = with_file("bulk send", "paie.xlsx", workbook,
                               "--account +2250700000000 --country 225 --policy all_or_nothing --approve");
   BOOST_TEST(paid.code == 0, paid.out);
   BOOST_TEST(has(paid.out, "2 paid, 0 failed"), paid.out);
@@ -230,11 +231,12 @@ BOOST_AUTO_TEST_CASE(a_netting_has_one_position_for_both_spellings_and_nets_an_o
       "N\xB0 facture;Banque payeuse;B\xE9n\xE9"
       "ficiaire;Montant;Devise\r\n";
   const auto netted =
-      with_file("--json net", "net.csv",
+      with_file("--json settlement net", "net.csv",
                 titles + "N-1;ABIDCIABXXX;COTOBJBJ;1 500;XOF\r\nN-2;COTOBJBJXXX;ABIDCIAB;500;XOF\r\n");
   BOOST_REQUIRE_MESSAGE(netted.code == 0, netted.out);
   BOOST_TEST(json::parse(netted.out)["positions"].size() == 2U);
-  BOOST_TEST(with_file("net", "net.csv", titles + "N-1 ;ABIDCIAB;COTOBJBJXXX;1 500;XOF\r\n").code == 65);
+  BOOST_TEST(
+      with_file("settlement net", "net.csv", titles + "N-1 ;ABIDCIAB;COTOBJBJXXX;1 500;XOF\r\n").code == 65);
 }
 
 BOOST_AUTO_TEST_CASE(the_bodies_of_the_original_systems_are_read) {
@@ -284,7 +286,7 @@ BOOST_AUTO_TEST_CASE(settlectl_refuses_a_file_above_a_limit_with_its_true_size_o
                command);
   std::string rows = "obligation_id,from_bank,to_bank,amount,currency\n";
   for (int i = 0; i < 10'001; ++i) rows += std::to_string(i) + ",ABIDCIAB,DAKRSNDA,1,XOF\n";
-  BOOST_TEST(has(with_file("net", "many.csv", rows).out, "row 10002"));
+  BOOST_TEST(has(with_file("settlement net", "many.csv", rows).out, "row 10002"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -377,7 +377,7 @@ BOOST_AUTO_TEST_CASE(a_file_is_paid_on_the_command_line) {
   const auto file = Running::it->folder() / "paie.csv", out = Running::it->folder() / "result.csv";
   std::ofstream(file) << "msisdn;amount\n" << phone(10) << ";14\n" << phone(11) << ";x\n";
   const auto checked = run_settlectl(
-      *Running::it, "bulk '" + file.string() + "' --account " + Running::account, "LANG=fr_SN.UTF-8");
+      *Running::it, "bulk send '" + file.string() + "' --account " + Running::account, "LANG=fr_SN.UTF-8");
   BOOST_TEST(checked.code == 1, checked.out);
   BOOST_TEST(checked.out.find("n'est pas un montant") != std::string::npos, checked.out);
   const auto id = checked.out.substr(checked.out.find("blk_"), 30);
@@ -437,7 +437,7 @@ BOOST_AUTO_TEST_CASE(a_pain001_of_100000_rows_is_checked_with_less_than_50_mb) {
   BOOST_TEST_MESSAGE(text.size() << " bytes, the peak is " << grown_kb << " kB higher");
   if (!sanitized) BOOST_TEST(grown_kb < 50'000'000 / 1024);
 
-  const auto command = "--json bulk '" + file.string() + "' --account " + Running::account;
+  const auto command = "--json bulk send '" + file.string() + "' --account " + Running::account;
   const auto stranger = run_settlectl(*Running::it, command, "SETTLED_API_KEY=wrong");
   BOOST_TEST(stranger.out.find("401") != std::string::npos, stranger.out);
   const auto smaller = pain001(5'000);
