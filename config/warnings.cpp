@@ -14,7 +14,7 @@ bool is_open_without_tls(const ServerConfig& server) {
          server.trusted_proxies.empty();
 }
 
-std::vector<std::string> warnings(const Config& config, const std::vector<ConnectorSchema>& types,
+std::vector<std::string> warnings(const Config& config, const std::vector<ConnectorSchema>&,
                                   const Variables& environment) {
   std::vector<std::string> out;
   const auto add = [&out](std::string warning) {
@@ -40,10 +40,6 @@ std::vector<std::string> warnings(const Config& config, const std::vector<Connec
           "\", which is no origin and has no effect. Write scheme, host and port, such as "
           "http://localhost:3000.");
   add(problem_of_collector(config.telemetry, config.environment));
-  for (const ConnectorConfig& c : config.connectors)
-    if (const auto* type = find_type(types, c.type); type && type->warnings)
-      for (auto& warning : type->warnings(c.own, "connector \"" + c.name + '"', config.environment))
-        add(std::move(warning));
   return out;
 }
 

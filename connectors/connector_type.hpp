@@ -41,7 +41,7 @@ struct ConnectorContext {
   /// As they are now. Valid until the thread asks again.
   std::function<std::shared_ptr<const Records>()> records = {};
   bool has_dual_approval = false;  // its settings are a record, and not from the configuration file
-  bool controls_by_effect = false;
+  bool has_production_rules = false;
 };
 
 /// What a connector to wallets can do.

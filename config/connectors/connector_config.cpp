@@ -193,7 +193,7 @@ std::vector<std::string> problems_of_connector(const ConnectorConfig& c,
           R"(", which is not a BIC. Write 8 or 11 capital letters and digits, an operator such as "MTN-GH", or "*".)");
   if (c.initial_delay > c.max_delay) add("initial_delay_ms is greater than max_delay_ms. Lower it.");
   if (const auto* type = find_type(types, c.type); type && type->problems)
-    for (auto& problem : type->problems(c.own, who, environment)) out.push_back(std::move(problem));
+    for (auto& problem : type->problems(c.own, who, environment, c.status)) out.push_back(std::move(problem));
   return out;
 }
 }  // namespace settled

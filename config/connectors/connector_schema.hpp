@@ -3,6 +3,7 @@
 #pragma once
 #include "config/setting.hpp"
 #include "config/sources/environment.hpp"
+#include "domain/rails/connector_setup.hpp"
 
 #include <any>
 #include <chrono>
@@ -13,8 +14,8 @@
 namespace settled {
 
 struct ConnectorSchema {
-  using Check =
-      std::function<std::vector<std::string>(const std::any& own, const std::string& who, Environment)>;
+  using Check = std::function<std::vector<std::string>(const std::any& own, const std::string& who,
+                                                       Environment, ConnectorStatus)>;
 
   std::string type;  // "rest_bank"
   /// Holds the struct of this type's own settings, with their defaults.
@@ -24,8 +25,6 @@ struct ConnectorSchema {
   /// Everything that is wrong with the values taken together, a sentence each. `who` is `connector "b1"`. May
   /// be empty.
   Check problems{};
-  /// The same for what prevents the start only with `strict` (config/warnings.hpp). May be empty.
-  Check warnings{};
   /// Defaults of this type for settings that all connectors have. Empty or 0: the usual ones.
   std::vector<std::string> banks{};
   std::chrono::milliseconds send_timeout{0}, inquiry_timeout{0}, not_found_final_after{0};
@@ -42,7 +41,8 @@ ConnectorSchema connector_schema(const std::string& type, const std::vector<Sett
   for (const auto& one : settings)
     schema.settings.push_back(setting::inside<std::any>(
         one, [](auto& any) -> auto& { return *std::any_cast<Own>(&any); }));
-  schema.problems = [problems](const std::any& own, const std::string& who, Environment environment) {
+  schema.problems = [problems](const std::any& own, const std::string& who, Environment environment,
+                               ConnectorStatus) {
     return problems(*std::any_cast<Own>(&own), who, environment);
   };
   return schema;

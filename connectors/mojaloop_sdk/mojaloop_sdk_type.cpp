@@ -64,10 +64,10 @@ std::vector<std::string> problems(const MojaloopSdkSettings& settings, const std
 
 std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
   auto settings = std::any_cast<MojaloopSdkSettings>(own);
-  if (context.controls_by_effect && settings.cache_url.empty())
+  if (context.has_production_rules && settings.cache_url.empty())
     throw WrongSetting("cache_url",
-                       "security.controls = 2 needs cache_url. Without it, an SDK with ENABLE_TEST_FEATURES "
-                       "could report an unpaid transfer as paid.");
+                       "outside development, this connector needs cache_url. Without it, an SDK with "
+                       "ENABLE_TEST_FEATURES could report an unpaid transfer as paid.");
   settings.name = std::move(context.name);
   settings.send_max = context.send_max;
   settings.inquiry_max = context.inquiry_max;

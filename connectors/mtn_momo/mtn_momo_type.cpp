@@ -41,13 +41,17 @@ std::vector<std::string> problems(const MtnMomoSettings& settings, const std::st
   return settings.problems(who, environment);
 }
 
-std::vector<std::string> warnings(const std::any& own, const std::string& who, Environment environment) {
-  if (environment != Environment::production ||
-      std::any_cast<const MtnMomoSettings&>(own).target_environment != "sandbox")
-    return {};
-  return {who +
-          ": target_environment is \"sandbox\" in production, so MTN will take no payment. Write the market, "
-          "such as \"mtnghana\"."};
+/// MTN's sandbox may be certified from production, and a connector to it may drain.
+std::vector<std::string> problems_with_market(const std::any& own, const std::string& who,
+                                              Environment environment, ConnectorStatus status) {
+  const auto& settings = std::any_cast<const MtnMomoSettings&>(own);
+  auto out = problems(settings, who, environment);
+  if (environment == Environment::production && status == ConnectorStatus::active &&
+      settings.target_environment == "sandbox")
+    out.push_back(who +
+                  ": target_environment is \"sandbox\" in production, so MTN will take no payment. Write the "
+                  "market, such as \"mtnghana\".");
+  return out;
 }
 
 WalletServices services(const std::any& own) {
@@ -87,7 +91,7 @@ std::vector<std::string> MtnMomoSettings::problems(const std::string& who, Envir
 
 ConnectorType mtn_momo_type() {
   auto schema = connector_schema<MtnMomoSettings>("mtn_momo", settings(), problems);
-  schema.warnings = warnings;
+  schema.problems = problems_with_market;
   // MTN promises no time, and may find a new payment only after minutes.
   schema.not_found_final_after = std::chrono::minutes(5);
   return {.schema = std::move(schema),

@@ -191,7 +191,7 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
            .queue = type.capability.takes_files ? factory.queue_of(c.name) : nullptr,
            .records = factory.records,
            .has_dual_approval = rail.setup.source == ConnectorSource::record,
-           .controls_by_effect = is_strict(factory.config, "sdk")});
+           .has_production_rules = has_production_rules(factory.config.environment)});
   } catch (const WrongSetting& wrong) {
     made.problems.push_back({Errc::invalid_value, "/settings/" + wrong.setting, wrong.text});
   } catch (const SecurityError& wrong) {

@@ -24,7 +24,7 @@ namespace {
 /// A connector keeps the secrets that it has.
 std::vector<Refusal> foreign_secrets(const Config& config, const std::string& value,
                                      const std::vector<SecretInUse>& kept) {
-  if (!is_strict(config, "secrets")) return {};
+  if (!has_production_rules(config.environment)) return {};
   const auto& prefixes = config.security.connector_secrets;
   std::vector<Refusal> refused;
   for (const ForeignSecret& one : secrets_outside(prefixes, value))

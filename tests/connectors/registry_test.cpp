@@ -36,9 +36,11 @@ BOOST_AUTO_TEST_CASE(a_connector_is_made_of_its_own_settings_and_those_of_all_co
   const Variables environment{{"B1_SECRET", "s"}};
   BOOST_TEST(set("url", "https://b1.example"));
   BOOST_TEST(set("key_id", "k"));
-  BOOST_TEST(type.schema.problems(own, "connector \"b1\"", Environment::production).size() == 1U);
+  BOOST_TEST(type.schema.problems(own, "connector \"b1\"", Environment::production, ConnectorStatus::active)
+                 .size() == 1U);
   BOOST_TEST(set("secret", "env:B1_SECRET", &environment));
-  BOOST_TEST(type.schema.problems(own, "connector \"b1\"", Environment::production).empty());
+  BOOST_TEST(type.schema.problems(own, "connector \"b1\"", Environment::production, ConnectorStatus::active)
+                 .empty());
   const auto made = type.make(own, {.name = "b1",
                                     .send_max = 1s,
                                     .inquiry_max = 1s,
@@ -47,6 +49,19 @@ BOOST_AUTO_TEST_CASE(a_connector_is_made_of_its_own_settings_and_those_of_all_co
                                     .on_call = {}});
   BOOST_TEST(made->name() == "b1");
   BOOST_CHECK(made->capability().not_found_final_after == 7s);
+}
+
+BOOST_AUTO_TEST_CASE(in_production_the_sandbox_of_mtn_may_be_tested_and_drained_but_gets_no_payments) {
+  auto mtn = connector_of(connector_type("mtn_momo").schema);
+  const auto wants_market = [&](Environment environment, ConnectorStatus status) {
+    mtn.status = status;
+    return std::ranges::any_of(problems_of_connector(mtn, connector_schemas(), environment),
+                               [](const std::string& one) { return one.contains("Write the market"); });
+  };
+  BOOST_TEST(wants_market(Environment::production, ConnectorStatus::active));
+  BOOST_TEST(!wants_market(Environment::production, ConnectorStatus::testing));
+  BOOST_TEST(!wants_market(Environment::production, ConnectorStatus::draining));
+  BOOST_TEST(!wants_market(Environment::development, ConnectorStatus::active));
 }
 
 BOOST_AUTO_TEST_CASE(a_payment_that_is_on_us_needs_no_connector) {
