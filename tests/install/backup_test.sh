@@ -60,7 +60,7 @@ test_a_restore_starts_in_quarantine_although_the_data_folder_is_as_old_as_the_ba
 test_one_command_sets_the_quarantine_for_a_snapshot_of_the_whole_machine() {
   ends_with 69 settlectl server quarantine
   lose_the_machine
-  blocks_of operate/runbook.md '```sh mark' >steps
+  blocks_of operate/recovery.md '```sh mark' >steps
   ends_with 0 bash -e steps
   said 'is marked' 'will start in quarantine'
   starts_in_quarantine

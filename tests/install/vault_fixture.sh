@@ -17,7 +17,7 @@ start_vault() { # the seconds that a token lasts, and at most with its renewals
     -dev-no-store-token -dev-root-token-id=root "-dev-listen-address=${VAULT_ADDR#http://}" >vault.out 2>&1 &
   children+=("$!")
   eventually vault secret/config
-  vault sys/policies/acl/settled "$(blocks_of operate/security.md '```hcl' | python3 -c 'import json, sys; print(json.dumps({"policy": sys.stdin.read()}))')"
+  vault sys/policies/acl/settled "$(blocks_of operate/secrets.md '```hcl' | python3 -c 'import json, sys; print(json.dumps({"policy": sys.stdin.read()}))')"
   vault sys/auth/approle '{"type":"approle"}'
   vault auth/approle/role/settled "{\"role_id\":\"house\",\"token_policies\":\"settled\",\"token_ttl\":$1,\"token_max_ttl\":$2}" >/dev/null
   vault auth/approle/role/settled/secret-id '{}' | member 'it["data"]["secret_id"]' >secret_id

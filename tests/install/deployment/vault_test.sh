@@ -5,7 +5,7 @@
 source "$SETTLED_SOURCE/tests/install/vault_fixture.sh"
 
 logins_last() { # seconds, and at most with their renewals
-  vault database/roles/settled "$(blocks_of operate/security.md '```sql' | python3 -c 'import json, sys
+  vault database/roles/settled "$(blocks_of operate/secrets.md '```sql' | python3 -c 'import json, sys
 print(json.dumps({"db_name": "pg", "default_ttl": sys.argv[1], "max_ttl": sys.argv[2], "creation_statements": [sys.stdin.read()]}))' "$@")"
 }
 logins_from_vault() {

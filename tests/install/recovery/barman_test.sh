@@ -1,12 +1,12 @@
 # shellcheck shell=bash disable=SC2154
-# The runbook's recovery with Barman. Barman and PostgreSQL run as one user, so a stand-in for sudo only drops its options.
+# The manual's recovery with Barman. Barman and PostgreSQL run as one user, so a stand-in for sudo only drops its options.
 
 as_database_user() {
   as_postgres env HOME="$PWD/pg" PATH="$PWD/pg/bin:$PATH" PGHOST="$PWD/pg" PGPORT="$pg_port" PGUSER=admin PGDATABASE=postgres "$@"
 }
 
-run_runbook() { # the name of a block, a script for sed
-  blocks_of operate/runbook.md "\`\`\`sh $1" | sed "s|/var/lib/barman/recovered|$PWD/pg/data|; ${2:-}" >steps
+run_block() { # the page, the name of a block, a script for sed
+  blocks_of "operate/$1.md" "\`\`\`sh $2" | sed "s|/var/lib/barman/recovered|$PWD/pg/data|; ${3:-}" >steps
   [[ -s steps ]]
   as_database_user bash -e steps >>barman.log 2>&1
 }
@@ -24,10 +24,10 @@ start_with_barman() {
   printf '#!/bin/sh\nshift 2\nexec "$@"\n' | install /dev/stdin pg/bin/sudo
   {
     printf '[barman]\nbarman_user = %s\nbarman_home = %s\nlog_file = %s\n' "$(as_postgres id -un)" "$PWD/pg/barman" "$PWD/pg/barman.log"
-    blocks_of operate/runbook.md '```ini barman' | sed "s|db.example|127.0.0.1 port=$pg_port password=PASSWORD|"
+    blocks_of operate/backup.md '```ini barman' | sed "s|db.example|127.0.0.1 port=$pg_port password=PASSWORD|"
   } >pg/.barman.conf
-  run_runbook barman-role
-  run_runbook barman-start
+  run_block backup barman-role
+  run_block backup barman-start
   start_development
   open_accounts
 }
@@ -38,7 +38,7 @@ lose_and_recover() { # a script for sed
   eventually barman_has_all
   as_postgres pg_ctl -D pg/data -m immediate stop >>postgres.log
   rm -r pg/data settled-dev/{high_water,records_seen}
-  run_runbook point-in-time "$1"
+  run_block recovery point-in-time "$1"
   as_database_user pg_ctl -D "$PWD/pg/data" start >>postgres.log
   eventually is_promoted
 }
