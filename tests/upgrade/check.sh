@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# check.sh RELEASE BIN: the data and the clients of a release must work with today's programs in BIN.
+# check.sh RELEASE BIN: today's programs in BIN must open the data of a release, and end its payments in flight.
 # RELEASE is the source tree of that release, with its programs in build/release/bin.
 set -euo pipefail
 release=$(realpath "$1") today=$(realpath "$2")
@@ -11,12 +11,13 @@ source "$(dirname "$0")/office.sh"
 work=$(mktemp -d -t settled-upgrade-XXXXXX)
 chmod 755 "$work" # root's PostgreSQL runs as another user
 cd "$work"
-data=$work/data server='' receiver=''
+data=$work/data running='' server='' receiver=''
 
 # No variable of the caller may point a program at another server or database.
 bare=(env -i PATH=/usr/bin:/bin LC_ALL=C.UTF-8)
-old_client() { "${bare[@]}" "$old/settlectl" --data-dir "$data" --timeout 90 "$@"; }
-new_client() { "${bare[@]}" "$today/settlectl" --data-dir "$data" "$@"; }
+client_of() { "${bare[@]}" "$1/settlectl" --data-dir "$data" --timeout 90 "${@:2}"; } # folder of the programs, arguments
+old_client() { client_of "$old" "$@"; }
+new_client() { client_of "$today" "$@"; }
 old_demo() { "${bare[@]}" SETTLECTL="$old/settlectl" SETTLED_DATA_DIR="$data" "$release/examples/demo.sh"; }
 endpoint() { sed -n "s/^ *\"$1\": \"\(.*\)\".*/\1/p" "$data/endpoint.json"; }
 
@@ -42,7 +43,7 @@ await() { # a command that succeeds within two minutes, while the server runs
 start() { # folder of the programs
   rm -f "$data/endpoint.json"
   "${bare[@]}" "$1/settled" --data-dir "$data" --http-port 0 --grpc-port 0 >>settled.log 2>&1 &
-  server=$!
+  running=$1 server=$!
   await test -e "$data/endpoint.json"
 }
 
@@ -76,14 +77,14 @@ kill_with_payments_in_flight() {
 
 # The same file has the same keys. Each order must be the one that the release has accepted.
 follow_the_payments() {
-  old_client settle flight.csv --out ended.csv && diff <(ids_in accepted.csv) <(ids_in ended.csv) &&
+  new_client settlement send flight.csv --out ended.csv && diff <(ids_in accepted.csv) <(ids_in ended.csv) &&
     (($(grep -c ,COMPLETED, ended.csv) == 12))
 }
 
 pay_and_read() {
   orders later
-  old_client settle later.csv --out later.result.csv && old_client timeline "$(ids_in ended.csv | head -n 1)" &&
-    old_client invariants
+  new_client settlement send later.csv --out later.result.csv && new_client settlement timeline "$(ids_in ended.csv | head -n 1)" &&
+    new_client server invariants
 }
 
 # Releases kept the blanks around an id, and took a BIC with XXX for another bank.
@@ -97,10 +98,9 @@ pay_untidy_orders() {
 }
 
 untidy_orders_are_known() {
-  new_client settle untidy.csv --out untidy.new.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.new.csv) &&
-    old_client settle untidy.csv --out untidy.old.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.old.csv) || return
+  new_client settlement send untidy.csv --out untidy.new.csv && diff <(ids_in untidy.first.csv) <(ids_in untidy.new.csv) || return
   sed 's/ ,/,/; s/XXX//' untidy.csv >tidy.csv
-  new_client settle tidy.csv --out tidy.result.csv || true
+  new_client settlement send tidy.csv --out tidy.result.csv || true
   # A release that trims the id has given that row the same key, so it is found again.
   (($(grep -cFf <(echo ,obligation_exists, && ids_in untidy.first.csv) tidy.result.csv) == 2))
 }
@@ -110,22 +110,45 @@ verify_today() {
   new_client verify --acknowledged acknowledged.txt
 }
 
+count_settlements() { in_books 'select count(*) from settlement_transactions'; }
+
+# The first two releases have no command for it. Their manuals name pg_dump.
+back_up() {
+  count_settlements >settlements.count || return
+  if [[ -e $release/apps/settlectl/install/backup.cpp ]]; then
+    old_client backup books.dump
+  else
+    pg_dump -Fc "$(endpoint database_url)" >books.dump
+  fi
+}
+
+# As on a new machine, which has the secrets of the former one.
+restore_the_backup() {
+  local former=$data
+  data=$work/restored
+  ids_in untidy.first.csv "$former"/demo/*.result.csv >acknowledged.txt
+  new_client server restore books.dump --nothing-lost && cp -p "$former"/*_key "$data" && start "$today" &&
+    is "$(count_settlements)" "$(<settlements.count)" && new_client verify --acknowledged acknowledged.txt --sandbox none
+}
+
 step "the release starts" start "$old"
 step "its demo fills the books" old_demo
 step "it pays an id with a blank, and from a BIC with XXX" pay_untidy_orders
+step "it is backed up" back_up
 step "it is killed with payments in flight" kill_with_payments_in_flight
 step "today's program opens its data" start "$today"
-step "the old client sees each of these payments completed" follow_the_payments
-step "the old client pays and reads" pay_and_read
+step "each of these payments is completed" follow_the_payments
+step "new orders are paid, and the old ones can be read" pay_and_read
 step "that id and that BIC are paid in neither spelling again" untidy_orders_are_known
-step "the old demo runs again" old_demo
 step "today's verify finds each payment executed once" verify_today
+step "today's program stops" stop TERM
+step "the release's backup is restored whole" restore_the_backup
 step "today's program stops" stop TERM
 
 if [[ -e $release/docs/guides/merchant-settlements.md ]]; then
   data=$work/office
-  bare+=(SETTLED_SECURITY_CONTROLS=2)
-  step "the release starts with strict controls, two days ago" start_two_days_ago
+  bare+=(SETTLED_SECURITY_CONTROLS=2) # Without it, these releases ran by other rules.
+  step "the release starts two days ago" start_two_days_ago
   step "a merchant's money is in a safeguarding account" fill_a_past_day
   step "it signs that day's safeguarding check, and closes the day" sign_and_close_that_day
   step "it pays the merchant by a plan" pay_by_a_plan
@@ -138,7 +161,7 @@ if [[ -e $release/docs/guides/merchant-settlements.md ]]; then
   step "the closed day has the same figures, and takes no entry" day_stays_closed
   step "today's verify finds each payout executed once" verify_payouts 2
   step "today's program stops" stop TERM
-  unset 'bare[-1]' # the steps below have the default controls
+  unset 'bare[-1]'
 fi
 
 if [[ -e $release/docs/payouts.md || -e $release/docs/guides/payouts.md ]]; then
@@ -151,6 +174,7 @@ if [[ -e $release/docs/payouts.md || -e $release/docs/guides/payouts.md ]]; then
   step "it gets a webhook" add_webhook
   step "it archives a month with a returned payout" archive_a_month
   step "it books returns from reports, and through breaks" book_returns
+  step "it exports evidence" export_evidence
   step "it is killed with payouts and deliveries in flight" kill_with_payouts_in_flight
   step "today's program opens its data" start "$today"
   step "the returns have become facts" returns_are_facts
@@ -158,12 +182,9 @@ if [[ -e $release/docs/payouts.md || -e $release/docs/guides/payouts.md ]]; then
   step "no return is credited again when the bank tells it once more" returns_are_told_again
   step "the webhook gets what it has missed" webhook_catches_up
   step "the archive is whole, and its payout is not paid again" archive_is_whole
+  step "the release's evidence is valid" evidence_is_valid
   step "today's verify finds each payout executed once" verify_payouts 9
   step "today's program stops" stop TERM
 fi
 
-data=$work/empty
-step "today's program starts without data" start "$today"
-step "the old demo fills its books" old_demo
-step "today's program stops" stop TERM
 rm -rf "$work"

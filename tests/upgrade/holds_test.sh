@@ -1,9 +1,7 @@
 # shellcheck shell=bash
 # The release with schema 78 begins some work, and today's program ends it. SETTLED_RELEASE_BIN has that release.
-upgrade_case() {
-  local tests=$SETTLED_SOURCE/tests
-  PYTHONPATH=$tests/install/controls:$tests/install/books:$tests/install/recovery python3 -B "$tests/upgrade/$1.py"
-}
+# shellcheck source=tests/upgrade/fixture.sh
+source "$SETTLED_SOURCE/tests/upgrade/fixture.sh"
 
 test_a_database_under_the_holds_of_the_release_opens_with_its_list() {
   upgrade_case under_holds

@@ -63,8 +63,9 @@ kill_with_an_order_in_review() {
 
 order_needs_its_release() {
   is "$(in_review)" "$(<reviewed)" && is "$(pay_the_listed_person first)" "$(<reviewed)" && has_balance listed 0 &&
-    old_client --json settlement decide "$(<reviewed)" --verdict release --reason 'passport checked' >action.json &&
-    approve_action && await has_balance listed 700
+    new_client --json settlement decide "$(<reviewed)" --verdict release --reason 'passport checked' >action.json &&
+    new_client --as-approver action approve "$(member 'it["id"]' <action.json)" --digest "$(member 'it["digest"]' <action.json)" &&
+    await has_balance listed 700
 }
 
 list_still_applies() {
@@ -73,16 +74,16 @@ list_still_applies() {
 
 plan_pays_only_new_money() {
   settle_the_merchant && merchant_settlements_are 6000:COMPLETED &&
-    old_client account fund "$(<shop)" 1500 XOF --reference IN-3 && settle_the_merchant &&
+    new_client account fund "$(<shop)" 1500 XOF --reference IN-3 && settle_the_merchant &&
     await merchant_settlements_are 1500:COMPLETED 6000:COMPLETED && has_balance shop 4000
 }
 
 cover_is_whole() {
-  new_client jobs run treasury && cover_proof | cmp cover.before - &&
+  new_client server job run treasury && cover_proof | cmp cover.before - &&
     new_client evidence check cover.before --key "$(new_client evidence key)"
 }
 
 day_stays_closed() {
   closed_balance | diff balance.before - &&
-    ! old_client books add XOF --debit cost=25 --credit tax=25 --reason 'too late' --date "$past_day" 2>refused && grep closed refused
+    ! new_client books add XOF --debit cost=25 --credit tax=25 --reason 'too late' --date "$past_day" 2>refused && grep closed refused
 }

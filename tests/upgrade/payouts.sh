@@ -28,7 +28,7 @@ approve_action() { # the one in action.json
 }
 
 payout() { # amount, more flags; prints its id
-  old_client --json payout send "$1" XOF --key "$1" --account "$(<payer)" --name 'Awa Diop' \
+  client_of "$running" --json payout send "$1" XOF --key "$1" --account "$(<payer)" --name 'Awa Diop' \
     --iban SN08SN0100152000048500003035 --bank DAKRSNDA "${@:2}" | member 'it["id"]'
 }
 pay() { payout "$@" >"payout.$1"; }
@@ -173,14 +173,17 @@ returns_are_told_again() {
 
 webhook_catches_up() {
   rm down
-  old_client webhook test "$(<webhook.id)" && await was_received 300 "$partial_return" && await was_received 600 succeeded &&
+  new_client webhook test "$(<webhook.id)" && await was_received 300 "$partial_return" && await was_received 600 succeeded &&
     await was_received 700 succeeded
 }
 
 archive_is_whole() {
-  new_client jobs run archive && new_client evidence check archive/*.manifest --key "$(new_client evidence key)" || return
+  new_client server job run archive && new_client evidence check archive/*.manifest --key "$(new_client evidence key)" || return
   ! pay 100 2>refused && grep 'archive' refused && payer_has 7646
 }
+
+export_evidence() { old_client evidence key >public.key && old_client evidence "$(slice 200 id)" --out payout.evidence; }
+evidence_is_valid() { is "$(new_client evidence key)" "$(<public.key)" && new_client evidence check payout.evidence --key "$(<public.key)"; }
 
 verify_payouts() { # how many the bank must have paid
   new_client verify &&

@@ -1,14 +1,9 @@
 """The release with schema 78 restores a backup and begins its own procedure. Then it is upgraded."""
-import os
 import unittest
-from pathlib import Path
 
-import house
 import recovery_cases
+import release
 from house import eventually
-
-TODAYS_PROGRAM = house.PROGRAM
-house.PROGRAM = Path(os.environ["SETTLED_RELEASE_BIN"], "settled")
 
 
 class UnderHolds(recovery_cases.RecoveryCase):
@@ -23,8 +18,7 @@ class UnderHolds(recovery_cases.RecoveryCase):
         self.import_treasury()
         self.close(next(one for one in self.breaks_of(self.house.treasury) if one["amount"] == "4000"), book_to=self.wallet["id"])
 
-        house.PROGRAM = TODAYS_PROGRAM
-        self.house.start()
+        release.upgrade(self.house).start()
         eventually(lambda: not self.house.held())
         self.assertEqual([one["amount"] for one in self.items("transfer")], ["700", "300"])
         (line,) = self.items("line")

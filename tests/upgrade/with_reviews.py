@@ -1,15 +1,12 @@
 """The release with schema 78 has orders that wait, are in review or are approved. Then it is upgraded."""
-import os
 import unittest
 from pathlib import Path
 
-import house
 import reasons
+import release
 from house import eventually
 from reasons import LISTED, kinds
 
-TODAYS_PROGRAM = house.PROGRAM
-house.PROGRAM = Path(os.environ["SETTLED_RELEASE_BIN"], "settled")
 QUOTED = 'Uthman "the elder" Exemplaire'  # Its sentence cannot be read back with certainty.
 
 
@@ -32,7 +29,7 @@ class WithReviews(reasons.ReasonsCase):
             self.sign(self.ask(payout, "release"))
         request = self.ask(requested, "release")
 
-        house.PROGRAM = TODAYS_PROGRAM
+        release.upgrade(self.house)
         self.awa.ctl("verify")  # of the release's schema
         self.house.start(**settings)
         for payout, expected in ((plain, ["window_closed"]), (requested, ["sanctions_match"]), (newly_listed, ["sanctions_match"]),
