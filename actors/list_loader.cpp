@@ -112,7 +112,6 @@ class ListWork : BlockingAsker {
     WalletCount count;
     for (WalletNames page{.has_more = true}; page.has_more;) {
       page = wallets(page.next);
-      fresh.near = old.near = page.lists.near;
       for (const auto& [id, names] : page.wallets) {
         count.all += !names.empty();
         count.held += holds_any(fresh, names) && !holds_any(old, names);

@@ -7,14 +7,6 @@
 #include "ledger/books/connector_accounts.hpp"
 
 namespace settled {
-namespace {
-/// Legacy controls count a payment at the time of its order, however long it waits.
-std::vector<RiskPayment> dated_for(const LedgerBookSettings& settings, std::vector<RiskPayment> recent) {
-  if (!settings.is_strict("waiting_orders"))
-    for (RiskPayment& payment : recent) payment.at = payment.ordered_at;
-  return recent;
-}
-}  // namespace
 
 LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
     : settings_(std::move(settings)),
@@ -25,10 +17,9 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
       breaks_(snapshot.open_breaks),
       incidents_(std::move(snapshot.open_incidents)),
       rules_(rules_from(snapshot.records)),
-      records_(std::move(snapshot.records), record_types(), settings_.two_people,
-               settings_.is_strict("keys")),
+      records_(std::move(snapshot.records), record_types(), settings_.two_people),
       participants_(participants_from(records_.records())),
-      risk_(dated_for(settings_, std::move(snapshot.recent_payments))),
+      risk_(std::move(snapshot.recent_payments)),
       sums_(snapshot.daily_sums),
       customer_book_(core_.accounts(), std::move(snapshot.customers)),
       reopened_(snapshot.netting_runs),

@@ -1,6 +1,5 @@
 // What LedgerBook needs besides the recorded ledger: the time, new ids, and rules that are not its own.
 #pragma once
-#include "domain/access/strict_controls.hpp"
 #include "domain/books/cover.hpp"
 #include "domain/clock.hpp"
 #include "domain/compliance/screening_lists.hpp"
@@ -37,9 +36,9 @@ struct LedgerBookSettings {
   /// Without its reference the same money could be recorded twice.
   bool funding_needs_reference = false;
   /// A second person approves what widens a right or decides who bears a loss: windows, calendars, the end of
-  /// a bank's suspension, credit lines, tiers, people, their keys, and the closing of a break about money.
+  /// a bank's suspension, credit lines, tiers, people, keys, and the closing of a break about money. Only
+  /// development goes without, so that one key can set it up.
   bool two_people = false;
-  int controls = 1;  // `security.controls`
   /// A recovery begins with a quarantine, which a restart lifts.
   std::function<bool()> quarantined = [] { return false; };
   /// The connectors to operators of wallets, as they are now. For each payment the ledger chooses one.
@@ -60,7 +59,6 @@ struct LedgerBookSettings {
   /// The ledger may be older than what the banks have seen. Then no order ends before its bank was asked.
   bool recovering() const { return has_recovery_hold() || quarantined(); }
 
-  bool is_strict(StrictControlName control) const { return control.row.applies(controls, two_people); }
   /// Those of a connector that is gone offer nothing.
   std::shared_ptr<const RailTerms> terms_of(const std::string& connector) const {
     const auto all = rails();

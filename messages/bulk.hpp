@@ -77,14 +77,12 @@ struct ChangeBulk {
   /// To approve: the newest single payment that matches a row, as the person has seen it. Such rows are due
   /// too.
   SettlementId allow_matches_up_to = {};
-  bool checked_unpaid = false;     // to resume: no file that a restore has lost has paid its rows
-  std::int64_t alone_max = 0;      // see BulkView; set by the supervisor
-  bool doubts_lost_files = false;  // set by the supervisor
-  bool awaits_sign_off = false;    // the same
+  bool checked_unpaid = false;   // to resume: no file that a restore has lost has paid its rows
+  std::int64_t alone_max = 0;    // see BulkView; set by the supervisor
+  bool awaits_sign_off = false;  // the same
   /// Returns what an operator may charge for a payment. The supervisor sets it if there are prices.
   std::function<std::int64_t(const PricedPayment&)> operators_fee = {};
-  Text note = {};                       // why the program itself pauses the job
-  bool checks_single_payments = false;  // set by the supervisor
+  Text note = {};  // why the program itself pauses the job
 };
 
 /// Makes a new job of all rows that have provably paid nothing and were not sent again before. A person has

@@ -180,8 +180,6 @@ void approve_if_whole(BulkSupervisorSelf self, Promise promise, const ChangeBulk
 }
 
 caf::result<BulkFound> change(BulkSupervisorSelf self, ChangeBulk request) {
-  request.doubts_lost_files = self->state.settings.doubts_lost_files;
-  request.checks_single_payments = self->state.settings.checks_single_payments;
   request.awaits_sign_off = self->state.settings.awaits_sign_off();
   auto promise = self->make_response_promise<BulkFound>();
   if (request.step != BulkStep::approve) {

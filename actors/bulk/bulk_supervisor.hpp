@@ -36,10 +36,6 @@ struct BulkSupervisorSettings {
   std::function<std::int64_t(Currency)> alone_max;
   /// Returns ChangeBulk::operators_fee by the prices of now.
   std::function<decltype(ChangeBulk::operators_fee)()> operators_fee = [] { return nullptr; };
-  /// True if an approval must name each lost file that it repeats.
-  bool doubts_lost_files = false;
-  /// True if an approval must allow the rows that single payments may have paid.
-  bool checks_single_payments = false;
   /// True while a recovery waits for its sign-off. No file begins or goes on then.
   std::function<bool()> awaits_sign_off = [] { return false; };
   /// True if the database may be older than what the operators have seen.

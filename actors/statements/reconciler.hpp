@@ -40,7 +40,7 @@ struct ReconcilerSettings {
   std::chrono::seconds ledger_max{30};
   /// Of one account. The ledger keeps each open break in memory; more differences wait for a free place.
   std::size_t open_breaks_max = 2'000;
-  /// Level 2 of the controls in production: nothing that one client does makes a break go away.
+  /// In production, nothing that one client does makes a break go away.
   bool two_people_end_breaks = false;
   /// False: the process ends, and a long request gives up.
   std::function<bool()> keep_going = [] { return true; };

@@ -46,7 +46,7 @@ Client with_key(Client client, const AccessKey& key, const std::vector<AccessKey
   return client;
 }
 
-/// What level 2 leaves of a client with this key.
+/// What production's rules leave of a client with this key.
 void judge_by_effect(Client& client, KeyFault fault, const Records& records) {
   if (fault == KeyFault::of_one_person) {
     client.key_only_reads = true;
@@ -70,14 +70,14 @@ bool can_decide(const std::vector<Client>& people, Scope to_ask) {
 std::string day(Micros at) { return rfc3339(at).substr(0, 16) + " UTC"; }
 }  // namespace
 
-KeyRing::KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer,
-                 const SharedSignIn& shared, KeyControls controls)
+KeyRing::KeyRing(std::vector<ApiKey> configured, bool in_development, std::string issuer,
+                 const SharedSignIn& shared, bool refuses_test_keys)
     : configured_(std::move(configured)),
-      always_persons_(always_persons),
-      controls_(controls),
+      in_development_(in_development),
+      refuses_test_keys_(refuses_test_keys),
       issuer_(std::move(issuer)),
       salt_(sha256(shared.secret)),
-      holders_(holders_of({})),
+      holders_(holders_of({}, {})),
       sessions_(shared.sessions) {}
 
 Digest KeyRing::of_identity(const std::string& issuer, const std::string& subject) const {
@@ -91,12 +91,14 @@ Digest KeyRing::of_named_key(const std::string& client, const std::string& key_i
 void KeyRing::know(const Records& records) {
   // The passkeys come first, so that no session of one is taken for that of a key.
   passkeys_.know(records);
-  holders_.set(holders_of(records));
+  auto keys = keys_in(records);
+  holders_.set(holders_of(records, keys));
+  keys_.set(std::move(keys));
 }
 
-std::vector<KeyRing::KeyOfClient> KeyRing::keys_in(const Records& records, KeyControls controls) const {
+std::vector<KeyRing::KeyOfClient> KeyRing::keys_in(const Records& records) const {
   const auto made = made_keys(records);
-  const auto& to_compare = always_persons_ ? std::vector<AccessKey>() : made;
+  const auto& to_compare = in_development_ ? std::vector<AccessKey>() : made;
   std::map<std::string, Client, std::less<>> clients;
   for (const Record* record : records.in_force(client_type.name, newest))
     if (auto client = client_from(records, record->name, newest))
@@ -104,7 +106,7 @@ std::vector<KeyRing::KeyOfClient> KeyRing::keys_in(const Records& records, KeyCo
   auto keys = made;
   for (const TokenIdentity& one : token_identities(records))
     if (const auto at = clients.find(one.client);
-        at != clients.end() && (one.of_two_people || !controls.by_effect) &&
+        at != clients.end() && (one.of_two_people || in_development_) &&
         (one.issuer == shared_secret_issuer ? !at->second.person : one.issuer == issuer_))
       keys.push_back({.id = "identity:" + one.name + ':' + std::to_string(one.version),
                       .client = one.client,
@@ -112,13 +114,12 @@ std::vector<KeyRing::KeyOfClient> KeyRing::keys_in(const Records& records, KeyCo
 
   std::vector<KeyOfClient> all;
   for (AccessKey& key : keys) {
-    const auto fault =
-        controls.by_effect ? fault_of(key, records, controls.refuses_test_keys) : KeyFault::none;
+    const auto fault = in_development_ ? KeyFault::none : fault_of(key, records, refuses_test_keys_);
     KeyOfClient& one = all.emplace_back(KeyOfClient{std::move(key), std::nullopt, fault == KeyFault::test});
     const auto at = clients.find(one.key.client);
     if (at == clients.end()) continue;
     one.client = with_key(at->second, one.key, to_compare);
-    if (controls.by_effect) judge_by_effect(*one.client, fault, records);
+    if (!in_development_) judge_by_effect(*one.client, fault, records);
   }
   return all;
 }
@@ -131,18 +132,17 @@ std::vector<Client> KeyRing::people_with(const std::vector<KeyOfClient>& keys, M
   return people;
 }
 
-bool KeyRing::has_two_people(const Records& records, KeyControls controls, Micros now) const {
-  return can_decide(people_with(keys_in(records, controls), now), Scope::clients_write);
+bool KeyRing::has_two_people(Micros now) const {
+  return can_decide(people_with(*keys_.get(), now), Scope::clients_write);
 }
 
-KeyRing::Holders KeyRing::holders_of(const Records& records) {
-  auto keys = keys_in(records, controls_);
+KeyRing::Holders KeyRing::holders_of(const Records& records, std::vector<KeyOfClient> keys) {
   // Time alone does not turn the keys of the configuration into people.
   const auto people = people_with(keys, 0);
-  const auto to_compare = always_persons_ ? std::vector<AccessKey>() : made_keys(records);
+  const auto to_compare = in_development_ ? std::vector<AccessKey>() : made_keys(records);
   Holders holders;
   for (const ApiKey& key : configured_) {
-    auto client = house_admin(key.id, always_persons_ || !can_decide(people, Scope::operations_write));
+    auto client = house_admin(key.id, in_development_ || !can_decide(people, Scope::operations_write));
     client.acting.enrols = !can_decide(people, Scope::clients_write);
     holders.insert_or_assign(
         key.digest, Holder{std::make_shared<const Client>(with_key(client, {.id = "configured"}, to_compare)),
@@ -150,7 +150,7 @@ KeyRing::Holders KeyRing::holders_of(const Records& records) {
     for (KeyOfClient& one : keys) {
       if (one.key.client != key.id) continue;
       one.client = with_key(client, one.key, to_compare);
-      if (controls_.by_effect) judge_by_effect(*one.client, fault_of(one.key, records, false), records);
+      if (!in_development_) judge_by_effect(*one.client, fault_of(one.key, records, false), records);
     }
   }
   const std::lock_guard lock(uses_mutex_);

@@ -38,25 +38,20 @@ struct SharedSignIn {
   std::string secret = random_hex(32);
 };
 
-/// What level 2 of the controls asks of keys (domain/access/access_key.hpp: KeyFault).
-struct KeyControls {
-  bool by_effect = false;
-  bool refuses_test_keys = false;  // Staging does not, because its keys are test keys.
-};
-
 class KeyRing {
  public:
-  /// `always_persons`: the clients of the configuration always count as persons. Otherwise they do only until
-  /// one other person with a key can ask for a decision, and another one can approve it.
+  /// `in_development`: any key can do all that its client can, and the clients of the configuration always
+  /// count as persons. Otherwise they do only until one other person with a key can ask for a decision, and
+  /// another one can approve it. `refuses_test_keys` is for production. Staging's keys are test keys.
   /// `issuer` is the identity provider; empty: there is none.
-  KeyRing(std::vector<ApiKey> configured, bool always_persons, std::string issuer = {},
-          const SharedSignIn& shared = {}, KeyControls controls = {});
+  KeyRing(std::vector<ApiKey> configured, bool in_development, std::string issuer = {},
+          const SharedSignIn& shared = {}, bool refuses_test_keys = false);
 
   /// Takes over all clients and keys. From one thread at a time.
   void know(const Records& records);
 
-  /// True if under these controls one person of the house could enrol people now, and another one approve it.
-  bool has_two_people(const Records& records, KeyControls controls, Micros now) const;
+  /// True if one person of the house could enrol people now, and another one approve it.
+  bool has_two_people(Micros now) const;
 
   struct Found {
     std::shared_ptr<const Client> client;  // null: the key is not valid
@@ -101,20 +96,21 @@ class KeyRing {
     bool is_refused = false;
   };
   /// An identity is one more key of its client. Those of the configuration's clients have no client yet.
-  std::vector<KeyOfClient> keys_in(const Records& records, KeyControls controls) const;
+  std::vector<KeyOfClient> keys_in(const Records& records) const;
   /// Those of the house, once for each key that was not revoked, and had not expired at that time.
   static std::vector<Client> people_with(const std::vector<KeyOfClient>& keys, Micros at);
-  Holders holders_of(const Records& records);
+  Holders holders_of(const Records& records, std::vector<KeyOfClient> keys);
 
   const std::vector<ApiKey> configured_;
-  const bool always_persons_;
-  const KeyControls controls_;
+  const bool in_development_;
+  const bool refuses_test_keys_;
   const std::string issuer_;
   const Digest salt_;
   mutable std::mutex uses_mutex_;
   std::map<std::string, LastUse> uses_;  // by the key's id
   PasskeyRing passkeys_;
   Published<Holders> holders_;
+  Published<std::vector<KeyOfClient>> keys_{{}};
   const std::shared_ptr<SessionTable> sessions_;
 };
 

@@ -25,7 +25,7 @@ struct TokenRules {
   std::shared_ptr<IdentityProvider> provider = {};  // null: there is none
   ProviderNames names = {};
   std::string own_secret = {};
-  /// Level 2 of the controls: a login is fresh, and a person's token is of one of the applications.
+  /// In production, a login is fresh, and a person's token is of one of the applications.
   bool strict_for_people = false;
   std::vector<std::string> applications = {};
 };

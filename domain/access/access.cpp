@@ -224,15 +224,12 @@ const Record* last_participant(const Record& change, const Records& records) {
 
 bool widens_participant(const Record& change, const Records& records) {
   const Record* known = last_participant(change, records);
+  if (!known) return false;
+  const bool brings_keys_back = !records.in_force(change.kind, change.name, change.at);
   const auto before = value_in(known), after = value_in(&change);
   const auto bic = text_of(after, "bic");
-  return known && ((!bic.empty() && bic != text_of(before, "bic")) ||
-                   dfsp_of(after, change.name) != dfsp_of(before, change.name));
-}
-
-bool brings_keys_back(const Record& change, const Records& records) {
-  return !change.removed() && !records.in_force(change.kind, change.name, change.at) &&
-         last_participant(change, records);
+  return brings_keys_back || (!bic.empty() && bic != text_of(before, "bic")) ||
+         dfsp_of(after, change.name) != dfsp_of(before, change.name);
 }
 }  // namespace
 
@@ -242,7 +239,6 @@ const RecordType participant_type{.name = "participant",
                                   .fields = record_fields::participant,
                                   .changed_with = Scope::clients_write,
                                   .widens = widens_participant,
-                                  .widens_by_effect = brings_keys_back,
                                   .at_once = true};
 const RecordType client_type{.name = "client",
                              .purpose = "a system or a person of a participant, with its role",

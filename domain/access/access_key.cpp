@@ -26,9 +26,10 @@ Micros ended_with_client(const Records& records, std::string_view client, Micros
 }
 
 namespace {
-/// Returns true for a new key of a person, unless that person makes it with another key. A passkey's session
-/// is not enough, because its thief would get a key that approves without the device.
-bool gives_access_as_a_person(const Record& change, const Records& records) {
+/// Whoever makes a key can do what that key can. So this returns true for a new key of a person, or of a
+/// client that can change something, unless that client makes it with another key. A passkey's session is not
+/// enough, because its thief would get a key that approves without the device.
+bool gives_access(const Record& change, const Records& records) {
   if (records.in_force(change.kind, change.name, change.at)) return false;  // only its end changes
   const auto value = json_value_from(change.value).value_or(JsonValue{});
   const auto client = text_of(value, "client");
@@ -36,16 +37,8 @@ bool gives_access_as_a_person(const Record& change, const Records& records) {
     const auto maker = access_key_from(records, text_of(value, "made_with"));
     return maker && maker->passkey;
   }
-  const Record* holder = records.in_force(client_type.name, client, change.at);
-  return is_built_in(client) || (holder && is_person(*holder));
-}
-
-/// Whoever makes a key can do what that key can.
-bool can_change_something(const Record& change, const Records& records) {
-  if (records.in_force(change.kind, change.name, change.at)) return false;
-  const auto client = text_of(json_value_from(change.value).value_or(JsonValue{}), "client");
   const auto holder = client_from(records, client, change.at);
-  return client != change.changed_by && holder && !holder->scopes.within(reading_scopes());
+  return is_built_in(client) || (holder && (holder->person || !holder->scopes.within(reading_scopes())));
 }
 
 bool is_replaced(const std::string& id, const std::vector<AccessKey>& keys) {
@@ -84,8 +77,7 @@ const RecordType key_type{.name = "key",
                           .purpose = "the digest of a key that proves a client",
                           .check = check_key,
                           .changed_with = Scope::clients_write,
-                          .widens = gives_access_as_a_person,
-                          .widens_by_effect = can_change_something,
+                          .widens = gives_access,
                           .at_once = true,
                           .own_routes = true};
 

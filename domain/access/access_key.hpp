@@ -49,7 +49,7 @@ std::vector<AccessKey> access_keys(const Records& records);
 /// Returns AccessKey::made_alone_by for a key that `maker` makes for `client` without an approver.
 const std::string& made_alone_by(const Caller& maker, const std::string& client);
 
-/// What level 2 of the controls has against a key.
+/// What production's rules have against a key.
 enum class KeyFault : std::uint8_t {
   none,
   of_one_person,  // one client of the house has made it alone, so it only reads

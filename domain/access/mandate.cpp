@@ -64,15 +64,16 @@ bool lifts_a_limit(const Record& change, const Records& records) {
       [&](const auto& sum) { return !after.contains(sum.first) || after.at(sum.first) > sum.second; });
 }
 
-/// A currency that the rule does not list has the limit 0, or under legacy controls none.
+/// A currency that the rule does not list has the limit 0.
 bool loosens_rule(const Record& change, const Records& records) {
   return lifts_a_limit(change, records) || (records.in_force(change.kind, change.name, change.at) &&
                                             (change.removed() || raises_a_sum(change, records)));
 }
 
 /// Without a sum of its own the client has that of the configuration, which may be higher.
-bool lifts_own_limit(const Record& change, const Records& records) {
-  return change.name == change.changed_by && lifts_a_limit(change, records);
+bool widens_mandate(const Record& change, const Records& records) {
+  return (!change.removed() && raises_a_sum(change, records)) ||
+         (change.name == change.changed_by && lifts_a_limit(change, records));
 }
 
 std::optional<std::int64_t> sum_in(const Record* record, Currency currency) {
@@ -88,8 +89,8 @@ const RecordType mandate_type{
     .check = check_mandate,
     .fields = record_fields::mandate,
     .changed_with = Scope::clients_write,
-    .widens = raises_a_sum,
-    .widens_by_effect = lifts_own_limit,
+    .widens = widens_mandate,
+    .removal_can_widen = true,
     .at_once = true};
 
 std::optional<std::int64_t> mandated(const Records& records, std::string_view client, Currency currency,

@@ -46,7 +46,7 @@ struct Freeze {
   bool both_ways = false;
   Money sum = {};  // 0: all of it
 
-  /// A restore may have lost any freeze or list. Such a freeze keeps the ledger recovering.
+  /// Only a restore by an earlier release has made such a freeze. It keeps the ledger recovering.
   bool is_of_all() const { return !account && !customer; }
 };
 std::string value_of(const Freeze& freeze);

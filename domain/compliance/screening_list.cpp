@@ -248,23 +248,23 @@ std::vector<std::uint32_t> ScreeningList::candidates(const ScreenedText::Part& p
 
 /// `words` are those of a part of the text. Returns nothing if they do not match the name.
 std::optional<Likeness> ScreeningList::compare(const ScreenedText& text, const NameWords& words,
-                                               const Name& name, bool near) const {
+                                               const Name& name) const {
   const Likeness like = text.kind != TextKind::free_text ? likeness(words, name.words)
                         : name.words.size() == 1         ? likeness_of_one_word(text.written, name.text)
                                                          : likeness_within(words, name.words);
   if (like.score < alike_score) return std::nullopt;
   if (like.is_exact()) return like;
-  if (is_ship_or_aircraft(entries_[name.entry]) || (like.is_near() && !(near && text.kind == TextKind::name)))
+  if (is_ship_or_aircraft(entries_[name.entry]) || (like.is_near() && text.kind != TextKind::name))
     return std::nullopt;
   return like;
 }
 
-std::vector<NameMatch> ScreeningList::matches(const ScreenedText& text, const Birth& birth, bool near) const {
+std::vector<NameMatch> ScreeningList::matches(const ScreenedText& text, const Birth& birth) const {
   std::vector<NameMatch> all;
   for (const auto& part : text.parts)
     for (const auto place : candidates(part, text.kind)) {
       const Name& name = names_[place];
-      const auto like = compare(text, part.words, name, near);
+      const auto like = compare(text, part.words, name);
       if (!like) continue;
       const ListEntry& entry = entries_[name.entry];
       const bool is_that_bank = name.is_bic && like->is_exact() && bic_from(text.written);

@@ -64,7 +64,7 @@ class ScreeningList {
 
   const ListEntries& entries() const { return entries_; }
   /// The best one of each entry, also if a weak alias or a birth date keeps it from holding.
-  std::vector<NameMatch> matches(const ScreenedText& text, const Birth& birth, bool near) const;
+  std::vector<NameMatch> matches(const ScreenedText& text, const Birth& birth) const;
 
  private:
   struct Name {
@@ -81,8 +81,7 @@ class ScreeningList {
   void add(std::string_view text, std::size_t entry, bool is_alias, bool weak);
   std::span<const Place> bucket_of(std::uint32_t hash) const;
   std::vector<std::uint32_t> candidates(const ScreenedText::Part& part, TextKind kind) const;
-  std::optional<Likeness> compare(const ScreenedText& text, const NameWords& words, const Name& name,
-                                  bool near) const;
+  std::optional<Likeness> compare(const ScreenedText& text, const NameWords& words, const Name& name) const;
 
   ListEntries entries_;
   std::vector<Name> names_;

@@ -44,8 +44,7 @@ std::vector<ListHit> ScreeningLists::hits(const ScreenedName& name) const {
   const Birth birth{name.born, date_from(name.stated_birth)};
   if (file && file->list.size() > 0) {
     const ListPtr list(file, &file->near);
-    auto others =
-        near && name.kind == TextKind::name ? list->matches(text, birth, true) : std::vector<NameMatch>();
+    auto others = name.kind == TextKind::name ? list->matches(text, birth) : std::vector<NameMatch>();
     if (const auto whole_words = file->list.screen(name.text))
       for (const ScreeningHit& hit : *whole_words) {
         all.push_back(
@@ -61,7 +60,7 @@ std::vector<ListHit> ScreeningLists::hits(const ScreenedName& name) const {
     for (const NameMatch& match : others) all.push_back(hit_of(name.text, blocked_list_name, list, match));
   }
   for (const auto& [title, list] : loaded)
-    for (const NameMatch& match : list->matches(text, birth, near))
+    for (const NameMatch& match : list->matches(text, birth))
       all.push_back(hit_of(name.text, title, list, match));
   std::ranges::stable_sort(all, std::greater{}, &ListHit::score);
   return all;

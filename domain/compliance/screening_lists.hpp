@@ -46,7 +46,6 @@ struct ScreenedName {
 struct ScreeningLists {
   std::map<std::string, ListPtr> loaded = {};
   BlockedFilePtr file = {};
-  bool near = true;
 
   bool empty() const { return loaded.empty() && (!file || file->list.size() == 0); }
   /// The highest score first.

@@ -14,9 +14,9 @@ struct BreakEvidence {
   SettlementId sent_again = {};     // This payment, which a restore had lost, has booked the line.
   bool was_booked_by_hand = false;  // A journal entry or a treasury transfer has the same amount.
 };
-/// Returns a refusal if the break's money may stand in a second break, or may be booked already. Only strict
-/// controls wait for the decisions about uploads and suggestions.
-std::optional<Refusal> refusal_if_unsettled(const BreakEvidence& evidence, bool is_strict);
+/// Returns a refusal if the break's money may stand in a second break, or may be booked already. Development
+/// does not wait for the decisions about uploads and suggestions.
+std::optional<Refusal> refusal_if_unsettled(const BreakEvidence& evidence, bool in_production);
 
 /// What the statements say about a credit that people want to give to one account.
 struct CreditEvidence {
@@ -24,8 +24,8 @@ struct CreditEvidence {
   bool awaits_balance = false;  // No balance can show yet whether the line is a copy.
   BreakId gap = {};             // The bank's balance lacks half of the credit or more.
 };
-/// Returns a refusal if the bank does not have the credit. Strict controls also refuse one that two files may
+/// Returns a refusal if the bank does not have the credit. Production also refuses one that two files may
 /// show.
-std::optional<Refusal> refusal_if_not_at_bank(const CreditEvidence& evidence, bool is_strict);
+std::optional<Refusal> refusal_if_not_at_bank(const CreditEvidence& evidence, bool in_production);
 
 }  // namespace settled

@@ -51,8 +51,8 @@ struct Beneficiary {
   } funded = Funded::no;
   std::int64_t rival = 0;         // a line of another file that may be the same money
   bool has_equal_credit = false;  // it has got this amount within the last month
-  // At level 2: the amounts that have funded it within that month, and whether no balance has one of them, or
-  // one is proposed.
+  // In production: the amounts that have funded it within that month, and whether no balance has one of them,
+  // or one is proposed.
   std::vector<std::int64_t> fundings = {};
   bool has_unproved_funding = false;
 };
@@ -80,10 +80,10 @@ struct LeftItem {
   std::int64_t may_repeat = 0;        // an earlier line that it can be, or not
   bool has_failed_elsewhere = false;  // in another file of evidence
   bool beside_balance = false;        // in a statement whose balance would show a copy
-  AccountId undoes_funding_of = {};   // of a debit, at level 2
-  bool is_like_a_credit = false;      // of a charge, at level 2: a customer has lately paid in about so much
-  bool is_like_our_refund = false;    // a refund of its sale has this amount, and no line yet
-  SettlementId own_transfer = {};     // to this account, whose reference it has
+  AccountId undoes_funding_of = {};   // of a debit, in production
+  bool is_like_a_credit = false;    // of a charge, in production: a customer has lately paid in about so much
+  bool is_like_our_refund = false;  // a refund of its sale has this amount, and no line yet
+  SettlementId own_transfer = {};   // to this account, whose reference it has
 
   bool lacks_line = false, taken_back = false;  // of an entry, as in OpenItem
   bool was_opening = false;  // an entry that has booked an opening difference, which no longer fits

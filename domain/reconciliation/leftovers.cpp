@@ -38,7 +38,7 @@ Leftovers leftovers_of(const MatchInput& in, const Matching& matching,
                           .day = line.day,
                           .standing = standing});
   }
-  // At level 2, a suggestion that people leave alone does not hide its entry for good.
+  // In production, a suggestion that people leave alone does not hide its entry for good.
   const auto may_be_missing = [&](ItemStanding entry) {
     return entry == ItemStanding::alone || (entry == ItemStanding::suggested && in.distrusts_uploads);
   };

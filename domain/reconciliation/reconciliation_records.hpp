@@ -15,7 +15,7 @@ struct ReconciliationRule {
   bool fetch = false;      // the bank is asked for the statement of each day
   /// A credit up to this amount funds the account that it names, without an approval. Empty: none does.
   std::string fund_max = {};
-  /// Level 2 of the controls: a line that is no evidence changes nothing about a break, or about evidence.
+  /// In production, a line that is no evidence changes nothing about a break, or about evidence.
   bool distrusts_uploads = false;
   ConnectorPrices prices = {};
 };

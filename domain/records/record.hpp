@@ -97,10 +97,10 @@ struct RecordType {
   Scope changed_with = Scope::settings_write;
   /// Money depends on it: a change holds only after a second person has approved it.
   bool two_people = false;
-  /// In production, a change for which this is true needs a second person. A removal never does.
+  /// In production, a change for which this is true needs a second person.
   bool (*widens)(const Record& change, const Records& before) = nullptr;
-  /// The same at level 2 of the controls, besides. It is asked about a removal, too.
-  bool (*widens_by_effect)(const Record& change, const Records& before) = nullptr;
+  /// `widens` is also asked about a removal.
+  bool removal_can_widen = false;
   /// `widens` is also asked about a removal, and also in development.
   bool is_a_limit = false;
   /// A change holds at once. A later date is refused.

@@ -274,9 +274,10 @@ Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::mak
   impl_->shared.tokens = impl_->settings.gate.tokens;
   impl_->shared.on_request = impl_->settings.on_request;
   impl_->shared.now = impl_->settings.now;
-  impl_->shared.keys = std::make_shared<KeyRing>(
-      impl_->settings.gate.keys, impl_->settings.gate.first_clients_are_persons,
-      impl_->settings.gate.tokens.names.issuer, impl_->settings.sign_in, impl_->settings.gate.of_keys);
+  impl_->shared.keys =
+      std::make_shared<KeyRing>(impl_->settings.gate.keys, impl_->settings.gate.first_clients_are_persons,
+                                impl_->settings.gate.tokens.names.issuer, impl_->settings.sign_in,
+                                impl_->settings.gate.environment == "production");
   // If the port admits only some machines, those are its proxies.
   impl_->throttle = std::make_unique<Throttle>(impl_->shared.rates, impl_->settings.access.admits);
   const FrontActorSettings of_actor{impl_->settings.front_limits, impl_->shared.backlog, impl_->shared.keys,

@@ -20,8 +20,6 @@ struct GateRules {
   bool development = false;                     // a browser on this machine is the first of `keys`
   std::string_view environment = "production";  // its name, for clients
   TokenRules tokens = {};
-  int controls = 1;  // security.controls
-  KeyControls of_keys = {};
   std::vector<std::string> connector_secrets = {};  // security.connector_secrets
   bool has_tls = false;                             // of the port
 };

@@ -27,7 +27,7 @@ inline constexpr char common_schemas[] = R"json({
 "Msisdn": {"type": "string", "examples": ["+221771234567"], "description": "A phone number with its country code. Blanks, hyphens and a leading 00 are read, too."},
 "Live": {"type": "object", "required": ["status"], "properties": {"status": {"const": "live"}}},
 "Places": {"type": "object", "additionalProperties": {"type": "string"}},
-"KeyOfTwoPeople": {"type": "boolean", "description": "Another person approves the key, also where one would do. Strict controls take such a key."},
+"KeyOfTwoPeople": {"type": "boolean", "description": "Another person approves the key, also where one would do."},
 "Words": {"type": "array", "items": {"type": "string"}, "description": "What the approver reads: sentences with amounts, accounts, names and the bank's text, in the language of the request. Only the answer to a GET has them."},
 "EventTypes": {"type": "array", "minItems": 1, "items": {"type": "string"}, "examples": [["payment.*", "refund.failed"]], "description": "Types, families or *, which is the default."}
 })json";

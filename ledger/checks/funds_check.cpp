@@ -49,8 +49,7 @@ std::int64_t FundsCheck::left_for_payout(const AccountRow& treasury, const Settl
   const SettlementOrder& order = payout.order;
   const Micros now = settings_.clock();
   const auto free = available(treasury) - open_.slices().due(treasury.id, now);
-  if (!settings_.is_strict("treasury") || order.owner.empty() || order.job || settles_a_merchant(payout))
-    return free;
+  if (order.owner.empty() || order.job || settles_a_merchant(payout)) return free;
   const auto own = open_.slices().due(treasury.id, now, order.owner);
   const auto of_others =
       core_.owned_by_others(order.owner, treasury.currency) + core_.owned_by_customers(treasury.currency);

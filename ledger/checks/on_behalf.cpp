@@ -12,7 +12,7 @@
 namespace settled {
 
 bool OnBehalf::may_be_one_person(const Caller& caller) const {
-  return settings_.is_strict("wallets") && !caller.is_house_system && !mutant("one_person_pays_out_wallets");
+  return settings_.two_people && !caller.is_house_system && !mutant("one_person_pays_out_wallets");
 }
 
 // The house's systems are the only way in for a bank that has no clients of its own.
@@ -57,9 +57,7 @@ void OnBehalf::count_on_behalf(const Caller& caller, const Money& amount, Ledger
 
 std::string OnBehalf::whose_beneficiary_changes(const Caller& caller, const Settlement& replay,
                                                 const Settlement& dead) const {
-  if (!settings_.is_strict("beneficiary") || !caller.participant.empty() || !is_slice(replay.order) ||
-      !dead.id)
-    return {};
+  if (!settings_.two_people || !caller.participant.empty() || !is_slice(replay.order) || !dead.id) return {};
   const AccountRow& payer = core_.accounts().at(replay.debit_account);
   const auto whose =
       payer.kind == AccountKind::vostro ? payer.bank() : std::string(core_.accounts().owner(&payer));
@@ -74,9 +72,7 @@ std::optional<DailySums::Limit> OnBehalf::own_limit(const Caller& caller, const 
   const auto most =
       without_second_person(records_.records(), caller.participant, s.order.amount.currency, s.created_at);
   // Once there is a rule, a currency that it does not list has the limit 0.
-  if (!most && !(settings_.is_strict("all_currencies") &&
-                 has_second_person(records_.records(), caller.participant, s.created_at)))
-    return std::nullopt;
+  if (!most && !has_second_person(records_.records(), caller.participant, s.created_at)) return std::nullopt;
   return DailySums::Limit{caller.participant, DailySums::own, most.value_or(0)};
 }
 

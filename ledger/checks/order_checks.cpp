@@ -81,9 +81,7 @@ FoundReasons sanctions(Facts facts, OrderCheck& check) {
     return if_refused(ReasonKind::refund_to_listed_party,
                       check.caller->participant.empty()
                           ? Refusal{Errc::blocked_party, input::subject, say_payment("refund_blocked")}
-                      : facts.settings.is_strict("tipping_off")
-                          ? account_is_unavailable(true)
-                          : Refusal{Errc::blocked_party, input::subject, say_compliance("cannot_pay_now")});
+                          : account_is_unavailable(true));
   // `s` names the bank of a payout's first part. A listed bank among the others puts all parts in review.
   const auto& parts = check.draft->slices;
   for (std::size_t i = 1; i < parts.size(); ++i) {
@@ -127,7 +125,7 @@ FoundReasons daily_limit(Facts facts, OrderCheck& check) {
   const auto whose = facts.on_behalf.in_whose_name(*check.caller, s);
   if (whose.empty()) return {};
   Money& taken = check.on_behalf.emplace(s.order.amount);
-  if (facts.settings.is_strict("wallets") && !s.payee_pays_fee && !gives_back(s.order))
+  if (facts.settings.two_people && !s.payee_pays_fee && !gives_back(s.order))
     taken.minor = must_add(taken.minor, s.fee);
   auto why = facts.on_behalf.beyond_daily_sum(*check.caller, whose, taken);
   if (why.empty()) return {};

@@ -6,14 +6,6 @@
 
 namespace settled {
 namespace {
-RiskVerdict of_listed_numbers(RiskVerdict verdict) {
-  std::erase_if(verdict.fired,
-                [](const auto& fired) { return fired.rule->check != RiskRule::Check::number; });
-  verdict.action = RiskRule::Action::pass;
-  for (const auto& fired : verdict.fired) verdict.action = std::max(verdict.action, fired.rule->action);
-  return verdict;
-}
-
 FoundReasons refusal_or_reviews(const RiskVerdict& verdict, Micros at, bool can_refuse) {
   auto found = reasons_of(verdict, at);
   if (verdict.action != RiskRule::Action::refuse || !can_refuse) return found;
@@ -27,8 +19,7 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_new(const Settlement& s) {
     return std::nullopt;
   Assessed assessed{.payment = risk_payment(s.order, s.created_at, phone_of(named_account(s.order)))};
   if (refunds && !assessed.payment.payee) assessed.payment.payee = phone_of(s.credit_account);
-  auto verdict = risk_.judge(assessed.payment, tier_of_payer(assessed.payment));
-  if (refunds && !settings_.is_strict("refunds")) verdict = of_listed_numbers(std::move(verdict));
+  const auto verdict = risk_.judge(assessed.payment, tier_of_payer(assessed.payment));
   if (verdict.fired.empty()) return assessed;
   assessed.event = explained(verdict);
   // During a recovery it may have been paid already.
@@ -54,8 +45,8 @@ std::optional<RiskCheck::Assessed> RiskCheck::assess_row(const Settlement& s, Ri
 }
 
 bool RiskCheck::is_added_up_at_its_turn(const Settlement& s) {
-  return has_risk(s.order) && settings_.is_strict("waiting_orders") && !needs_approval(s.order) &&
-         !settings_.recovering() && risk_.has_rules(records_.records(), settings_.clock());
+  return has_risk(s.order) && !needs_approval(s.order) && !settings_.recovering() &&
+         risk_.has_rules(records_.records(), settings_.clock());
 }
 
 RiskPayment RiskCheck::payment_at_its_turn(const Settlement& s) const {

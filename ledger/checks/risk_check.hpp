@@ -27,7 +27,7 @@ class RiskCheck {
   /// Returns the rules that an order breaks together with the payments that were sent while it waited.
   /// Waiting orders of different participants are not added up before their turn.
   FoundReasons assess_at_its_turn(const Settlement& s);
-  /// An order that has waited counts for everybody from now on. At level 2 it is dated now, as a whole.
+  /// An order that has waited counts for everybody from now on. It is dated now, as a whole.
   void count_at_its_turn(const Settlement& s);
   /// The payer and the payee of this order, if a rule asks whether it would be the first payment between
   /// them.

@@ -213,15 +213,14 @@ std::optional<BreakFacts> Decider::facts_of(BreakId id) {
                         line.item->of == ItemName::Of::line &&
                         store_.returned_since_comparison(line.account, line.posting);
   if (!known.closed && line.account)
-    known.undecided = refusal_if_unsettled(store_.evidence_of_break(line.account, id),
-                                           book_.settings().is_strict("matches"));
+    known.undecided =
+        refusal_if_unsettled(store_.evidence_of_break(line.account, id), book_.settings().two_people);
   if (!known.closed && !known.undecided && book_.recovery.known.was_restored) {
     known.references = store_.references_of_break(id);
     known.undecided = has_come_again(known.references);
   }
   known.doubled_for = [this, id](AccountId owner) {
-    return refusal_if_not_at_bank(store_.evidence_of_credit(id, owner),
-                                  book_.settings().is_strict("copied_credits"));
+    return refusal_if_not_at_bank(store_.evidence_of_credit(id, owner), book_.settings().two_people);
   };
   const SettlementId payment = open->subject.settlement(), leg = book_.transit().leg_of(payment);
   if (!payment || (!needs_facts(*open) && (known.closed || !Breaks::about_money(open->kind)))) return known;

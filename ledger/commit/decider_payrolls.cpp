@@ -9,7 +9,6 @@
 namespace settled {
 
 void OrderDecider::remember_row(const NewSettlement& asked, const Settlement& row) {
-  if (!book_.settings().is_strict("equal_payout")) return;
   const auto& accounts = book_.facts.core.accounts();
   const PayrollRow its = asked.payroll_row.value_or(PayrollRow());
   const bool is_unexpected =
@@ -21,9 +20,7 @@ void OrderDecider::remember_row(const NewSettlement& asked, const Settlement& ro
 }
 
 FoundReasons OrderDecider::equal_row(const SettlementOrder& order) {
-  if (book_.payroll_rows.empty() || order.job || !is_spending(order) ||
-      !book_.settings().is_strict("equal_payout"))
-    return {};
+  if (book_.payroll_rows.empty() || order.job || !is_spending(order)) return {};
   const auto is_open = [](const Try& one) { return !final_status(one.settlement->status); };
   const auto marks = PaymentMarks::of(order, payer_of(order));
   for (const auto& found : book_.payroll_rows.equal_to(marks, book_.settings().clock())) {
@@ -51,7 +48,7 @@ void OrderDecider::remember_single(const SettlementOrder& asked, const Settlemen
 bool OrderDecider::needs_new_comparison(const OpenSettlements& request) {
   return std::ranges::any_of(request.items, [&](const OpenSettlements::Item& item) {
     const auto& row = item.order.payroll_row;
-    if (!row || !book_.settings().is_strict("equal_payout")) return false;
+    if (!row) return false;
     auto marks = PaymentMarks::of(item.order.order, item.order.order.payer.account);
     marks.reference = row->own_reference;
     book_.singles.watch(marks.payer, book_.chain().last_seq(), book_.settings().clock());

@@ -90,7 +90,7 @@ std::optional<Submission> OrderDecider::refuse_repeat(const SettlementOrder& ord
                                   order.job ? input::reference : input::obligation_id,
                                   say_try("paid_by_other_door", paying->id.text(), order.obligation_id),
                                   say_try("other_end_to_end_id")}};
-  if (order.allow_repeat || !book_.settings().is_strict("equal_payout")) return std::nullopt;
+  if (order.allow_repeat) return std::nullopt;
   return Submission{.refusal = {Errc::obligation_exists, input::reference,
                                 say_try("equal_payout", paying->order.payout.id.text()),
                                 say_try("say_again")}};
@@ -175,7 +175,7 @@ FoundReasons OrderDecider::equal_retry(const SettlementOrder& order, const Settl
     std::erase_if(retries, pays_another);
   for (const SettlementPtr& retry : retries) {
     // A replay is compared with payments of other kinds only, because equal payouts are tries of it.
-    if (is_slice(retry->order) && (is_slice(order) || !book_.settings().is_strict("equal_payout"))) continue;
+    if (is_slice(retry->order) && is_slice(order)) continue;
     // Two payments that were open at the same time are two debts, however alike they are.
     const auto other = recorded(first_try_of(retry));
     if (other && unpaid.id && were_open_together(*other, unpaid)) continue;
@@ -261,7 +261,7 @@ Submission OrderDecider::replay(const Caller& caller, const OpenSettlements::Ite
       clearance.review = may_repeat(other.text(), say_try("equal_payout_since", other.text()));
   }
   // Its sender may have paid in another way, such as by mobile money.
-  if (clearance.is_clear() && book_.settings().is_strict("equal_payout")) {
+  if (clearance.is_clear()) {
     clearance.review = equal_retry(item.order.order, dead);
     if (clearance.review.empty()) clearance.review = payment_of_debt(dead);
   }

@@ -86,7 +86,6 @@ Objection RunDecider::barred_at_bank(std::span<const Obligation> chosen) const {
 }
 
 Objection RunDecider::find_settlement_bank() {
-  if (auto refusal = needs_hold_after_restore(book_.settings())) return refusal;
   SettlementBank& bank = run_.bank;
   if (bank.connector.empty()) return std::nullopt;
   const auto terms = book_.settings().terms_of(bank.connector);

@@ -25,7 +25,6 @@ void ComplianceOperations::load(const std::map<std::string, std::string>& conten
     if (ListPtr& list = contents_[digest]; !list)
       list = std::make_shared<const ScreeningList>(stored_entries(stored->second));
   }
-  lists_.near = settings_.is_strict("near_matches");
   lists_.file = settings_.blocked_file();
   read_records();
 }
@@ -38,7 +37,6 @@ void ComplianceOperations::read_records() {
   for (const Record* list : records.in_force(screening_list_type.name, at_any_time))
     lists_.loaded[list->name] = contents_.at(list_version_from(*list).content);
   ScreeningLists proposed;
-  proposed.near = lists_.near;
   for (const auto name : records.names(screening_list_type.name))
     if (const Record* list = records.proposed(screening_list_type.name, name); list && !list->removed())
       proposed.loaded[list->name] = contents_.at(list_version_from(*list).content);
@@ -208,9 +206,9 @@ std::optional<Refusal> ComplianceOperations::cannot_freeze(const Freeze& freeze)
 RecordsFound ComplianceOperations::change_record(const ChangeRecord& request, LedgerBatch& batch) {
   ensure(request.kind == freeze_type.name || request.value.empty(),
          "lists, namesakes and terms have operations of their own");
-  if (const Freeze freeze = freeze_from({.value = request.value});
-      !request.value.empty() && !(freeze.is_of_all() && request.caller.client == runtime_client))
-    if (auto refusal = cannot_freeze(freeze)) return {{}, {std::move(*refusal)}};
+  if (!request.value.empty())
+    if (auto refusal = cannot_freeze(freeze_from({.value = request.value})))
+      return {{}, {std::move(*refusal)}};
   return following([&] { return records_.change(request, settings_.clock(), core_, batch); }, batch);
 }
 

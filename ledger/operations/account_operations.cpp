@@ -126,8 +126,7 @@ std::optional<Refusal> AccountOperations::cannot_fund(const FundAccount& request
   const Settlement credit{.order = {.amount = request.amount}, .credit_account = target->id};
   if (auto refusal = funds_.beyond_receivers_tier(credit, input::amount)) return refusal;
   if (auto refusal = screener_.frozen({target->id, -request.amount.minor})) return refusal;
-  if (auto why = settings_.is_strict("listed_deposits") ? sentence_of(screener_.matches(credit)) : Text();
-      !why.empty())
+  if (auto why = sentence_of(screener_.matches(credit)); !why.empty())
     return refuse(Errc::blocked_party, input::subject, std::move(why), say_compliance("clear_it_first"));
   if (request.reference.empty() && (settings_.funding_needs_reference || needs_second_person(request)))
     return refuse(Errc::missing_field, input::reference, say_order("funding_reference_missing"),
@@ -144,9 +143,8 @@ std::optional<DailySums::Limit> AccountOperations::funding_limit(const FundAccou
 bool AccountOperations::needs_second_person(const FundAccount& request) const {
   // Such a funding hides a loss, makes up income, or ends a break.
   if (const AccountKind kind = core_.accounts().at(request.account).kind;
-      settings_.is_strict("suspense") &&
-      (kind == AccountKind::suspense || kind == AccountKind::fee ||
-       (has_statements(kind) && breaks_.has_unbooked_credit(request.account))))
+      settings_.two_people && (kind == AccountKind::suspense || kind == AccountKind::fee ||
+                               (has_statements(kind) && breaks_.has_unbooked_credit(request.account))))
     return true;
   const auto limit = funding_limit(request);
   return limit && request.amount.minor > sums_.left(*limit, request.amount.currency, settings_.clock());

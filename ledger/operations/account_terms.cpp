@@ -122,8 +122,7 @@ AccountTerms AccountOperations::hold_back(Account& after, const Account& before)
   if (after.floor < before.floor && after.floor != no_floor)
     terms.floor = std::exchange(after.floor, before.floor);
   if (after.tier != before.tier) terms.tier = std::exchange(after.tier, before.tier);
-  if (after.external_id != before.external_id &&
-      (!before.external_id.empty() || settings_.is_strict("account_number")))
+  if (after.external_id != before.external_id)
     terms.external_id = std::exchange(after.external_id, before.external_id);
   return terms;
 }

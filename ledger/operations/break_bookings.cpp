@@ -318,13 +318,12 @@ ActionAnswered BreakOperations::close_break(const CloseBreak& request, LedgerBat
   if (book_to.empty()) book_to = proposed ? proposed.text() : to_suspense;
   auto difference = difference_of(*open, book_to, known);
   if (!difference) return {.refusal = std::move(difference.refusal())};
-  if (request.book_to.empty() && settings_.is_strict("suspense") && Breaks::has_no_bearer(open->subject))
+  if (request.book_to.empty() && settings_.two_people && Breaks::has_no_bearer(open->subject))
     return {.refusal = {Errc::missing_field, input::book_to, say_reconciliation("loss_has_no_bearer"),
                         say_reconciliation("name_the_bearer")}};
   if (known.closed || is_about_a_report(*open) || open->kind == Breaks::not_arrived ||
       open->kind == Breaks::not_credited || open->subject.kind == BreakSubject::Kind::statement ||
-      (settings_.two_people && Breaks::about_money(open->kind)) ||
-      (settings_.is_strict("suspense") && difference->posting.account)) {
+      (settings_.two_people && (Breaks::about_money(open->kind) || difference->posting.account))) {
     auto asked =
         records_.change({.caller = request.caller,
                          .kind = std::string(break_closing_type.name),

@@ -80,7 +80,7 @@ std::optional<Refusal> Enrolments::cannot_open(const Account& wallet) const {
     return Refusal{
         Errc::account_exists, "/value/msisdn",
         say_account("wallet_exists", wallet.phone.text(), wallet.currency.code(), other->id.text())};
-  return needs_hold_after_restore(settings_);
+  return std::nullopt;
 }
 
 RecordsFound Enrolments::propose_merchant(const ChangeRecord& request, LedgerBatch& batch) {

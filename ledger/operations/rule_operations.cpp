@@ -135,8 +135,6 @@ bool can_let_money_go(const Rules& rules, const ChangeRules& request) {
 }  // namespace
 
 RecordsFound RuleOperations::change_record(const ChangeRecord& request, LedgerBatch& batch) {
-  if (request.kind == merchant_plan_type.name && !request.value.empty())
-    if (auto refusal = needs_hold_after_restore(settings_)) return {{}, {std::move(*refusal)}};
   if (auto refusal = check_merchants_wallet(request, core_)) return {{}, {std::move(*refusal)}};
   if (is_further_account(request, records_.records(), settings_.clock())) {
     ChangeRecord marked = request;

@@ -62,10 +62,8 @@ AdvanceSettlement in_place_of_send(AdvanceSettlement step, const Settlement& s) 
 
 /// A merchant reads the code in answers, events and filters, and must not learn of a list or a freeze. The
 /// house has the detail.
-std::string_view code_to_record(const Settlement& s, std::string_view code,
-                                const LedgerBookSettings& settings) {
-  const bool tips_off =
-      settings.is_strict("tipping_off") && !s.order.owner.empty() && code == to_string(Errc::blocked_party);
+std::string_view code_to_record(const Settlement& s, std::string_view code) {
+  const bool tips_off = !s.order.owner.empty() && code == to_string(Errc::blocked_party);
   return tips_off ? to_string(Errc::risk_refused) : code;
 }
 
@@ -185,7 +183,7 @@ void SettlementSteps::finish(Settlement& s, const AdvanceSettlement& step, Micro
   s.finalized_at = now;
   s.unknown_since = 0;
   set_reasons(s, {});
-  s.failure_code = code_to_record(s, step.failure_code, settings_);
+  s.failure_code = code_to_record(s, step.failure_code);
   s.decline = step.decline;
   set_failure_detail(s, step.failure_detail);
   if (s.status == Status::COMPLETED) {
@@ -262,7 +260,7 @@ void SettlementSteps::record_failed(Settlement& s, const Refusal& why) {
   const Refusal refusal = checks_.recovery.paid_before(s).value_or(why);
   s.status = Status::FAILED;
   set_reasons(s, {});
-  s.failure_code = code_to_record(s, to_string(refusal.code), settings_);
+  s.failure_code = code_to_record(s, to_string(refusal.code));
   set_failure_detail(s, refusal.detail);
   s.finalized_at = settings_.clock();
 }

@@ -122,7 +122,7 @@ BreakSubject StatementOperations::subject_of(AccountId account, const StatementB
                                       .payment = found.payment}};
   if (found.compensates)
     subject.difference.booking = "compensate " + found.payment.text() + ": its entries are reversed";
-  if (settings_.is_strict("suspense") && Breaks::has_no_bearer(subject)) subject.difference.booking.clear();
+  if (settings_.two_people && Breaks::has_no_bearer(subject)) subject.difference.booking.clear();
   return subject;
 }
 

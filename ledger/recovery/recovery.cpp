@@ -13,7 +13,6 @@
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/recovery.hpp"
-#include "text/catalogue/payouts.hpp"
 #include "text/catalogue/tries.hpp"
 #include "text/encoding/hex.hpp"
 
@@ -134,7 +133,7 @@ FoundReasons Recovery::reasons_of(const Settlement& s, const Draft* draft) const
   if (!known.was_restored && !settings_.recovering() && !is_second_leg(s)) return {};
   if (is_used_up(s, is_new)) return {{{ReasonKind::paid_before_restore}, is_paid_already()}};
 
-  if (settings_.has_recovery_hold()) {
+  if (settings_.recovering()) {
     if (!is_new && is_only_matched(s)) return {};
     // If the data folder knows what has left, any other order is new. Its hold would take a lost one's money.
     const bool is_known_as_new = is_of_a_customer(core_, s.debit_account) && !known.kept_references.empty() &&
@@ -142,14 +141,7 @@ FoundReasons Recovery::reasons_of(const Settlement& s, const Draft* draft) const
                                  !names_payment(known.kept_references, s.reference);
     return is_inside(s) || cannot_be_asked(s) || is_known_as_new ? until_sign_off() : FoundReasons{};
   }
-  const bool is_released = is_approved(s, ReasonKind::maybe_paid_before_restore);
-  // Under legacy controls no sign-off follows the quarantine, so each such order of the backup is reviewed.
-  if (settings_.quarantined()) {
-    if (is_new || !(is_inside(s) || cannot_be_asked(s))) return {};
-    return is_inside(s) || is_released ? until_sign_off()
-                                       : maybe_paid(say_payout("may_have_left_before_restore"));
-  }
-  if (is_released) return {};
+  if (is_approved(s, ReasonKind::maybe_paid_before_restore)) return {};
   // A second leg waits only after a restore. Its bank has not been asked, and only a recovery asks first.
   if (is_second_leg(s)) return maybe_paid(say_compliance("leg_after_restore"));
   if (s.stopped != Stop::no) return {};
@@ -193,11 +185,6 @@ std::optional<Refusal> Recovery::cannot_net(const BookNetting& request) const {
   if (records_.in_force(lost_request_type.name, name, at_any_time)) return std::nullopt;
   return Refusal{Errc::account_unavailable, "", say_compliance("only_if_lost", name),
                  say_compliance("same_key_later")};
-}
-
-std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings) {
-  if (!settings.two_people || settings.is_strict("restore")) return std::nullopt;
-  return Refusal{Errc::illegal_transition, "", say_merchant("needs_hold_after_restore")};
 }
 
 }  // namespace settled

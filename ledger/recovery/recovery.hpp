@@ -58,8 +58,4 @@ class Recovery {
   const OpenOrders& open_;
 };
 
-/// Refuses merchants' plans and settlement banks in production at level 1. A backup from before their first
-/// use has no trace of them, and only level 2 holds the money after every restore.
-std::optional<Refusal> needs_hold_after_restore(const LedgerBookSettings& settings);
-
 }  // namespace settled

@@ -60,7 +60,7 @@ class Breaks {
   }
 
   /// A loss at a bank that no payment explains. It may be a credit that the bank has taken back, of which a
-  /// customer has the money. Only the bank knows, so level 2 proposes no booking.
+  /// customer has the money. Only the bank knows, so production proposes no booking.
   static bool has_no_bearer(const BreakSubject& subject) {
     const auto& difference = subject.difference;
     return difference.posting < 0 && !difference.payment && !difference.book_to;

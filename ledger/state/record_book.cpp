@@ -115,12 +115,10 @@ void RecordBook::add(Record record, std::string_view event, LedgerCore& core, Le
 bool RecordBook::widens(const RecordType& type, const Record& asked, const Caller& caller) const {
   if (type.is_a_limit) return type.widens(asked, records_);
   // A participant's admin gives away nothing but the participant's own rights, unless these need two people.
-  const bool in_team = !caller.participant.empty();
-  const bool guarded = in_team && has_second_person(records_, caller.participant, asked.at);
-  return ((in_team ? guarded : two_people_) && !asked.removed() && type.widens &&
-          type.widens(asked, records_)) ||
-         ((in_team ? guarded : by_effect_) && type.widens_by_effect &&
-          type.widens_by_effect(asked, records_));
+  const bool is_guarded =
+      caller.participant.empty() ? two_people_ : has_second_person(records_, caller.participant, asked.at);
+  return is_guarded && type.widens && (!asked.removed() || type.removal_can_widen) &&
+         type.widens(asked, records_);
 }
 
 RecordsFound RecordBook::change(const ChangeRecord& request, Micros now, LedgerCore& core,

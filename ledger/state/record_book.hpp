@@ -14,13 +14,12 @@ Refusal not_a_person(const Caller& caller);
 
 class RecordBook {
  public:
-  /// `two_people`: a change that widens a right is a proposal, too. `by_effect`: the strict control "keys".
+  /// `two_people`: a change that widens a right is a proposal, too.
   explicit RecordBook(Records records, std::span<const RecordType> types = record_types(),
-                      bool two_people = false, bool by_effect = false)
+                      bool two_people = false)
       : records_(std::move(records)),
         types_(types),
         two_people_(two_people),
-        by_effect_(by_effect),
         has_recovery_hold_(settled::has_recovery_hold(records_)) {}
 
   const Records& records() const { return records_; }
@@ -56,7 +55,7 @@ class RecordBook {
 
   Records records_;
   std::span<const RecordType> types_;
-  bool two_people_, by_effect_;
+  bool two_people_;
   bool has_recovery_hold_;  // Each order asks this, so it is kept.
 };
 

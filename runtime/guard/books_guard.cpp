@@ -1,7 +1,5 @@
 #include "runtime/guard/books_guard.hpp"
 
-#include "domain/compliance/compliance_records.hpp"
-#include "domain/merchants/merchant_plan.hpp"
 #include "domain/recovery/recovery_records.hpp"
 #include "storage/books/pg_netting_runs.hpp"
 #include "storage/installation.hpp"
@@ -36,12 +34,12 @@ void BooksGuard::saw(const Records& records) {
 }
 
 std::vector<ChangeRecord> BooksGuard::holds_after_restore(const Records& records,
-                                                          const std::string& database_url,
-                                                          bool always) const {
+                                                          const std::string& database_url) const {
   std::vector<ChangeRecord> missing;
   // The start that has begun the quarantine may have failed before it came here.
   if (!quarantined() && !seen_.has_lifted()) return missing;
-  const auto hold = [&](const RecordType& type, const std::string& name, std::string_view value) {
+  const auto name = "restore-" + std::to_string(era_);
+  const auto hold = [&](const RecordType& type, std::string_view value) {
     if (records.history(type.name, name).empty())
       missing.push_back({.caller = std::string(runtime_client),
                          .kind = std::string(type.name),
@@ -49,22 +47,11 @@ std::vector<ChangeRecord> BooksGuard::holds_after_restore(const Records& records
                          .value = std::string(value),
                          .reason = "a backup was restored"});
   };
-  // A new data folder does not know what was lost.
-  const auto may_lack = [&](const RecordType& type) {
-    return records_seen_->has_lost(type.name) || !records.names(type.name).empty();
-  };
-  const auto era = std::to_string(era_), name = "restore-" + era;
-  if (quarantined() && (may_lack(freeze_type) || may_lack(screening_list_type))) {
-    hold(freeze_type, restore_freeze_prefix + era, value_of(Freeze{}));
-    hold(freeze_type, restore_freeze_prefix + era + "_inside", value_of(Freeze{.both_ways = true}));
-  }
   const bool has_settlement_bank = records_seen_->has_lost(netting_hold_type.name) ||
                                    records_seen_->may_have_lost_an_instruction() ||
                                    has_run_at_a_bank(database_url);
-  if (always || has_settlement_bank)
-    hold(netting_hold_type, name, has_settlement_bank ? "{}" : idle_netting_hold);
-  if (always || records_seen_->has_lost(merchant_hold_type.name) || may_lack(merchant_plan_type))
-    hold(merchant_hold_type, name, "{}");
+  hold(netting_hold_type, has_settlement_bank ? "{}" : idle_netting_hold);
+  hold(merchant_hold_type, "{}");
   return missing;
 }
 

@@ -44,10 +44,9 @@ class BooksGuard {
   }
   /// Call with the records of the ledger: after each takeover, and after each change.
   void saw(const Records& records);
-  /// The holds that a restore calls for, once for each quarantine. Without `always`, each is set only if the
-  /// backup or the data folder has a trace of what it protects.
-  std::vector<ChangeRecord> holds_after_restore(const Records& records, const std::string& database_url,
-                                                bool always) const;
+  /// The holds that a restore calls for, once for each quarantine.
+  std::vector<ChangeRecord> holds_after_restore(const Records& records,
+                                                const std::string& database_url) const;
   /// What people must do again. Empty after the quarantine.
   std::vector<std::string> lost_in_restore() const;
   /// 0: no backup was ever restored.

@@ -116,8 +116,6 @@ void start_bulk(PartContext& context) {
       .job = {.store = store, .intake = context.actors.intake, .process_start = context.clock()},
       .alone_max = [&context](Currency currency) { return payroll_alone_max(context, currency); },
       .operators_fee = std::bind_front(operators_fee, std::ref(context)),
-      .doubts_lost_files = is_strict(context.config, "restore"),
-      .checks_single_payments = is_strict(context.config, "equal_payout"),
       .awaits_sign_off = [&context] { return context.books.awaits_sign_off(); },
       .quarantined = [&context] { return context.books.quarantined(); },
       .drafts_before =

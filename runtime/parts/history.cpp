@@ -107,8 +107,7 @@ void start_scheduler(PartContext& context) {
   const SealingSettings sealing{.database_url = context.database_url,
                                 .key = context.process.seal_key(),
                                 .period_max = context.config.history.seal_every,
-                                .seals = context.process.seals,
-                                .form = is_strict(context.config, "seals") ? 2 : 1};
+                                .seals = context.process.seals};
   auto settings = scheduler_settings(context.config);
   settings.intake = context.actors.intake;
   settings.ledger = context.actors.ledger;

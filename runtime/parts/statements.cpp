@@ -66,7 +66,7 @@ void start_statements(PartContext& context) {
       .ids = context.ids,
       .ledger = context.actors.ledger,
       .intake = context.actors.intake,
-      .two_people_end_breaks = is_strict(context.config, "matches"),
+      .two_people_end_breaks = has_production_rules(context.config.environment),
       .keep_going = [&context] { return !context.ending.load(); },
       .on_compared =
           [&context, unmatched = std::make_shared<UnmatchedLines>(context.metrics)](

@@ -15,7 +15,7 @@ void start_work_queue(PartContext& context) {
   const WorkReaderActor reader = context.supervision.start<caf::detached>(
       {ActorKind::reader, "work_reader"}, pg_work_reader, context.database_url,
       WorkSources{records, [&context](Currency currency) { return payroll_alone_max(context, currency); },
-                  is_strict(context.config, "matches")});
+                  has_production_rules(context.config.environment)});
   actors.work = context.supervision.start<caf::detached>(
       {ActorKind::reader, "work_queue"}, work_queue,
       WorkQueueSources{reader, actors.ledger, actors.lists, actors.concerns});

@@ -43,7 +43,7 @@ std::optional<BulkId> paid_before(pqxx::transaction_base& tx, const BulkJob& job
 std::optional<Refusal> refuse_repeat(pqxx::transaction_base& tx, const BulkJob& job, const ChangeBulk& q) {
   // First, because people who pay the same file each month expect the other refusals.
   for (const BulkJob::Twin& twin : job.twins) {
-    const bool is_named = q.repeat_of ? std::ranges::count(*q.repeat_of, twin.job) > 0 : !q.doubts_lost_files;
+    const bool is_named = q.repeat_of && std::ranges::contains(*q.repeat_of, twin.job);
     if (twin.is_lost && !(q.allow_repeat && is_named))
       return Refusal{Errc::obligation_exists, q.allow_repeat ? "/repeat_of" : "/allow_repeat",
                      say_recovery("lost_file_has_paid", twin.job.text(), twin.rows),
@@ -192,7 +192,7 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   RowsPaidSingly paid;
   if (q.step == BulkStep::approve) {
     job->twins = twins_of(tx, *job);
-    if (q.checks_single_payments) paid = rows_paid_singly(tx, *job);
+    paid = rows_paid_singly(tx, *job);
     if (!job->rerun_of) job->matched = paid.summary();
   }
   if (auto refusal = refuse_step(tx, *job, q, paid)) return bulk_refused(std::move(*refusal));

@@ -43,8 +43,7 @@ bool Sealing::prove(int period, bool again) {
 
   const auto seal =
       tx.exec_params("select form, root from seals where number = $1 and sealed_at is not null", period);
-  const auto proved =
-      pass_over_period(tx, *db_, period, seal.empty() ? settings_.form : seal[0][0].as<int>());
+  const auto proved = pass_over_period(tx, *db_, period, seal.empty() ? seal_form : seal[0][0].as<int>());
   if (!proved) return false;
   if (!seal.empty() && (proved->root != seal[0][1].c_str() || !line_is_signed(line_of_seal(tx, period))))
     return false;
@@ -90,7 +89,7 @@ void Sealing::note_right(int period, const std::optional<ProvedPeriod>& proved) 
   };
   const bool signs = may_sign();
   pqxx::work tx(*db_);
-  const bool is_new = signs && seal_period(tx, *db_, period, settings_.key, settings_.form, proved);
+  const bool is_new = signs && seal_period(tx, *db_, period, settings_.key, proved);
   note_period_right(tx, period);
   tx.commit();
   if (!is_new || !settings_.seals) return;

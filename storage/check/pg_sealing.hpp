@@ -16,8 +16,6 @@ struct SealingSettings {
   std::int64_t period_events = 10'000;
   std::chrono::seconds period_max{3'600};
   std::shared_ptr<SealGuard> seals = {};  // null: each period is signed
-  /// 2 covers more of a payment, and the `verify` of schema 53 takes it for a forgery.
-  int form = 1;
   /// Held for each step, so that no period is opened again between its proof and its seal. Both actors block
   /// on the database anyway.
   std::shared_ptr<std::mutex> turn = std::make_shared<std::mutex>();

@@ -106,12 +106,12 @@ bool is_proved(pqxx::transaction_base& tx, int period) {
          !tx.exec_params("select from seals where number = $1 and checked_at is not null", period).empty();
 }
 
-bool seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key, int form,
+bool seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key,
                  const std::optional<ProvedPeriod>& proved) {
   constexpr const char* is_next = R"(
       update seals set sealed_at = now(), form = $2
       where number = $1 and sealed_at is null and not exists (select from seals where number = $1 - 1 and sealed_at is null))";
-  if (tx.exec_params(is_next, number, form).affected_rows() == 0) return false;
+  if (tx.exec_params(is_next, number, seal_form).affected_rows() == 0) return false;
   tx.exec0("set local enable_seqscan = off; set local enable_nestloop = on");
   sign_period(tx, number, proved ? proved->root : root_of_period(tx, db, number), key);
   index_period(tx, number);

@@ -51,9 +51,12 @@ std::vector<int> unproved_periods(pqxx::transaction_base& tx);
 int period_checked_longest_ago(pqxx::transaction_base& tx);
 bool is_proved(pqxx::transaction_base& tx, int period);
 
+/// Of a new seal. A stored one may have the form 1, which covers neither the payee's account nor the
+/// obligation.
+inline constexpr int seal_form = 2;
 /// Signs it and keeps its sums. False: it is sealed, or the one before is not. Without `proved`, it reads the
 /// period again. REQUIRES: it was found right.
-bool seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key, int form,
+bool seal_period(pqxx::transaction_base& tx, const PgConnection& db, int number, const SealKey& key,
                  const std::optional<ProvedPeriod>& proved);
 /// One that is not sealed stays unproved.
 void note_period_right(pqxx::transaction_base& tx, int number);

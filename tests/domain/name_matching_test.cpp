@@ -106,12 +106,6 @@ BOOST_AUTO_TEST_CASE(a_name_of_common_words_is_stopped_if_it_is_exact_or_mistype
     BOOST_TEST(!stops(entry, name), name);
 }
 
-BOOST_FIXTURE_TEST_CASE(at_level_1_only_whole_words_match, Listed) {
-  lists.near = false;
-  BOOST_TEST(holds("talmoudi uthman"));
-  BOOST_TEST(!holds("Ousmane Talmoudi"));
-}
-
 BOOST_AUTO_TEST_CASE(an_entry_that_loses_an_alias_or_gets_a_birth_date_counts_as_lost) {
   const ListEntries before{{"1", "A B", {"C D"}}, {"2", "E F"}, {"3", "G H"}, {"4", "I J"}};
   const ListEntries after{{"1", "A B"}, {"2", "E F", {}, {}, {"1970"}}, {"3", "G H", {"K L"}}, {"5", "M N"}};

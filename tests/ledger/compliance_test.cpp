@@ -14,7 +14,6 @@ struct WithCustomer : tests::Payments {
   CustomerId awa;
 
   WithCustomer() {
-    settings.controls = 2;
     settings.retention = std::chrono::days(3'653);
     settings.rails = [] {
       RailRule files{.connector = "files", .banks = {"*"}, .terms = {{}, {Flow::payout_slice}, true}};

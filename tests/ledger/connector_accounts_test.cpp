@@ -14,7 +14,6 @@ namespace {
 struct Connecting : LedgerByHand {
   Connecting() {
     settings.two_people = true;
-    settings.controls = 2;
     settings.rails = [] {
       RailRule rail{.connector = "thies", .banks = {"*"}};
       rail.terms.payouts.bank = "THIESNDA";

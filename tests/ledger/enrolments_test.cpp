@@ -16,7 +16,6 @@ struct Enrolling : tests::LedgerByHand {
 
   Enrolling() {
     settings.two_people = true;
-    settings.controls = 2;
     restart();
   }
   const Records& records() const { return book.records().records(); }

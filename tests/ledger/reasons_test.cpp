@@ -10,8 +10,6 @@ struct WithReviews : tests::Payments {
   AccountId awa;
 
   WithReviews() {
-    settings.controls = 2;
-    restart();
     awa = opened({.kind = AccountKind::wallet,
                   .phone = PhoneNumber(233550000001),
                   .currency = ghs,

@@ -321,21 +321,16 @@ BOOST_AUTO_TEST_CASE(windows_move_on_and_a_restart_forgets_nothing) {
   BOOST_TEST(status(transfer(10)) == "FAILED");
 }
 
-BOOST_AUTO_TEST_CASE(at_level_2_a_payment_that_has_waited_counts_from_when_it_left_also_after_a_restart) {
+BOOST_AUTO_TEST_CASE(a_payment_that_has_waited_counts_from_when_it_left_also_after_a_restart) {
   set_rule(large);
   set_rule(R"("check":"total","by":"payee","currency":"XOF","window_s":60,"above":"600","action":"refuse")");
-  for (const int level : {1, 2}) {
-    settings.controls = level;
-    restart();
-    const auto held = transfer(501);
-    now += hour;
-    decided(ActionKind::decide, held, "release");
-    release();
-    BOOST_TEST(status(held) == "COMPLETED");
-    restart();
-    BOOST_TEST(status(transfer(100)) == (level == 2 ? "FAILED" : "COMPLETED"));
-    now += hour;
-  }
+  const auto held = transfer(501);
+  now += hour;
+  decided(ActionKind::decide, held, "release");
+  release();
+  BOOST_TEST(status(held) == "COMPLETED");
+  restart();
+  BOOST_TEST(status(transfer(100)) == "FAILED");
 }
 
 BOOST_AUTO_TEST_CASE(only_the_first_payment_between_two_numbers_is_new) {

@@ -105,9 +105,9 @@ BOOST_AUTO_TEST_CASE(the_reference_has_each_kind_of_record_with_its_fields) {
   for (const RecordType& type : record_types()) {
     const bool is_set_directly = !type.own_routes && type.changed_at.empty();
     kinds.push_back({as_code(type.name),
-                     type.two_people                        ? "always"
-                     : type.widens || type.widens_by_effect ? "if it allows more"
-                                                            : "no",
+                     type.two_people ? "always"
+                     : type.widens   ? "if it allows more"
+                                     : "no",
                      is_set_directly ? "`record set`" : "its own command"});
     add_field_rows(fields, std::string(type.name) + ": ", type.fields);
   }

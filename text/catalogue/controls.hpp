@@ -207,6 +207,38 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
      "première."},
     {"terms_wait", "This waits for approval: settlectl record approve account_terms {record}",
      "Cela attend une approbation : settlectl record approve account_terms {record}"},
+    // What `doctor` says about the controls.
+    {"too_few_people",
+     "fewer than two people can sign in to request and to approve. Revoke their expired keys: the two keys "
+     "of the configuration then stand in, until they have enrolled two people",
+     "moins de deux personnes peuvent se connecter pour demander et approuver. Révoquez leurs clés expirées "
+     ": les deux clés de la configuration les remplacent alors, jusqu'à ce qu'elles aient inscrit deux "
+     "personnes"},
+    {"play_money",
+     "{amount} in {count} deposits were booked outside production. Check that a bank has this money, or "
+     "begin with an empty ledger",
+     "{amount} en {count} dépôts ont été comptabilisés hors production. Vérifiez qu'une banque détient cet "
+     "argent, ou repartez d'un grand livre vide"},
+    {"controls_unchecked", "the controls were not checked: that needs the key of an admin",
+     "les contrôles n'ont pas été vérifiés : il faut la clé d'un administrateur"},
+    {"controls_hold", "one person can request, and another one can approve",
+     "une personne peut demander, et une autre peut approuver"},
+    // Keys that production's rules stop.
+    {"stops_test_key",
+     "the key {key} of {client} is a test key, which production refuses. Replace it: settlectl key rotate "
+     "{key}",
+     "la clé {key} de {client} est une clé de test, que la production refuse. Remplacez-la : settlectl key "
+     "rotate {key}"},
+    {"stops_lone_key",
+     "the key {key} of {client} was made by {maker} alone, so it only reads. Replace it: settlectl key "
+     "rotate {key}",
+     "la clé {key} de {client} a été créée par {maker} seul : elle ne fait que lire. Remplacez-la : "
+     "settlectl key rotate {key}"},
+    {"stops_lone_identity",
+     "one person has made the identity {identity} of {client}, so its tokens are refused. Remove it, and "
+     "make it anew",
+     "une seule personne a créé l'identité {identity} de {client} : ses jetons sont refusés. Supprimez-la, "
+     "puis recréez-la"},
     {"other_signatures", "These wait for approval, too:", "Ceci attend aussi une approbation :"},
 });
 

@@ -26,8 +26,8 @@ CloseBreak closing_body(Body& in, const Caller& caller, BreakId id) {
   constexpr About book_to{.says =
                               "Where the difference goes: suspense; nothing, if the bank has corrected its "
                               "answer; or, for money in transit and for the break of a statement, the id of "
-                              "an account, or clearing. Left out: the proposed booking, or else suspense; at "
-                              "level 2, a loss without a proposed booking needs it. For a break "
+                              "an account, or clearing. Left out: the proposed booking, or else suspense; in "
+                              "production, a loss without a proposed booking needs it. For a break "
                               "that is closed: the account that gets its item in suspense, once.",
                           .like = "suspense"};
   return {caller, id, in.reason(true), in.line("book_to", false, 1, 40, book_to).value_or("")};

@@ -208,12 +208,6 @@ inline constexpr auto merchant_catalogue = std::to_array<Phrase>({
      "validation de la reprise."},
     {"settlement_not_sent_after_restore", "a backup was restored, so its money waits for the next settlement",
      "une sauvegarde a été restaurée : son montant attend le prochain reversement"},
-    {"needs_hold_after_restore",
-     "Merchants' plans and settlement banks need strict controls (security.controls = 2), because only these "
-     "keep a restored backup from paying them again. Set that, restart, and back up the configuration.",
-     "Les plans des marchands et les banques de règlement exigent security.controls = 2, car seul ce niveau "
-     "empêche une sauvegarde restaurée de les payer de nouveau. Réglez-le, redémarrez, et sauvegardez la "
-     "configuration."},
 });
 inline constexpr Says<merchant_catalogue> say_merchant;
 

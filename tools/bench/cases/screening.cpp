@@ -111,7 +111,7 @@ std::vector<Result> screening(Lab& lab) {
   auto names = customer_names();
   auto results = screen_in_process(names);
   lab.by_turns = true;
-  const auto settings = lab.rail() + "[security]\ncontrols = 2\n";
+  const auto settings = lab.rail();
   Stand plain(lab, "unscreened", settings), screened(lab, "screened", settings);
   for (Stand* stand : {&plain, &screened}) {
     open_transfer_wallets(*stand);

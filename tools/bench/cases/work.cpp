@@ -50,7 +50,7 @@ std::string signature_for_clearings(tools::Web& officer, tools::Web& approver) {
 }  // namespace
 
 std::vector<Result> long_work_queue(Lab& lab) {
-  Stand stand(lab, "work", lab.rail() + "[security]\ncontrols = 2\n");
+  Stand stand(lab, "work", lab.rail());
   open_wallets_that_match(lab, stand);
   const auto officer = stand.server().web(std::chrono::minutes(1));
   tools::Web approver(officer->url(), stand.server().approver_key(), std::chrono::minutes(1));
