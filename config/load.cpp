@@ -219,7 +219,6 @@ class Loader {
     if (!out_.problems.empty()) return;
     out_.problems = problems(config, types_);
     auto all = warnings(config, types_, process_environment_);
-    all.insert(all.end(), path_warnings_.begin(), path_warnings_.end());
     for (auto& warning : all)
       if (config.strict)
         problem("strict = true refuses: " + warning);
@@ -284,19 +283,16 @@ class Loader {
     if (wrong) problem(where + name + " = " + (key.secret ? "***" : raw.written) + " " + *wrong);
   }
 
-  /// A path in the file is relative to the file. Released versions counted from the working folder. So what
-  /// is only there is still taken, and always a data folder that was used: another one would be another
-  /// ledger.
+  /// A path in the file is relative to the file. If the working folder has a used data folder of that name,
+  /// the operator may mean that one, and the other one would be another ledger.
   std::string located(const std::string& path, const std::string& setting) {
     const auto beside = std::filesystem::path(out_.file).parent_path() / path;
     std::error_code none;
-    const bool as_released = std::filesystem::exists(lock_file_in(path), none) ||
-                             (std::filesystem::exists(path, none) && !std::filesystem::exists(beside, none));
-    if (!as_released || std::filesystem::equivalent(path, beside, none)) return beside;
-    path_warnings_.push_back(setting + " leads to " + std::filesystem::absolute(path).string() +
-                             " in the working folder, and not to " + beside.string() +
-                             " beside the configuration. Write the whole path of the one that you mean.");
-    return path;
+    if (std::filesystem::exists(lock_file_in(path), none) && !std::filesystem::equivalent(path, beside, none))
+      problem(setting + " leads to " + beside.string() + " beside the configuration, but a server has used " +
+              std::filesystem::absolute(path).string() +
+              " in the working folder. Write the whole path of the one that you mean.");
+    return beside;
   }
 
   void set_by_name(const std::string& name, RawValue raw, const std::string& where,
@@ -411,7 +407,6 @@ class Loader {
   Variables environment_;
   Variables process_environment_;  // without the file .env, which libraries do not read
   std::map<std::string, std::string> sources_;
-  std::vector<std::string> path_warnings_;
 };
 
 /// A pipe can be read only once, so the cache cannot follow it.

@@ -238,22 +238,17 @@ BOOST_AUTO_TEST_CASE(a_path_in_the_file_is_relative_to_the_file) {
   BOOST_TEST(load({"--config", "etc/settled.toml", "--data-dir", "here"}).config.storage.data_dir == "here");
 }
 
-BOOST_AUTO_TEST_CASE(the_data_folder_of_a_release_in_the_working_folder_is_not_left_for_an_empty_one) {
+BOOST_AUTO_TEST_CASE(a_used_data_folder_in_the_working_folder_is_not_left_for_an_empty_one) {
   fs::create_directory("etc");
   fs::create_directory("data");
   write("etc/settled.toml", "[storage]\ndata_dir = \"data\"\n");
-  const auto loaded = load({"--config", "etc/settled.toml"});
-  BOOST_TEST(loaded.config.storage.data_dir == "data");
-  BOOST_TEST(contains(only_warning(loaded), "in the working folder, and not to etc/data"));
-}
-
-BOOST_AUTO_TEST_CASE(a_folder_of_the_same_name_in_the_working_folder_counts_only_if_a_server_has_used_it) {
-  fs::create_directories("etc/data");
-  fs::create_directory("data");
-  write("etc/settled.toml", "[storage]\ndata_dir = \"data\"\n");
-  BOOST_TEST(load({"--config", "etc/settled.toml"}).config.storage.data_dir == "etc/data");
+  const auto unused = load({"--config", "etc/settled.toml"});
+  BOOST_TEST((unused.problems.empty() && unused.config.storage.data_dir == "etc/data"));
   write("data/settled.lock", "");
-  BOOST_TEST(load({"--config", "etc/settled.toml"}).config.storage.data_dir == "data");
+  BOOST_TEST(contains(only_problem(load({"--config", "etc/settled.toml"})),
+                      "leads to etc/data beside the configuration, but a server has used"));
+  write("settled.toml", "[storage]\ndata_dir = \"data\"\n");
+  BOOST_TEST(load({"--config", "settled.toml"}).problems.empty());
 }
 
 BOOST_AUTO_TEST_CASE(each_setting_of_the_commented_file_can_be_taken_as_it_stands) {
