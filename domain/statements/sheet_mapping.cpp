@@ -105,7 +105,7 @@ std::string layout_with(const std::vector<std::string>& titles) {
 }
 
 SheetMapping for_further_files(SheetMapping mapping) {
-  // Beside `all_rows`, `debits` is the older way to give that answer.
+  // A sheet that needs `all_rows` has no sign, so it has shown nothing about the sign of a debit.
   if (mapping.all_rows) mapping.debits.reset();
   mapping.rows.clear();
   mapping.all_rows.reset();

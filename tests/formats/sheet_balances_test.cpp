@@ -121,20 +121,24 @@ BOOST_AUTO_TEST_CASE(a_saved_mapping_reads_its_own_layout_and_never_says_which_w
     return StatementChoices{
         .saved = {for_further_files(statements_in(titles + day + row, said).reading.mapping)}};
   };
-  BOOST_TEST(reading_of(titles + day + "7\n", saved_from("-5\n", "negative")) == "7");
+  BOOST_TEST(reading_of(titles + day + "-7\n", saved_from("-5\n", "negative")) == "-7");
+  BOOST_TEST(reading_of(titles + day + "7\n", saved_from("-5\n", "negative")) == "asks all_rows");
   BOOST_TEST(reading_of(titles + day + "7\n", saved_from("-5\n", "")) == "asks all_rows");
   BOOST_TEST(reading_of(titles + day + "7\n", saved_from("5\n", "negative")) == "asks all_rows");
   BOOST_TEST(reading_of("Quand,Pour,Combien\n" + day + "Awa,7\n", saved_from("-5\n", "")) ==
              "asks date_column");
 }
 
-BOOST_AUTO_TEST_CASE(a_mapping_of_an_earlier_release_still_reads_the_layout_that_it_was_saved_with) {
-  const StatementChoices old{
-      .saved = {
-          answered({{"date_column", "Date"}, {"amount_column", "Montant"}, {"debits", "negative"}}).sheet}};
-  BOOST_TEST(reading_of("Date;Montant\n2026-03-16;7\n", old) == "7");
-  BOOST_TEST(reading_of("Date;Bénéficiaire;Montant\n2026-03-16;Awa;7\n", old) == "asks all_rows");
-  BOOST_TEST(reading_of("Date;Debit;Credit\n2026-03-16;7;\n", old) == "-7");
+BOOST_AUTO_TEST_CASE(a_mapping_without_titles_turns_no_payout_into_a_credit) {
+  const StatementChoices by_hand{.saved = {answered({{"debits", "negative"}}).sheet}};
+  BOOST_TEST(reading_of("Date;Montant\n2026-03-16;7\n2026-03-16;-5\n", by_hand) == "7 -5");
+  BOOST_TEST(reading_of("Date;Montant\n2026-03-16;7\n", by_hand) == "asks all_rows");
+  BOOST_TEST(reading_of("Date;Bénéficiaire;Montant\n2026-03-16;Awa;7\n", by_hand) == "asks all_rows");
+  BOOST_TEST(reading_of("Date;Debit;Credit\n2026-03-16;7;\n", by_hand) == "-7");
+  BOOST_TEST(reading_of("Date;Type;Amount\n2026-03-16;Debit;7\n", by_hand) == "-7");
+  BOOST_TEST(reading_of("Date;Type;Amount\n2026-03-16;Cash out;7\n", by_hand) == "asks directions/cashout");
+  BOOST_TEST(reading_of("Date;Amount;Balance\n2026-03-16;5;95\n2026-03-16;7;88\n", by_hand) ==
+             "100 to 88: -5 -7");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

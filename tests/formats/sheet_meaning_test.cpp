@@ -48,8 +48,8 @@ BOOST_AUTO_TEST_CASE(amounts_without_a_direction_are_not_taken_for_credits) {
   BOOST_TEST(reading_of(bare) == "asks all_rows");
   BOOST_TEST(reading_of(bare, answered({{"all_rows", "in"}})) == "5");
   BOOST_TEST(reading_of(bare, answered({{"all_rows", "out"}})) == "-5");
-  BOOST_TEST(reading_of(bare, answered({{"debits", "negative"}})) == "5");
-  BOOST_TEST(reading_of(bare, answered({{"debits", "positive"}})) == "-5");
+  BOOST_TEST(reading_of(bare, answered({{"debits", "negative"}})) == "asks all_rows");
+  BOOST_TEST(reading_of(bare, answered({{"debits", "positive"}})) == "asks all_rows");
   BOOST_TEST(reading_of(bare + "2026-03-16,-7\n", answered({{"debits", "positive"}})) == "asks debits");
   const std::string with_balances = "Date,Amount,Balance\n2026-03-16,5,95\n2026-03-16,7,88\n";
   BOOST_TEST(reading_of(with_balances) == "100 to 88: -5 -7");
@@ -161,7 +161,7 @@ BOOST_AUTO_TEST_CASE(the_mapping_of_a_reading_reads_the_next_sheet_in_the_same_w
   const auto first = statements_in(titles + "2026-03-16,a,b,Debit,EUR,5,XOF,00,Plateau\n",
                                    answered({{"direction_column", "none"},
                                              {"currency_column", "G"},
-                                             {"debits", "negative"},
+                                             {"all_rows", "in"},
                                              {"status_column", "Issue"},
                                              {"statuses", "00=booked"}}));
   BOOST_TEST(first.why_refused() == "");
@@ -175,7 +175,7 @@ BOOST_AUTO_TEST_CASE(the_mapping_of_a_reading_reads_the_next_sheet_in_the_same_w
   BOOST_TEST(!contradicts(kept, first.reading));
   BOOST_TEST(
       !contradicts(answered({{"amount_column", "Montant"}, {"fee_column", "none"}}).sheet, first.reading));
-  BOOST_TEST(contradicts(answered({{"debits", "positive"}}).sheet, first.reading));
+  BOOST_TEST(contradicts(answered({{"all_rows", "out"}}).sheet, first.reading));
   BOOST_TEST(contradicts(answered({{"direction_column", "Type"}}).sheet, first.reading));
 }
 

@@ -75,12 +75,13 @@ struct StatementCells::Survey {
   std::array<DateColumn, 2> date_columns;
   CellExample point, comma, open_amount;  // that prove this decimal sign; that needs to know it
   CellExample day_first, month_first, open_date;
+  bool signs_a_side = false;         // a line has a sign in the column of debits or of credits
   bool is_dated = false;             // the row that is looked at
   std::vector<bool> is_read;         // by column of the sheet, but for those of texts and directions
   std::vector<UnreadColumn> unread;  // the others
 };
 
-StatementCells::StatementCells(FoundTable table, SheetMapping mapping)
+StatementCells::StatementCells(FoundTable table, SheetMapping mapping, bool is_known_to_sign)
     : table_(std::move(table)),
       mapping_(std::move(mapping)),
       two_columns_(has(Column::debit) && has(Column::credit) &&
@@ -111,6 +112,7 @@ StatementCells::StatementCells(FoundTable table, SheetMapping mapping)
     if (!two_columns_ && !has_signs_ && !lacks_sides_)
       lacks_sides_ = has_money(*row) && !written_direction(*row);
   }
+  if (has_signs_ || survey.signs_a_side || is_known_to_sign) debits_ = mapping_.debits;
   decide(survey);
   ask_about_date_cells(survey);
   ask_about_unread(survey);
@@ -176,8 +178,10 @@ void StatementCells::look_at_amounts(const SheetRow& row, Survey& survey) {
       if (!found) continue;
       const WrittenAmount& digits = found->digits;
       // Totals and balances do not vote.
-      if (!has_signs_ && column == Column::amount && found->sign != 0 && survey.is_dated)
-        has_signs_ = label_of(row).says < RowLabel::Says::total;
+      bool& is_signed = column == Column::amount ? has_signs_ : survey.signs_a_side;
+      const bool is_money = column == Column::amount || column == debit || column == credit;
+      if (!is_signed && is_money && found->sign != 0 && survey.is_dated)
+        is_signed = label_of(row).says < RowLabel::Says::total;
       if (unit_.empty()) unit_ = digits.unit;
       if (row.cells[place].kind == SheetCell::Kind::number) continue;
       if (digits.decimal == '.' || digits.groups == ',') survey.point.keep_first(written, row.number);

@@ -26,8 +26,9 @@ class StatementCells {
  public:
   using Column = StatementColumn;
 
-  /// Reads the whole sheet once.
-  StatementCells(FoundTable table, SheetMapping mapping);
+  /// Reads the whole sheet once. `is_known_to_sign`: it is an operator's export, in which money that leaves
+  /// always has a minus.
+  StatementCells(FoundTable table, SheetMapping mapping, bool is_known_to_sign);
 
   /// What the sheet leaves open about its dates, its decimals or a column that is not read.
   const std::optional<Refusal>& refusal() const { return refusal_; }
@@ -45,6 +46,9 @@ class StatementCells {
   bool has_two_columns() const { return two_columns_; }
   /// Whether a line has a negative amount in the single column.
   bool has_signs() const { return has_signs_; }
+  /// What the mapping says about the sign of a debit. It says nothing about a sheet without any sign, because
+  /// a list of payouts can have the layout of a list of collections.
+  std::optional<DebitSign> debits() const { return debits_; }
   /// Whether a line has neither a sign nor a known word of direction, in a sheet with one column of amounts.
   bool lacks_sides() const { return lacks_sides_ && !has_signs_ && !two_columns_; }
   /// Whether the balances or a person give such lines their direction.
@@ -98,6 +102,7 @@ class StatementCells {
   DecimalSign decimal_;
   DateOrder dates_;
   bool has_signs_ = false, names_success_ = false, lacks_sides_ = false, gives_sides_ = false;
+  std::optional<DebitSign> debits_;
   SheetProof proof_;
   std::string unit_;
   std::array<std::string, 2> last_day_;  // with the day first, and with the month first

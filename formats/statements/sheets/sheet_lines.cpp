@@ -62,9 +62,9 @@ SheetHabits likeliest_habits(const StatementCells& cells, const SheetSample& sam
   const bool negative = cells.has_two_columns() ? more_negative > 0
                                                 : cells.has_signs() || !cells.has(StatementColumn::direction);
   return {.newest_first = first_day == last_day ? sample.begins_with_closing : first_day > last_day,
-          .debits = cells.gives_sides() ? DebitSign::positive
-                                        : cells.mapping().debits.value_or(negative ? DebitSign::negative
-                                                                                   : DebitSign::positive)};
+          .debits = cells.gives_sides()
+                        ? DebitSign::positive
+                        : cells.debits().value_or(negative ? DebitSign::negative : DebitSign::positive)};
 }
 
 Refusal question_about(std::string field, Text why, Text remedy) {
@@ -75,7 +75,7 @@ Refusal question_about(std::string field, Text why, Text remedy) {
 using SignDoubt = Text (*)(const std::string& value, std::size_t row);
 SignDoubt doubt_about_sign(const RowMoney& money, const StatementCells& cells, DebitSign debits) {
   if (cells.gives_sides()) return nullptr;
-  const bool is_said = cells.mapping().debits.has_value();
+  const bool is_said = cells.debits().has_value();
   const SignDoubt mixed = [](const std::string& value, std::size_t row) {
     return say_sheet("signs_mixed", value, row);
   };
@@ -84,7 +84,7 @@ SignDoubt doubt_about_sign(const RowMoney& money, const StatementCells& cells, D
   };
   if (!cells.has_two_columns() && !cells.has(StatementColumn::direction)) {
     // A mapping that was made for a list of payouts must not turn a whole statement round.
-    if (debits == DebitSign::positive) return cells.has_signs() ? mixed : is_said ? nullptr : none;
+    if (debits == DebitSign::positive) return cells.has_signs() ? mixed : none;
     return cells.has_signs() || is_said ? nullptr : none;
   }
   const bool is_contrary =
@@ -104,8 +104,7 @@ std::vector<SheetHabits> possible_habits(const StatementCells& cells, SheetHabit
   const auto& said = cells.mapping().fees;
   std::vector<SheetHabits> all;
   for (const DebitSign debits :
-       {likeliest.debits,
-        cells.gives_sides() ? likeliest.debits : cells.mapping().debits.value_or(other_sign)})
+       {likeliest.debits, cells.gives_sides() ? likeliest.debits : cells.debits().value_or(other_sign)})
     for (const bool newest_first : {likeliest.newest_first, !likeliest.newest_first})
       for (const auto& [in, out] :
            {std::pair(inside, inside), {beside, beside}, {inside, beside}, {beside, inside}})
@@ -215,7 +214,7 @@ void note_guesses(const SheetRow& row, const RowMoney& money, const BankEntry& e
           is_bare ? say_sheet("choose_bare") : say_sheet("choose_debits"));
     });
   }
-  const bool is_signed = habits.debits == DebitSign::negative && (cells.has_signs() || mapping.debits);
+  const bool is_signed = habits.debits == DebitSign::negative && (cells.has_signs() || cells.debits());
   if (!money.has_side && !is_signed) guesses.add(About::row, [&] { return question_about_side(row, cells); });
   if (entry.charges && !mapping.fees)
     guesses.add(About::fees, [&] {

@@ -168,8 +168,8 @@ DifferenceFit fit_of(BankAmount change, const SheetRow& row, const StatementCell
 SheetProof proof_of(const StatementCells& cells) {
   if (!cells.has(balance)) return {};
   if (cells.has(balance_before) && has_both_balances(cells)) return {.by_difference = true};
-  const SheetMapping& said = cells.mapping();
-  return cells.lacks_sides() && !said.debits && !said.all_rows ? proof_by_neighbours(cells) : SheetProof{};
+  return cells.lacks_sides() && !cells.debits() && !cells.mapping().all_rows ? proof_by_neighbours(cells)
+                                                                             : SheetProof{};
 }
 
 }  // namespace settled

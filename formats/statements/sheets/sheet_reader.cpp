@@ -505,13 +505,6 @@ SheetReading columns_of(const StatementCells& cells) {
   }
   return reading;
 }
-
-/// In a sheet without any sign, the answer `debits` only says which way this one file goes. Marked as such,
-/// it is not kept for further files.
-void mark_as_answer_of_one_file(const StatementCells& cells, SheetMapping& mapping) {
-  if (!cells.has_two_columns() && !cells.has(Column::direction) && !cells.has_signs() && !mapping.all_rows)
-    mapping.all_rows = mapping.debits == DebitSign::negative ? Direction::credit : Direction::debit;
-}
 }  // namespace
 
 SheetReading read_statement_sheet(const FileBytes& content, const StatementChoices& choices,
@@ -526,11 +519,10 @@ SheetReading read_statement_sheet(const FileBytes& content, const StatementChoic
   const KnownExport* known = export_with_titles(table->heading.titles);
   SheetMapping mapping = known ? overlaid(known->mapping, said.sheet) : said.sheet;
   mapping.table.columns = table->heading.chosen;
-  const StatementCells cells(std::move(*table), std::move(mapping));
+  const bool is_known_to_sign = known && known->mapping.debits && known->mapping.debits == mapping.debits;
+  const StatementCells cells(std::move(*table), std::move(mapping), is_known_to_sign);
   SheetReading reading = columns_of(cells);
   if (known) reading.known_export = known->name;
-  if (said.sheet.debits && (choices.sheet.debits || said.sheet.titles.empty()))
-    mark_as_answer_of_one_file(cells, reading.mapping);
   if (const auto& open = cells.refusal())
     builder.refuse(*open);
   else

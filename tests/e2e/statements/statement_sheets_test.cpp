@@ -54,22 +54,22 @@ BOOST_AUTO_TEST_CASE(other_choices_for_known_bytes_are_obeyed_until_the_file_is_
   const SheetHouse house("AAAANENI");
   const auto bytes = house.sheet("Libellé;Montant;Agence", {"Retrait;700;Plateau"}) + ";Total;700;\n";
   BOOST_TEST(house.send(bytes).text("code") == "file_refused");
-  const auto first = house.send(bytes, "&debits=negative&rows=3%3Dtotal");
+  const auto first = house.send(bytes, "&all_rows=in&rows=3%3Dtotal");
   BOOST_TEST(first.text("statements/0/credits") == "700", first.body);
   BOOST_TEST(first.text("warnings") == "1");
-  BOOST_TEST(house.send(bytes, "&debits=negative").replayed());
+  BOOST_TEST(house.send(bytes, "&all_rows=in").replayed());
 
-  const auto second = house.accepted(bytes, "&debits=positive&rows=3%3Dtotal");
+  const auto second = house.accepted(bytes, "&all_rows=out&rows=3%3Dtotal");
   BOOST_TEST(second.at("replaces") == first.text("id"));
   BOOST_TEST(house.read("/bank-statements/" + first.text("id")).at("standing") == "withdrawn");
   BOOST_TEST(house.proof().at("not_in_books") == "-700");
   const auto signed_text =
       house.read("/records/statement_acceptance/" + second.at("id").get<std::string>()).dump();
-  for (const char* fact : {"credits 0 XOF (0), debits 700 XOF (1)", "Agence", "3 total", "positive"})
+  for (const char* fact : {"credits 0 XOF (0), debits 700 XOF (1)", "Agence", "3 total", "all_rows"})
     BOOST_TEST(signed_text.find(fact) != std::string::npos, fact << signed_text);
 
   BOOST_TEST(house.send(bytes).replayed());
-  const auto late = house.send(bytes, "&debits=negative");
+  const auto late = house.send(bytes, "&all_rows=in");
   BOOST_TEST(late.status == 409);
   BOOST_TEST(late.body.find("/retract") != std::string::npos, late.body);
   house.books_are_right();
@@ -134,7 +134,7 @@ BOOST_AUTO_TEST_CASE(money_that_another_file_has_in_another_form_funds_nothing_e
   SheetHouse house("RRRRNENI");
   house.accepted(
       house.sheet("Transaction ID;Libellé;Montant", {"T_400001;Depot @;500", "T_400002;Depot @;700"}),
-      "&debits=negative");
+      "&all_rows=in");
   house.accepted(house.sheet("Libellé;Débit;Crédit", {"Collectes du jour @;;1200"}));
   house.accept(house.import(
       house.statement({{.amount = 495, .bank_reference = "B400003", .text = "Net " + house.vostro}}),
@@ -180,13 +180,13 @@ BOOST_AUTO_TEST_CASE(an_earlier_upload_vouches_for_an_advised_line_only_when_it_
 BOOST_AUTO_TEST_CASE(a_failure_is_a_break_also_without_its_amount_and_after_a_person_has_undone_the_match) {
   const SheetHouse house("WWWWNENI");
   const std::string titles = "Transaction ID;Libellé;Montant;Statut";
-  house.accepted(house.sheet(titles, {"T_600001;Depot @;800;Successful"}), "&debits=negative");
+  house.accepted(house.sheet(titles, {"T_600001;Depot @;800;Successful"}), "&all_rows=in");
   for (const json& match : house.matches("matched"))
     if (match.at("reason") == "booked")
       BOOST_REQUIRE(
           house.call("POST", "/matches/" + match.at("id").dump() + "/undo", json::object()).status == 200);
   BOOST_TEST(house.matches("undone").size() == 1U);
-  house.accepted(house.sheet(titles, {"T_600001;Depot @;;Failed"}), "&debits=negative");
+  house.accepted(house.sheet(titles, {"T_600001;Depot @;;Failed"}), "&all_rows=in");
   BOOST_TEST(house.kinds_of_breaks() == "not_at_bank 1");
   house.books_are_right();
 }
@@ -194,8 +194,8 @@ BOOST_AUTO_TEST_CASE(a_failure_is_a_break_also_without_its_amount_and_after_a_pe
 BOOST_AUTO_TEST_CASE(the_proposals_give_the_right_amount_after_a_wrong_one_is_taken_back) {
   const SheetHouse house("TTTTNENI");
   const auto bytes = house.sheet("Transaction ID;Libellé;Montant;Frais", {"T_400005;Depot @;500;5"});
-  house.retract(house.accepted(bytes, "&debits=negative&fees=inside"));
-  house.accepted(bytes, "&debits=negative&fees=beside");
+  house.retract(house.accepted(bytes, "&all_rows=in&fees=inside"));
+  house.accepted(bytes, "&all_rows=in&fees=beside");
   BOOST_REQUIRE(house.kinds_of_breaks() == "not_at_bank 1, unknown_to_us 1");
   for (const json& open : house.breaks()) house.book_as_proposed(open);
   BOOST_TEST(house.funded() == 495);
@@ -206,26 +206,25 @@ BOOST_AUTO_TEST_CASE(the_proposals_give_the_right_amount_after_a_wrong_one_is_ta
 BOOST_AUTO_TEST_CASE(a_second_export_of_a_day_without_balances_leaves_nothing_unexplained) {
   const SheetHouse house("NNNNNENI");
   const std::string titles = "Transaction ID;Libellé;Montant";
-  house.accepted(house.sheet(titles, {"T_500001;Depot @;800"}), "&debits=negative");
-  house.send(house.sheet(titles, {"T_500002;Depot @;800"}), "&debits=negative");
+  house.accepted(house.sheet(titles, {"T_500001;Depot @;800"}), "&all_rows=in");
+  house.send(house.sheet(titles, {"T_500002;Depot @;800"}), "&all_rows=in");
   BOOST_TEST(house.kinds_of_breaks() == "unknown_to_us 1");
 }
 
 BOOST_AUTO_TEST_CASE(a_funding_that_a_later_export_calls_failed_is_a_break_until_that_is_taken_back) {
   const SheetHouse house("OOOONENI");
   const std::string titles = "Transaction ID;Libellé;Montant;Statut";
-  house.accepted(house.sheet(titles, {"T_600001;Depot @;800;Successful"}), "&debits=negative");
-  const auto later =
-      house.send(house.sheet(titles, {"T_600001;Depot @;800;Failed"}), "&debits=negative").json();
+  house.accepted(house.sheet(titles, {"T_600001;Depot @;800;Successful"}), "&all_rows=in");
+  const auto later = house.send(house.sheet(titles, {"T_600001;Depot @;800;Failed"}), "&all_rows=in").json();
   BOOST_TEST(house.kinds_of_breaks() == "");
   house.accept(later);
   BOOST_REQUIRE(house.kinds_of_breaks() == "not_at_bank 1");
   BOOST_TEST(house.breaks().at(0).at("book_to_account") == house.vostro);
   const auto again = house.sheet(titles, {"T_600001;Depot @;800;OK"});
-  const auto first_upload = house.send(again, "&debits=negative").text("id");
+  const auto first_upload = house.send(again, "&all_rows=in").text("id");
   BOOST_REQUIRE(house.call("POST", "/bank-statements/" + first_upload + "/withdraw", json::object()).status ==
                 200);
-  const auto upload = house.send(again, "&debits=negative").json();
+  const auto upload = house.send(again, "&all_rows=in").json();
   BOOST_TEST(house.kinds_of_breaks() == "not_at_bank 1");
   house.accept(upload);
   BOOST_TEST(house.kinds_of_breaks() == "not_at_bank 1");
@@ -242,9 +241,9 @@ BOOST_AUTO_TEST_CASE(a_line_that_an_earlier_export_calls_failed_funds_nothing_an
   const std::string titles = "Transaction ID;Référence;Libellé;Montant;Statut";
   house.accepted(
       house.sheet(titles, {"T_600001;F-770001;Depot @;800;Failed", "T_600002;F-770002;Depot @;50;Failed"}),
-      "&debits=negative");
+      "&all_rows=in");
   house.accepted(house.sheet(titles, {"T_600001;F-770001;Depot @;800;OK", "T_600003;F-770002;Depot @;50;OK"}),
-                 "&debits=negative");
+                 "&all_rows=in");
   BOOST_TEST(house.funded() == 50);
   BOOST_REQUIRE(house.kinds_of_breaks() == "unknown_to_us 1");
   BOOST_TEST(house.breaks().dump().find("says that it has failed") != std::string::npos);
@@ -258,16 +257,16 @@ BOOST_AUTO_TEST_CASE(a_line_that_an_earlier_export_calls_failed_funds_nothing_an
 BOOST_AUTO_TEST_CASE(a_funding_from_a_misread_file_becomes_a_break_that_takes_it_back) {
   const SheetHouse house("EEEENENI");
   const auto bytes = house.sheet("Libellé;Montant", {"Transfert vers @;800"});
-  const auto file = house.accepted(bytes, "&debits=negative");
+  const auto file = house.accepted(bytes, "&all_rows=in");
   BOOST_TEST(house.funded() == 800);
   house.retract(file);
   BOOST_REQUIRE(house.kinds_of_breaks() == "not_at_bank 1");
   house.books_are_right();
 
   // One person does not hide it by sending the same reading again.
-  house.send(bytes, "&debits=negative");
+  house.send(bytes, "&all_rows=in");
   BOOST_TEST(house.kinds_of_breaks().starts_with("not_at_bank 1"));
-  house.accepted(bytes, "&debits=positive");
+  house.accepted(bytes, "&all_rows=out");
   BOOST_TEST(house.kinds_of_breaks() == "not_at_bank 1, unknown_to_us 1");
   for (const json& open : house.breaks())
     if (open.at("kind") == "not_at_bank") house.book_as_proposed(open);
@@ -331,8 +330,8 @@ BOOST_AUTO_TEST_CASE(a_funding_that_is_taken_back_stays_a_break_beside_a_line_fo
     const SheetHouse house(bank);
     const auto other = open_account(house.it, "vostro", std::string(bank, 4) + "TGLO", "XOF", "1");
     const std::string titles = "Transaction ID;Libellé;Montant";
-    house.retract(house.accepted(house.sheet(titles, {"T_700001;Depot @;800"}), "&debits=negative"));
-    house.accepted(house.sheet(titles, {id + (";Depot " + other) + ";800"}), "&debits=negative");
+    house.retract(house.accepted(house.sheet(titles, {"T_700001;Depot @;800"}), "&all_rows=in"));
+    house.accepted(house.sheet(titles, {id + (";Depot " + other) + ";800"}), "&all_rows=in");
     BOOST_TEST(house.balance_of(other) == "801", id);
     BOOST_REQUIRE(house.kinds_of_breaks() == "not_at_bank 1");
     house.book_as_proposed(house.breaks().at(0));
@@ -345,8 +344,8 @@ BOOST_AUTO_TEST_CASE(an_old_line_without_a_reference_finds_its_funding_again) {
   const SheetHouse house("JJJJNENI");
   const auto bytes =
       "Date;Libellé;Montant\n" + to_string(house.day(-16)) + ";Depot " + house.vostro + ";800\n";
-  house.retract(house.accepted(bytes, "&debits=negative"));
-  house.accepted(bytes, "&debits=negative");
+  house.retract(house.accepted(bytes, "&all_rows=in"));
+  house.accepted(bytes, "&all_rows=in");
   BOOST_TEST(house.kinds_of_breaks() == "");
   BOOST_TEST(house.funded() == 800);
   house.books_are_right();
