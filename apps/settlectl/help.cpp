@@ -1,11 +1,14 @@
 #include "apps/settlectl/help.hpp"
 
 #include "apps/settlectl/command_line.hpp"
+#include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/ctl.hpp"
 #include "text/closest_name.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 
 namespace settled::ctl {
@@ -146,6 +149,41 @@ class HelpPages : public CLI::Formatter {
     return text;
   }
 };
+
+/// The place of the first word from `at` on that belongs to no option of this command, or of one above it.
+std::size_t after_options(const CLI::App& command, const std::vector<std::string>& words, std::size_t at) {
+  while (at < words.size() && words[at].starts_with('-')) {
+    const auto equals = words[at].find('=');
+    const CLI::Option* option = nullptr;
+    for (const auto* one = &command; one && !option; one = one->get_parent())
+      option = one->get_option_no_throw(words[at].substr(0, equals));
+    if (!option) break;
+    at += equals == std::string::npos && option->get_expected_max() > 0 ? 2U : 1U;
+  }
+  return std::min(at, words.size());
+}
+
+/// Returns the name of the command right below `parent` that is most like `word`. Empty if none is close.
+std::string nearest_below(const CLI::App& parent, const std::string& word) {
+  std::vector<std::string> names;
+  for (const auto* one : commands_below(parent)) names.push_back(one->get_name());
+  return closest_name(word, names);
+}
+
+/// The word may be misspelt, or a verb that lacks its noun.
+Text no_such_command(const CLI::App& parent, const std::string& word) {
+  auto nearest = nearest_below(parent, word);
+  const auto below = commands_below(parent);
+  const auto suggest_verb = [&](const auto& verb_of) {
+    for (const auto* noun : below)
+      if (const std::string verb = verb_of(*noun); nearest.empty() && !verb.empty())
+        nearest = noun->get_name() + ' ' + verb;
+  };
+  suggest_verb([&](const CLI::App& noun) { return command_named(noun, word) ? word : ""; });
+  suggest_verb([&](const CLI::App& noun) { return nearest_below(noun, word); });
+  if (nearest.empty()) return say_ctl("ctl_unknown_command", word, full_name(parent));
+  return say_ctl("ctl_misspelled_command", word, nearest, full_name(parent));
+}
 }  // namespace
 
 void add_nouns(CLI::App& app) {
@@ -182,6 +220,17 @@ std::string help_as_markdown(const CLI::App& app) {
       text += fmt::format("```text\n{}\n```\n\n", CLI::detail::trim_copy(one->get_footer()));
   }
   return text;
+}
+
+void refuse_unknown_command(const CLI::App& app, const std::vector<std::string>& words) {
+  const CLI::App* parent = &app;
+  for (auto at = after_options(app, words, 0);
+       at < words.size() && !words[at].starts_with('-') && !commands_below(*parent).empty();
+       at = after_options(*parent, words, at + 1)) {
+    const auto* named = command_named(*parent, words[at]);
+    if (!named) throw Stop(exit_usage, no_such_command(*parent, words[at]));
+    parent = named;
+  }
 }
 
 void suggest_flags(const CLI::App& app) {

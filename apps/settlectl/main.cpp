@@ -2,7 +2,6 @@
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/help.hpp"
 #include "apps/settlectl/install/local_installation.hpp"
-#include "apps/settlectl/released_names.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "telemetry/version.hpp"
 #include "text/catalogue/ctl.hpp"
@@ -102,7 +101,8 @@ int run_line(std::vector<std::string> words, const Context* inherited) {
       ->excludes(given);
   add_commands(app, line);
 
-  words = with_todays_name(app, std::move(words));
+  if (!words.empty() && words.front() == "help") words.front() = "--help";
+  refuse_unknown_command(app, words);
   std::ranges::reverse(words);  // as CLI11 takes them
   try {
     app.parse(words);

@@ -1,5 +1,5 @@
 // Reads orders between banks from a sheet (formats/sheets/table.hpp), for `settlectl settlement send` and
-// `settlectl net`.
+// `settlectl settlement net`.
 #pragma once
 #include "formats/orders/order_row.hpp"
 #include "formats/sheets/table.hpp"

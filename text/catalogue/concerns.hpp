@@ -136,10 +136,6 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
     {"never_a_statement", "{bank} {currency}: never", "{bank} {currency} : jamais"},
     {"job_overdue", "{job} has not finished within three times its interval",
      "{job} ne s'est pas terminée en trois fois son intervalle"},
-    {"server_lacks_concerns",
-     "The server is older than this settlectl, and has no list of alerts. Finish the upgrade.",
-     "Le serveur est plus ancien que ce settlectl, et n'a pas de liste des points d'attention. Terminez la "
-     "mise à niveau."},
     {"held_by_people", "{connector} is paused", "{connector} est suspendu"},
     {"lift_would_reseal",
      "seals are missing or changed, and lifting the quarantine would sign that history anew. If no backup "

@@ -3,7 +3,6 @@
 #include "apps/settlectl/operating/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/bank.hpp"
-#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/house/setup.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/levels.hpp"
@@ -23,9 +22,8 @@ bool examine_health(ApiClient& client, Checkup& found) {
     found.ok("server", say_install("server_ok", client.url(), text(health, "version")));
   else
     found.fail("server", say_install("server_not_ready", client.url()));
-  const auto concerns = ask_if_there(client, "/api/v1/concerns");
-  if (concerns.is_null()) found.warn("server", say_concern("server_lacks_concerns"));
-  for (const json& one : concerns.is_null() ? json::array() : concerns.at("data")) {
+  const auto concerns = fetch(client, "/api/v1/concerns");
+  for (const json& one : concerns.at("data")) {
     if (text(one, "subject").starts_with("rail:")) continue;  // connectors have their own check
     found.results.push_back(
         {"server", text(one, "severity") == "page" ? Checkup::Level::failure : Checkup::Level::warning,

@@ -206,7 +206,6 @@ int bulk(const Context& context, const BulkFlags& o) {
       for (const auto& twin : job.at("pays_again")) approval["repeat_of"].push_back(text(twin, "job"));
     }
     if (!o.allow_matches_up_to.empty()) approval["allow_matches_up_to"] = o.allow_matches_up_to;
-    if (o.checked_unpaid) approval["checked_unpaid"] = true;
     job = change(client, job, "approve", approval);
     if (!context.json && text(job, "state") == "CHECKED") std::puts(text(job, "note").c_str());
   }
@@ -262,7 +261,6 @@ void add_approval_flags(CLI::App& c, BulkFlags& o) {
   c.add_option(
       "--allow-matches-up-to", o.allow_matches_up_to,
       "Approve it although single payments match its rows. Name the newest of them, as the refusal does");
-  add_restore_flags(c, o);
 }
 
 void add_result_flags(CLI::App& c, BulkFlags& o) {
@@ -323,10 +321,6 @@ void add_bulk(CLI::App& app, Line& line) {
   c->add_flag("--approve", o->approve, "Approve it at once, and wait for the end");
   for (const auto add_flags : {add_correction_flags, add_approval_flags, add_result_flags}) add_flags(*c, *o);
   add_reading_flags(*c, o->reading, false);
-  // For the released "bulk ID --pause" and its like.
-  for (auto* flag : {c->add_flag("--pause", o->pause), c->add_flag("--resume", o->resume),
-                     c->add_flag("--stop", o->stop), c->add_flag("--rerun", o->rerun)})
-    flag->group("");
   run_with(c, line, o, bulk);
   add_verbs_of_a_job(*noun, line, o);
 }

@@ -99,8 +99,6 @@ void add_hub(CLI::App& app, Line& line) {
   const auto o = std::make_shared<HubFlags>();
   auto* list =
       command(app, "hub list", "List the open settlements of the hub", "  settlectl hub list --all\n");
-  list->add_option("ID", o->id, "The settlement's number at the hub")
-      ->group("");  // for the released "hub ID"
   list->add_flag("--all", o->all, "Also list the settlements that are closed");
   auto* one = command(app, "hub show", "Show who has settled, who is missing, and how much time is left",
                       "  settlectl hub show 32\n");

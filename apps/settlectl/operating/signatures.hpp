@@ -7,7 +7,7 @@
 
 namespace settled::ctl {
 
-/// The answer, or nothing if this server has no such route, or this key may not ask.
+/// The answer, or null if there is no such object, or this key may not ask.
 json ask_if_there(ApiClient& client, const std::string& path);
 
 /// Something that waits for a person's approval.

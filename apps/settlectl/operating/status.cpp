@@ -115,10 +115,7 @@ void ask_the_books(ApiClient& client, Situation& now) {
 
 void ask_concerns(ApiClient& client, Situation& now) {
   now.health = fetch(client, "/api/v1/health/detailed");
-  now.concerns = ask_if_there(client, "/api/v1/concerns");
-  // A server of an earlier release has no such list, so nothing says that all is well.
-  if (now.concerns.is_null())
-    now.concerns = {{"data", json::array()}, {"needs_a_person", true}, {"missing", true}};
+  now.concerns = fetch(client, "/api/v1/concerns");
 }
 
 Situation ask_situation(ApiClient& client) {
@@ -152,7 +149,6 @@ void print_reasons_to_wait(const Situation& now) {
 }
 
 void print_concerns(const Situation& now) {
-  if (now.concerns.contains("missing")) print_line(say_concern("server_lacks_concerns"));
   for (const json& one : now.concerns.at("data"))
     if (text(one, "kind") != "signatures")
       print_line(concern_in_words(one), 2);  // these are named one by one

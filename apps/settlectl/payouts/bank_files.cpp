@@ -78,8 +78,6 @@ void add_bank_files(CLI::App& app, Line& line) {
   one->add_option("ID", o->id, "The file's id, as the list shows it")->required();
   one->add_flag("--content", o->content, "Print the file itself");
   run_with(one, line, o, show_bank_files);
-  // For the released "bank-files ID".
-  c->add_flag("--content", o->content)->needs(c->add_option("ID", o->id)->group(""))->group("");
   c->add_option("--connector", o->connector, "Only of this connector");
   c->add_option("--state", o->state, "written, in_doubt, delivered, withdrawn, read or quarantined");
   c->add_option("--limit", o->limit, "The largest number of files to list")->capture_default_str();
