@@ -46,7 +46,6 @@ std::string value_of(const JournalEntry& entry) {
   if (entry.item) value.text("item", entry.item.text());
   if (entry.payment) value.text("payment", entry.payment.text());
   if (entry.unrelated) value.flag("unrelated", true);
-  if (entry.no_transfer) value.flag("no_transfer", true);
   if (entry.reverses) value.text("reverses", entry.reverses.text());
   return value.text_if_given("reference", entry.reference).done();
 }
@@ -60,7 +59,6 @@ JournalEntry journal_entry_from(const Record& record) {
                      .item = BreakId::from(text_of(value, "item")).value_or(BreakId{}),
                      .payment = SettlementId::from(text_of(value, "payment")).value_or(SettlementId{}),
                      .unrelated = value.member("unrelated") != nullptr,
-                     .no_transfer = value.member("no_transfer") != nullptr,
                      .reverses = EntryId::from(text_of(value, "reverses")).value_or(EntryId{})};
   for (const JsonValue& line : value.member("lines")->below) {
     const auto amount = line.member("debit") ? text_of(line, "debit") : '-' + text_of(line, "credit");

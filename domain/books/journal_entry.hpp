@@ -29,7 +29,6 @@ struct JournalEntry {
   BreakId item = {};                    // that it takes out of suspense
   SettlementId payment = {};            // of which it gives money back
   bool unrelated = false;               // it only looks like the refund of a payment
-  bool no_transfer = false;             // It is recorded, and has no effect.
   EntryId reverses = {};
 
   /// REQUIRES: it is balanced.

@@ -131,15 +131,6 @@ inline constexpr Field identity[] = {
     {"client", text, required, "The client that this user acts as."},
 };
 
-inline constexpr Field lost_payment[] = {
-    {"amount_booked", text, optional, "How much of the payment your staff have booked by hand."},
-    {"fee_booked", text, optional, "How much of its fee they have booked by hand."},
-};
-
-inline constexpr Field lost_transfers[] = {
-    {"ids", texts, required, "The ids of the transfers that need not be made again."},
-};
-
 inline constexpr Field mandate[] = {
     {"daily_max", text_by_name, required,
      R"(The daily limit for each currency, such as `{"XOF": "50000000"}`.)"},

@@ -34,9 +34,16 @@ constexpr RecordType decision_type(std::string_view name, std::string_view purpo
           .at_once = true};
 }
 
-std::set<std::string> read_item_ids(JsonFields& fields, const std::string& name, bool required) {
+/// Stored records of such a kind still waive their items. No new one is written.
+constexpr RecordType stored_waiver_type(std::string_view name, std::string_view purpose) noexcept {
+  RecordType type = decision_type(name, purpose, [](const RecordCheck&) {}, {});
+  type.changed_at = "PUT /api/v1/records/recovery_decision/{name}";
+  return type;
+}
+
+std::set<std::string> read_item_ids(JsonFields& fields, const std::string& name) {
   std::set<std::string> ids;
-  const JsonValue* list = fields.find(name, required, JsonValue::Kind::array);
+  const JsonValue* list = fields.find(name, false, JsonValue::Kind::array);
   for (std::size_t n = 0; list && n < list->below.size(); ++n)
     if (fields.is(list->below[n], name + '/' + std::to_string(n), JsonValue::Kind::text))
       ids.insert(list->below[n].text);
@@ -45,9 +52,9 @@ std::set<std::string> read_item_ids(JsonFields& fields, const std::string& name,
 
 RecoveryDecision read_recovery_decision(const JsonValue& value, std::vector<Refusal>& problems) {
   JsonFields fields(value, "", names_of(record_fields::recovery_decision), problems);
-  RecoveryDecision decision{.replay = read_item_ids(fields, "replay", false),
-                            .waive = read_item_ids(fields, "waive", false),
-                            .cancel = read_item_ids(fields, "cancel", false)};
+  RecoveryDecision decision{.replay = read_item_ids(fields, "replay"),
+                            .waive = read_item_ids(fields, "waive"),
+                            .cancel = read_item_ids(fields, "cancel")};
   if (const JsonValue* bookings = fields.find("book", false, JsonValue::Kind::object))
     for (const JsonValue& one : bookings->below) {
       const auto account = AccountId::from(one.text);
@@ -58,11 +65,6 @@ RecoveryDecision read_recovery_decision(const JsonValue& value, std::vector<Refu
   if (const JsonValue* skipped = fields.find("skipped", false, JsonValue::Kind::object))
     for (const JsonValue& one : skipped->below) decision.skipped[one.name] = one.text;
   return decision;
-}
-
-void check_lost_transfers(const RecordCheck& check) {
-  JsonFields fields(check.value, "", names_of(record_fields::lost_transfers), check.problems);
-  read_item_ids(fields, "ids", true);
 }
 
 bool is_in_effect(const Record* hold) { return hold->value != idle_netting_hold; }
@@ -77,14 +79,9 @@ constinit const RecordType recovery_decision_type = decision_type(
     [](const RecordCheck& check) { read_recovery_decision(check.value, check.problems); },
     record_fields::recovery_decision);
 constinit const RecordType lost_transfers_type =
-    decision_type("lost_transfers", "transfers that a restore has lost, and that need not come again",
-                  check_lost_transfers, record_fields::lost_transfers);
-constinit const RecordType lost_payment_type = decision_type(
-    "lost_payment", "a payment that a restore has lost, and that people have booked by hand",
-    [](const RecordCheck& check) {
-      const JsonFields fields(check.value, "", names_of(record_fields::lost_payment), check.problems);
-    },
-    record_fields::lost_payment);
+    stored_waiver_type("lost_transfers", "transfers that a restore has lost, and that need not come again");
+constinit const RecordType lost_payment_type = stored_waiver_type(
+    "lost_payment", "a payment that a restore has lost, and that people have booked by hand");
 constinit const RecordType lost_request_type = decision_type(
     "lost_request", "a netting that a restore has lost, and that may be booked again",
     [](const RecordCheck&) {}, {}, Scope::compliance_write);

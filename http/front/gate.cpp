@@ -167,9 +167,7 @@ std::optional<Problem> stopped(Request& request, const GateRules& rules, const K
       return problem_of(std::move(query.refusal()), MoneyState::none);
   const auto* length = request.header("content-length");
   const bool empty = length ? *length == "0" : !request.header("transfer-encoding");
-  // Released clients resume with an empty object of any type.
-  const bool needs_json =
-      r.takes_body() && !r.file_body && !(empty && r.may_omit_body()) && r.body != Route::resumption;
+  const bool needs_json = r.takes_body() && !r.file_body && !(empty && r.may_omit_body());
   if (auto problem = check_body_headers(request, needs_json)) return problem;
   if (r.moves_money && !r.key_in_body)
     if (auto key = idempotency_key_of(request); !key)

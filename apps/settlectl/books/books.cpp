@@ -19,7 +19,7 @@ struct EntryFlags {
   std::vector<std::string> debits, credits;
   Parameters fields;
   std::string id, to, key;
-  bool preview = false, unrelated = false, no_transfer = false;
+  bool preview = false, unrelated = false;
 };
 
 json given_fields(const Parameters& fields) {
@@ -59,7 +59,6 @@ int add_entry(const Context& context, const EntryFlags& o) {
       body["lines"].push_back({{"account", line.substr(0, equals)}, {side, line.substr(equals + 1)}});
     }
   body["unrelated"] = o.unrelated;
-  body["no_transfer"] = o.no_transfer;
   ApiClient client(context);
   const auto path = std::string("/api/v1/journal-entries") + (o.preview ? "/preview" : ""),
              key = o.key.empty() ? fresh_key() : o.key;
@@ -248,7 +247,6 @@ void add_entry_commands(CLI::App& books, Line& line) {
     c->add_option("--reason", o->fields["reason"], "Why, for the journal and the approver")->required();
     c->add_option("--date", o->fields["date"], "The accounting date, which must be in an open period");
   }
-  add->add_flag("--no-transfer", o->no_transfer, "It is recorded, and has no effect");
   for (auto* c : {add, clear}) {
     c->add_option("--value-date", o->fields["value_date"], "The value date, which changes no figure");
     c->add_option("--payment", o->fields["payment"], "The payment of which it gives money back");

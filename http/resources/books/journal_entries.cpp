@@ -70,7 +70,6 @@ ProposeEntry journal_entry_body(Body& in) {
     if (!entry.payment) in.refuse_word("payment", *payment, verbatim("set_…"));
   }
   entry.unrelated = in.flag("unrelated", {"It only looks like the refund of a payment."});
-  entry.no_transfer = in.flag("no_transfer", {"It is recorded, and has no effect."});
   return request;
 }
 

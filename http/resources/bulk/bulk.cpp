@@ -82,11 +82,6 @@ Task rows(Call& call) {
       });
 }
 
-bool read_checked_unpaid(Body& in) {
-  return in.flag("checked_unpaid", {"Resumes a file although one that a restore has lost has paid the same "
-                                    "rows. An approval only records it."});
-}
-
 ChangeBulk bulk_approval_body(Body& in) {
   in.named("BulkApproval");
   ChangeBulk request{.step = BulkStep::approve};
@@ -94,13 +89,15 @@ ChangeBulk bulk_approval_body(Body& in) {
   request.allow_repeat = in.flag("allow_repeat", {"What approved files pay, too, is due once more."});
   request.repeat_of = read_repeat_of(in);
   request.allow_matches_up_to = read_allow_matches_up_to(in);
-  request.checked_unpaid = read_checked_unpaid(in);
   return request;
 }
 
 ChangeBulk bulk_resumption_body(Body& in) {
   in.named("BulkResumption");
-  return {.step = BulkStep::resume, .checked_unpaid = read_checked_unpaid(in)};
+  return {
+      .step = BulkStep::resume,
+      .checked_unpaid = in.flag(
+          "checked_unpaid", {"Resumes a file although one that a restore has lost has paid the same rows."})};
 }
 
 Task approve_file(Call& call) {
