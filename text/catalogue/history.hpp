@@ -19,8 +19,8 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "le fichier contient une ligne du {day}, et les paiements de ce jour sont archivés"},
     {"days_after", "a statement that begins after {day}", "un relevé qui commence après le {day}"},
     {"verified_without_archive",
-     "Archived settlements: {count}. To check them: settlectl evidence check MANIFEST",
-     "Règlements archivés : {count}. Pour les vérifier : settlectl evidence check MANIFEST"},
+     "Archived settlements: {count}. To check them: settlectl evidence check MANIFEST --key KEY",
+     "Règlements archivés : {count}. Pour les vérifier : settlectl evidence check MANIFEST --key KEY"},
     {"download_cut", "The statement is incomplete, because the connection has ended. Ask for it again.",
      "Le relevé est incomplet, car la connexion a été coupée. Demandez-le à nouveau."},
 
@@ -29,10 +29,9 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "Indiquez un paiement par son identifiant (set_…), ou une période : --from 2026-11-01 --to 2026-11-30"},
     {"evidence_in_archive",
      "This is archived, in whole or in part. The files of its month are its evidence: settlectl evidence "
-     "export "
-     "check MANIFEST",
+     "check MANIFEST --key KEY",
      "Ces données sont archivées, en tout ou en partie. Les fichiers de leur mois en sont la preuve : "
-     "settlectl evidence check MANIFEST"},
+     "settlectl evidence check MANIFEST --key KEY"},
     {"no_seal_key",
      "Evidence is signed with SECRET_KEY, which neither the configuration nor {folder} has. Run this on the "
      "server, with --config.",
@@ -48,10 +47,6 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
     {"evidence_rows", "Rows that no seal includes, and that only this export has signed: {rows}.",
      "Lignes signées seulement lors de l'export : {rows}."},
     {"evidence_signed_by", "Signed by {key}", "Signé par {key}"},
-    {"compare_the_key",
-     "Anybody can sign a file. To be sure that the institution did, name its public key with --key.",
-     "N'importe qui peut signer un fichier. Pour être sûr qu'il vient de l'établissement, indiquez sa clé "
-     "publique avec --key."},
     {"details_missing",
      "The files with names and numbers are not here. That is right only if the month was made anonymous.",
      "Les fichiers des noms et des numéros sont absents. Ce n'est normal que si le mois a été anonymisé."},
@@ -112,10 +107,6 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
     {"no_evidence_meanwhile", "No evidence is exported: {cause}", "Aucune preuve n'est exportée : {cause}"},
     {"resealed", "The nodes now trust the seals of this database, and seal the periods that have none.",
      "Les nœuds acceptent désormais les sceaux de cette base, et signent les périodes qui n'en ont pas."},
-    {"evidence_unproved",
-     "{file} fits its own signature, and its origin is not checked: {about}, exported at {time}.",
-     "{file} correspond à sa propre signature, et son origine n'est pas vérifiée : {about}, exporté le "
-     "{time}."},
     {"seal_of_other_key",
      "a seal is signed by the unknown key {key}. If the institution has used it before, add it to "
      "history.former_keys, and for webhooks set security.former_secret_key",

@@ -76,8 +76,7 @@ int check_evidence(const Context& context, const std::string& file, const std::s
   EvidenceCheck check;
   feed(check, open_input(file, SIZE_MAX));
   auto found = check.finish();
-  if (!key.empty() && key != found.public_key)
-    throw SecurityError(say_history("evidence_of_other_key", found.public_key));
+  if (key != found.public_key) throw SecurityError(say_history("evidence_of_other_key", found.public_key));
   const auto folder = std::filesystem::path(file).parent_path();
   const bool whole =
       found.files.empty() || (check_parts(folder, "ledger", found) && check_parts(folder, "details", found));
@@ -87,17 +86,14 @@ int check_evidence(const Context& context, const std::string& file, const std::s
                    {"about", found.about},
                    {"made_at", found.made_at},
                    {"key", found.public_key},
-                   {"key_checked", !key.empty()},
+                   {"key_checked", true},
                    {"seals", found.seals},
                    {"sealed_records", found.sealed_records},
                    {"rows", found.rows},
                    {"details_missing", !whole}});
     return exit_ok;
   }
-  if (key.empty())
-    print(say_history("evidence_unproved", file, found.about, found.made_at), Colour::yellow);
-  else
-    print(say_history("evidence_intact", file, found.about, found.made_at), Colour::green);
+  print(say_history("evidence_intact", file, found.about, found.made_at), Colour::green);
   if (found.seals > 0)
     print(say_history("evidence_sealed", grouped(found.sealed_records), grouped(found.seals),
                       found.last_sealed_at));
@@ -109,7 +105,6 @@ int check_evidence(const Context& context, const std::string& file, const std::s
   if (!whole) print(say_history("details_missing"), Colour::yellow);
   if (whole && std::ranges::any_of(found.files, is_encrypted)) print(say_history("details_encrypted"));
   print(say_history("evidence_signed_by", found.public_key));
-  if (key.empty()) print(say_history("compare_the_key"), Colour::yellow);
   return exit_ok;
 } catch (const SecurityError& wrong) {
   if (context.json) print_as_json({{"ok", false}, {"file", file}, {"fault", in_own(wrong.text)}});
@@ -225,19 +220,14 @@ void add_evidence(CLI::App& app, Line& line) {
   check->add_option("FILE", o->file, "The exported evidence, or the manifest of an archive")
       ->required()
       ->check(CLI::ExistingFile);
-  check->add_option("--key", o->key, "The public key that must have signed it");
+  check->add_option("--key", o->key, "The public key that must have signed it, as evidence key prints it")
+      ->required();
   auto* key = command(*evidence, "key", "Print the public key that signs seals and evidence",
                       "  settlectl evidence key\n");
   auto* again = command(*evidence, "reseal", "Accept a history whose seals were replaced. Needs SECRET_KEY",
                         "  settlectl evidence reseal --reason 'rows corrected, see report 12'\n");
   again->add_option("--reason", o->reason, "Why. It is kept with the former seal, in the table reseals")
       ->required();
-  // A release took them before any verb.
-  for (const auto& [flag, value] : {std::pair("--from", &o->from),
-                                    {"--to", &o->to},
-                                    {"--out", &o->file},
-                                    {"--database-url", &o->database_url}})
-    evidence->add_option(flag, *value)->group("");
   for (auto* c : {out, again})
     c->add_option("--database-url", o->database_url, "The database (default: the one in endpoint.json)");
   evidence->callback([=, &line] {

@@ -142,9 +142,12 @@ class Group {
   std::string check_cover() try {
     House house(*site_, "cover");
     auto proof = audit_cover(scenes_, house);
+    constexpr std::string_view before_key = "\nkey\t";
+    const auto key_at = proof.find(before_key) + before_key.size();
+    const auto key = proof.substr(key_at, proof.find('\n', key_at) - key_at);
     const auto passes = [&, file = folder_ / "cover.evidence"] {
       std::ofstream(file) << proof;
-      return settlectl({"evidence", "check", file}).code == 0;
+      return settlectl({"evidence", "check", file, "--key", key}).code == 0;
     };
     if (!passes()) return "the proof of cover fails its check";
     proof.insert(proof.find_first_of("123456789", proof.find("owed")), "1");
