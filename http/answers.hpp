@@ -40,17 +40,12 @@ void answer_part(PendingRequest& asker, const auto& all, std::int64_t cursor, in
   const auto [first, end, next] = slice_of(all, {cursor, limit}, name_of_item);
   answer_page(asker, std::span(all.begin() + first, all.begin() + end), next, shape);
 }
-/// The same for a Route::whole_list. Released clients read its items under `name`, so they stand there, too.
+/// The same for a Route::whole_list.
 template <class Name = Nameless>
-void answer_list(PendingRequest& asker, std::string_view name, const auto& all, const auto& shape,
-                 const Name& name_of_item = {}) {
+void answer_list(PendingRequest& asker, const auto& all, const auto& shape, const Name& name_of_item = {}) {
   const ListSlice slice = slice_of(all, asker.part, name_of_item);
   const std::ranges::subrange items(std::next(all.begin(), slice.first), std::next(all.begin(), slice.end));
-  answer_with(asker, 200, [&](Shape out) {
-    if (name != "data") out.list(name, items, shape);
-    out.list("data", items, shape);
-    out.text_or_null("next_cursor", cursor_text(slice.next_cursor));
-  });
+  answer_page(asker, items, slice.next_cursor, shape);
 }
 
 /// Answers with the actor's refusal and returns true; false if it did not refuse.

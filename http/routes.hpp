@@ -135,9 +135,9 @@ struct Resource {
   /// JSON Schemas by name, as a JSON object: of forms, of records, and of answers that are stored as JSON.
   std::string_view schemas = "{}";
   std::vector<Described> shapes = {};  // of the other answers and requests
-  /// An answer of answer_list: its schema, the member that released clients read, and the schema of an item.
+  /// An answer of answer_list: its schema, and the schema of an item.
   struct List {
-    const char *schema, *member, *item;
+    const char *schema, *item;
   };
   std::vector<List> lists = {};
   std::vector<Route> routes;

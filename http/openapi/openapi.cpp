@@ -495,16 +495,13 @@ void add_outcomes(Json& schemas) {
                          "partial: of a payout or a file. reversed: the money has gone back."}};
 }
 
-/// An answer that has nothing but an array is a list of one page (answer_list).
+/// An answer that has nothing but `data` is a list of one page (answer_list).
 void add_page_members(Json& schemas) {
   for (const Route& route : routes()) {
-    if (route.answer == "BankDirectory") continue;  // the value of one record
     const auto schema = schemas.find(std::string(route.answer));
     if (schema == schemas.end() || !schema->contains("properties")) continue;
     Json& members = schema->at("properties");
-    if (members.size() != 1 || !members.front().contains("items")) continue;
-    if (!members.contains("data")) (*schema)["required"].push_back("data");
-    members["data"] = Json(members.front());
+    if (members.size() != 1 || !members.contains("data")) continue;
     members["next_cursor"] = {{"type", Json::array({"string", "null"})}};
     (*schema)["required"].push_back("next_cursor");
   }
@@ -569,10 +566,10 @@ std::string make_document() {
   schemas.update(Json::parse(common_schemas));
   for (const Resource& resource : resources()) {
     schemas.update(Json::parse(resource.schemas));
-    for (const auto& [name, member, item] : resource.lists)
+    for (const auto& [name, item] : resource.lists)
       schemas[name] = {{"type", "object"},
-                       {"required", {member}},
-                       {"properties", {{member, {{"type", "array"}, {"items", ref(item)}}}}}};
+                       {"required", {"data"}},
+                       {"properties", {{"data", {{"type", "array"}, {"items", ref(item)}}}}}};
   }
   add_order_fields(schemas);
   widen_settlement(schemas);

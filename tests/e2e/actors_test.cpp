@@ -42,7 +42,7 @@ struct Supervised {
   nlohmann::json actor(const std::string& name) const {
     const auto reply = it.http().get("/api/v1/actors");
     if (reply.status != 200) return {};
-    const auto all = reply.json().at("actors");
+    const auto all = reply.json().at("data");
     for (const auto& one : all)
       if (one.at("name") == name) return one;
     return {};
@@ -97,7 +97,7 @@ struct Supervised {
 
 BOOST_FIXTURE_TEST_CASE(each_actor_is_restarted_once_and_then_parked_until_a_person_starts_it, Supervised) {
   std::set<std::string> kinds;
-  const auto all = it.http().get("/api/v1/actors").json().at("actors");
+  const auto all = it.http().get("/api/v1/actors").json().at("data");
   for (const auto& one : all) {
     kinds.insert(one.at("kind").get<std::string>());
     const std::string name = one.at("name");

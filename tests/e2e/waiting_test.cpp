@@ -142,7 +142,7 @@ BOOST_AUTO_TEST_CASE(a_window_that_makes_no_sense_is_refused) {
 BOOST_AUTO_TEST_CASE(a_calendar_is_replaced_as_a_whole_and_is_there_after_a_restart) {
   const auto calendar = [](const std::string& name) {
     const auto all = Running::it->http().get("/api/v1/calendars").json();
-    for (const auto& one : all.at("calendars"))
+    for (const auto& one : all.at("data"))
       if (one.at("name") == name) return one;
     return json();
   };

@@ -343,7 +343,7 @@ BOOST_AUTO_TEST_CASE(windows_are_put_shown_and_dropped) {
   BOOST_TEST(window.at("name") == "STAR UEMOA");
   BOOST_TEST(window.at("sessions").at(0).at("cut_off") == "15:00");
   BOOST_TEST(books->last_change.caller.client == "ops");
-  BOOST_TEST(get("/api/v1/windows").at("windows") == Json::array({window}));
+  BOOST_TEST(get("/api/v1/windows").at("data") == Json::array({window}));
   // What is shown can be put again.
   BOOST_TEST(put("/api/v1/windows/STAR%20UEMOA", window.dump())->status == 200);
   check_problem(put("/api/v1/windows/X", Json(window).dump()), 422, "invalid_value", "/name");
@@ -398,7 +398,7 @@ BOOST_AUTO_TEST_CASE(calendars_show_their_next_days_and_take_single_ones) {
     easter.days = 1;
     books->rules.calendars.push_back({"Federal Reserve", {easter}});
   }
-  const auto calendar = get("/api/v1/calendars").at("calendars").at(0);
+  const auto calendar = get("/api/v1/calendars").at("data").at(0);
   check_documented(calendar, "Calendar");
   BOOST_TEST(calendar.at("next").size() == 2U);
   BOOST_TEST(calendar.at("rules").at(0).at("days") == 1);
@@ -454,7 +454,7 @@ BOOST_AUTO_TEST_CASE(banks_are_suspended_by_their_bic) {
   BOOST_TEST(result->status == 200);
   const Json bank{{"bic", "DAKRSNDA"}, {"name", "Banque de Dakar"}, {"status", "suspended"}};
   BOOST_TEST(Json::parse(result->body) == bank);
-  BOOST_TEST(get("/api/v1/banks").at("banks") == Json::array({bank}));
+  BOOST_TEST(get("/api/v1/banks").at("data") == Json::array({bank}));
   check_problem(put("/api/v1/banks/dakar", R"({"status":"active"})"), 422, "invalid_value", "path:bic");
   check_problem(put("/api/v1/banks/DAKRSNDA", R"({"name":"x"})"), 422, "missing_field", "/status");
   check_problem(put("/api/v1/banks/DAKRSNDA", R"({"status":"closed"})"), 422, "invalid_value", "/status");
@@ -474,7 +474,7 @@ BOOST_AUTO_TEST_CASE(a_record_is_set_shown_with_its_history_and_removed) {
   BOOST_TEST(books->last_record.caller.client == "ops");
   BOOST_TEST(put(path, R"({"value":{"name":"Abidjan"}})")->status == 200);
   BOOST_TEST(get(path).at("history").size() == 2U);
-  BOOST_TEST(get("/api/v1/records/participant").at("records").size() == 1U);
+  BOOST_TEST(get("/api/v1/records/participant").at("data").size() == 1U);
   const auto waits = put(path, R"({"value":{"name":"Lomé"},"reason":"two"})");
   BOOST_TEST(waits->status == 202);
   BOOST_TEST(Json::parse(waits->body).at("proposal").at("digest").get<std::string>().size() == 64U);
@@ -526,7 +526,7 @@ BOOST_AUTO_TEST_CASE(jobs_recovery_and_invariants_are_told) {
   check_documented(recovery, "Recovery");
   BOOST_TEST(recovery.at("found").at("CONFIRMING") == 3);
   BOOST_TEST(recovery.at("left") == 3);
-  auto job = get("/api/v1/jobs").at("jobs").at(0);
+  auto job = get("/api/v1/jobs").at("data").at(0);
   check_documented(job, "Job");
   BOOST_TEST(job.at("last_ok").is_null());
   // Without a body and its type, or with an empty object.

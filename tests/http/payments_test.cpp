@@ -243,7 +243,7 @@ BOOST_AUTO_TEST_CASE(a_route_is_explained_and_compared_with_other_weights) {
     books->way = explained(choice);
   }
   const std::string id = Json::parse(initiate(good())->body).at("id");
-  const auto explained = got("payments/" + id + "/routing").at("choices").at(0);
+  const auto explained = got("payments/" + id + "/routing").at("data").at(0);
   BOOST_TEST(explained.at("confirmed") == true);
   BOOST_TEST(explained.at("choice").at("connector") == "near");
   BOOST_TEST(explained.at("choice").at("ways").size() == 2U);

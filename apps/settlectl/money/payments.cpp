@@ -99,17 +99,17 @@ int show(const Context& context, const PaymentFlags& o) {
   ApiClient client(context);
   const auto path = "/api/v1/payments/" + percent_encoded(o.id);
   const auto payment = fetch(client, path);
-  const auto routing = text(payment, "type") == "receive" ? json{{"choices", json::array()}}
-                                                          : fetch(client, path + "/routing");
+  const auto routing =
+      text(payment, "type") == "receive" ? json{{"data", json::array()}} : fetch(client, path + "/routing");
   if (context.json) {
     auto all = payment;
-    all["routing"] = routing.at("choices");
+    all["routing"] = routing.at("data");
     std::puts(dumped(all).c_str());
     return exit_code_of_payment(payment);
   }
   print_payment(payment);
   print_legs(payment);
-  for (const auto& one : routing.at("choices")) print_route(one.at("choice"));
+  for (const auto& one : routing.at("data")) print_route(one.at("choice"));
   return exit_code_of_payment(payment);
 }
 

@@ -31,7 +31,7 @@ void print_actors(const Context& context, const json& actors) {
 
 int list_actors(const Context& context) {
   ApiClient client(context);
-  const auto actors = fetch(client, "/api/v1/actors").value("actors", json::array());
+  const auto actors = fetch(client, "/api/v1/actors").at("data");
   print_actors(context, actors);
   for (const auto& actor : actors)
     if (text(actor, "state") == "parked") return exit_failed;

@@ -74,7 +74,7 @@ void print_jobs(const json& jobs) {
 
 int list_jobs(const Context& context) {
   ApiClient client(context);
-  const auto jobs = fetch(client, "/api/v1/jobs").value("jobs", json::array());
+  const auto jobs = fetch(client, "/api/v1/jobs").at("data");
   if (context.json)
     print_json(jobs.get<std::vector<json>>());
   else
@@ -85,7 +85,7 @@ int list_jobs(const Context& context) {
 /// For a run that has outlasted its request. Null: a restart has ended it.
 json await_job(ApiClient& client, const std::string& name) {
   const auto look = [&] {
-    for (const auto& job : fetch(client, "/api/v1/jobs").value("jobs", json::array()))
+    for (const auto& job : fetch(client, "/api/v1/jobs").value("data", json::array()))
       if (text(job, "name") == name) return job;
     return json::object();
   };

@@ -19,7 +19,7 @@ bool ask_signatures(ApiClient& client, std::vector<Signature>& signatures) {
                           text(action, "requested_by"), "settlectl action"});
   const auto proposals = ask_if_there(client, "/api/v1/proposals");
   if (proposals.is_object())
-    for (const auto& record : proposals.at("records")) {
+    for (const auto& record : proposals.at("data")) {
       const auto what = text(record, "kind") + ' ' + name_to_type(record);
       signatures.push_back({"proposal", text(record, "kind") + '/' + text(record, "name"), what,
                             text(record, "changed_by"), "settlectl record approve " + what});

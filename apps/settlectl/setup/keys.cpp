@@ -113,7 +113,7 @@ int list_keys(const Context& context, const KeyFlags& o) {
   ApiClient api(context);
   const auto found =
       fetch(api, "/api/v1/keys" + (o.client.empty() ? "" : "?client=" + percent_encoded(o.client)))
-          .at("keys")
+          .at("data")
           .get<std::vector<json>>();
   if (context.json) {
     print_json(found);

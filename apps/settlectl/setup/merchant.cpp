@@ -24,7 +24,7 @@ bool is_free_name(ApiClient& api, const std::string& name, const json& participa
   const auto known = api.get("/api/v1/records/participant/" + percent_encoded(name));
   if (known.status == 404) return true;
   const json current = parsed(known, api.url()).at("current"),
-             clients = fetch(api, "/api/v1/records/client").at("records");
+             clients = fetch(api, "/api/v1/records/client").at("data");
   return !current.is_null() && current.at("value") == participant &&
          std::none_of(clients.begin(), clients.end(),
                       [&](const json& one) { return text(one.at("value"), "participant") == name; });

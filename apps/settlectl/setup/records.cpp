@@ -65,7 +65,7 @@ int remove(const Context& context, const std::string& kind, const std::string& n
 
 std::vector<json> records(const Context& context, const std::string& kind) {
   ApiClient api(context);
-  return fetch(api, "/api/v1/records/" + percent_encoded(kind)).at("records").get<std::vector<json>>();
+  return fetch(api, "/api/v1/records/" + percent_encoded(kind)).at("data").get<std::vector<json>>();
 }
 
 int list(const Context& context, const std::string& kind) {

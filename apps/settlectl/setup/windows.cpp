@@ -67,7 +67,7 @@ void print_windows(const std::vector<json>& windows) {
 
 int list_windows(const Context& context) {
   ApiClient client(context);
-  const auto windows = fetch(client, "/api/v1/windows").value("windows", json::array());
+  const auto windows = fetch(client, "/api/v1/windows").at("data");
   if (context.json)
     print_json(windows.get<std::vector<json>>());
   else if (windows.empty())
@@ -112,7 +112,7 @@ json file_of(const std::string& path) {
 std::vector<json> windows_of(const std::string& path) {
   auto file = file_of(path);
   std::vector<json> windows;
-  if (file.is_object() && file.contains("windows")) file = file["windows"];
+  if (file.is_object() && file.contains("data")) file = file["data"];
   if (file.is_object())
     windows.push_back(std::move(file));
   else if (file.is_array())
@@ -176,7 +176,7 @@ void print_holidays(const std::vector<json>& calendars) {
 
 int list_calendars(const Context& context, const WindowFlags& o) {
   ApiClient client(context);
-  const auto calendars = fetch(client, "/api/v1/calendars").value("calendars", json::array());
+  const auto calendars = fetch(client, "/api/v1/calendars").at("data");
   std::vector<json> shown;
   for (const auto& calendar : calendars)
     if (o.name.empty() || text(calendar, "name") == o.name) shown.push_back(calendar);
@@ -192,8 +192,8 @@ int list_calendars(const Context& context, const WindowFlags& o) {
 /// of GET /api/v1/calendars, which must have a calendar of this name.
 json rules_of(const std::string& path, const std::string& name) {
   auto file = file_of(path);
-  if (file.is_object() && file.contains("calendars"))
-    for (const auto& one : json(file["calendars"]))
+  if (file.is_object() && file.contains("data"))
+    for (const auto& one : json(file["data"]))
       if (text(one, "name") == name) file = one;
   if (file.is_object() && file.contains("rules")) file = file["rules"];
   if (!file.is_array()) throw Stop(exit_data, say_ctl("ctl_no_rules", path, "{\"rules\":[…]}"));
@@ -252,7 +252,7 @@ void print_banks(const std::vector<json>& banks) {
 
 int list_banks(const Context& context) {
   ApiClient client(context);
-  const auto banks = fetch(client, "/api/v1/banks").value("banks", json::array());
+  const auto banks = fetch(client, "/api/v1/banks").at("data");
   if (context.json)
     print_json(banks.get<std::vector<json>>());
   else if (banks.empty())
@@ -267,7 +267,7 @@ int set_bank(const Context& context, const WindowFlags& o) {
   auto name = o.name;
   // Without --name, the bank keeps its name.
   if (name.empty())
-    for (const auto& bank : fetch(client, "/api/v1/banks").value("banks", json::array()))
+    for (const auto& bank : fetch(client, "/api/v1/banks").value("data", json::array()))
       if (text(bank, "bic") == o.bic) name = text(bank, "name");
   const auto answer = client.send("PUT", "/api/v1/banks/" + percent_encoded(o.bic),
                                   dumped({{"name", name}, {"status", o.status}}));

@@ -42,7 +42,7 @@ Task show_profiles(Call& call) {
               &FrontActors::banks, ReadConnectors{}, asker,
               [=](PendingRequest& t, const ConnectorsFound& running) {
                 if (bic.empty())
-                  return answer_list(t, "data", found.rules.banks, [&](Shape out, const auto& one) {
+                  return answer_list(t, found.rules.banks, [&](Shape out, const auto& one) {
                     profile_shape(out, one.second, running.connectors);
                   });
                 const BankProfile* bank = profile_of(found.rules, bic);
@@ -80,7 +80,7 @@ Resource bank_profile_resource() {
   "examples": [{"name": "Banque de Dakar", "status": "active", "supported_rails": ["LOCAL_ACH"], "currencies": ["XOF"]}]}
 })json",
           .shapes = {described<profile_shape>},
-          .lists = {{"BankProfiles", "data", "BankProfile"}},
+          .lists = {{"BankProfiles", "BankProfile"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/bank-profiles",

@@ -19,10 +19,10 @@ Task ask_one(Question question, int status = 200) {
 }
 
 Task ask_all() {
-  return ask<ConnectorsFound>(
-      &FrontActors::banks, ReadConnectors{}, [](PendingRequest& asker, const ConnectorsFound& found) {
-        answer_list(asker, "data", found.connectors, with(connector_shape, asker.lang));
-      });
+  return ask<ConnectorsFound>(&FrontActors::banks, ReadConnectors{},
+                              [](PendingRequest& asker, const ConnectorsFound& found) {
+                                answer_list(asker, found.connectors, with(connector_shape, asker.lang));
+                              });
 }
 
 Task list_connectors(Call& call) {
@@ -69,7 +69,7 @@ Task change_hold(Call& call) {
 
 Resource connector_resource() {
   return {.shapes = {described<connector_shape>},
-          .lists = {{"Connectors", "data", "Connector"}},
+          .lists = {{"Connectors", "Connector"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/connectors",

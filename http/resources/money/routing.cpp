@@ -45,7 +45,7 @@ Task explain(Call& call) {
                           say_payment("id_of_a_payment")});
           return;
         }
-        answer_list(asker, "choices", found.choices, [](Shape out, const RoutesFound::Choice& one) {
+        answer_list(asker, found.choices, [](Shape out, const RoutesFound::Choice& one) {
           out.text("settlement", one.settlement.text());
           out.flag("confirmed", confirmed(choice_in(one.choice)));
           out.json("choice", choice_in(one.choice));
@@ -150,7 +150,7 @@ Resource routing_resource() {
     "working": {"type": "boolean"}, "after_cut_off": {"type": "boolean"}, "number": {"type": "integer"}, "success": {"type": "integer"}, "answer_ms": {"type": "integer"},
     "cost": {"$ref": "#/components/schemas/AmountText"}, "funds": {"$ref": "#/components/schemas/AmountText"},
     "terms": {"$ref": "#/components/schemas/WayTerms"}, "score": {"type": "integer", "description": "0 to 1000: the terms, weighted."}}}}}},
-"Routing": {"type": "object", "required": ["choices"], "properties": {"choices": {"type": "array", "items": {"type": "object", "required": ["settlement", "confirmed", "choice"], "properties": {
+"Routing": {"type": "object", "required": ["data"], "properties": {"data": {"type": "array", "items": {"type": "object", "required": ["settlement", "confirmed", "choice"], "properties": {
   "settlement": {"type": "string"}, "confirmed": {"type": "boolean", "description": "The recorded facts lead to the same choice again."},
   "choice": {"$ref": "#/components/schemas/WayChoice"}}}}}}
 })json",

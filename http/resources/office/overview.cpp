@@ -89,9 +89,7 @@ Task show_volumes(Call& call) {
     call.errors.push_back(not_allowed("by", by, verbatim(sees_all ? "day, bank, participant" : "day")));
   return search<Volumes>(
       std::move(question),
-      [](PendingRequest& asker, const Volumes& found) {
-        answer_list(asker, "data", found.rows, volume_shape);
-      },
+      [](PendingRequest& asker, const Volumes& found) { answer_list(asker, found.rows, volume_shape); },
       say_office("fewer_days"));
 }
 
@@ -104,9 +102,7 @@ Task show_overview(Call& call) {
   only_activity_of(call.viewer(), question.visible);
   return search<Overview>(
       std::move(question),
-      [](PendingRequest& asker, const Overview& found) {
-        answer_list(asker, "data", found.currencies, day_shape);
-      },
+      [](PendingRequest& asker, const Overview& found) { answer_list(asker, found.currencies, day_shape); },
       Text());
 }
 
@@ -118,7 +114,7 @@ Task show_balances(Call& call) {
   const Task read = search<BalanceCourse>(
       ReadBalances{*id, {call.now - days * one_day, call.now}},
       [](PendingRequest& asker, const BalanceCourse& found) {
-        answer_list(asker, "data", found.balances, balance_shape);
+        answer_list(asker, found.balances, balance_shape);
       },
       say_office("fewer_days"));
   return [read, id = *id](FrontContext context, const PendingPtr& asker) {
@@ -129,9 +125,7 @@ Task show_balances(Call& call) {
 
 Resource overview_resource() {
   return {.shapes = {described<balance_shape>, described<day_shape>, described<volume_shape>},
-          .lists = {{"Balances", "data", "BalanceAt"},
-                    {"Overview", "data", "OverviewDay"},
-                    {"Volumes", "data", "Volume"}},
+          .lists = {{"Balances", "BalanceAt"}, {"Overview", "OverviewDay"}, {"Volumes", "Volume"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/overview",

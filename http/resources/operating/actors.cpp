@@ -33,10 +33,9 @@ void actor_shape(Shape out, const ActorView& actor) {
 
 Task list_actors(Call& call) {
   query_of(call);
-  return ask<ActorsFound>(&FrontActors::supervisor, ReadActors{},
-                          [](PendingRequest& asker, const ActorsFound& found) {
-                            answer_list(asker, "actors", found.actors, actor_shape);
-                          });
+  return ask<ActorsFound>(
+      &FrontActors::supervisor, ReadActors{},
+      [](PendingRequest& asker, const ActorsFound& found) { answer_list(asker, found.actors, actor_shape); });
 }
 
 template <class Change>
@@ -53,7 +52,7 @@ Task change_actor(Call& call) {
 
 Resource actor_resource() {
   return {.shapes = {described<actor_shape>},
-          .lists = {{"Actors", "actors", "Actor"}},
+          .lists = {{"Actors", "Actor"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/actors",

@@ -33,7 +33,7 @@ Task list_jobs(Call& call) {
   return ask<JobsReport>(&FrontActors::scheduler, ReadJobs{},
                          [](PendingRequest& asker, const JobsReport& report) {
                            if (refused(asker, report.refusal)) return;
-                           answer_list(asker, "jobs", report.jobs, with(job_shape, asker.lang));
+                           answer_list(asker, report.jobs, with(job_shape, asker.lang));
                          });
 }
 
@@ -108,7 +108,7 @@ Task invariants(Call& call) {
 
 Resource job_resource() {
   return {.shapes = {described<job_shape>, described<recovery_shape>, described<invariants_shape>},
-          .lists = {{"Jobs", "jobs", "Job"}},
+          .lists = {{"Jobs", "Job"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/recovery",

@@ -16,8 +16,7 @@ void bank_shape(Shape out, const BankProfile& bank) {
 Task list_banks(Call& call) {
   query_of(call);
   return ask_rules([](PendingRequest& asker, const Rules& rules) {
-    answer_list(asker, "banks", rules.banks,
-                [](Shape out, const auto& entry) { bank_shape(out, entry.second); });
+    answer_list(asker, rules.banks, [](Shape out, const auto& entry) { bank_shape(out, entry.second); });
   });
 }
 
@@ -42,7 +41,7 @@ Resource bank_resource() {
   "name": {"type": "string", "maxLength": 140}, "status": {"enum": ["active", "suspended"]}}}
 })json",
           .shapes = {described<bank_shape>},
-          .lists = {{"Banks", "banks", "Bank"}},
+          .lists = {{"Banks", "Bank"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/banks",

@@ -22,7 +22,7 @@ void calendar_shape(Shape out, const Calendar& calendar, int year) {
 Task list_calendars(Call& call) {
   query_of(call);
   return ask_rules([year = call.year()](PendingRequest& asker, const Rules& rules) {
-    answer_list(asker, "calendars", rules.calendars, with(calendar_shape, year));
+    answer_list(asker, rules.calendars, with(calendar_shape, year));
   });
 }
 
@@ -81,7 +81,7 @@ Resource calendar_resource() {
     "provisional": {"type": "boolean", "description": "Subject to an announcement: look again."}}}}}}
 })json",
           .shapes = {described<holiday_body>},
-          .lists = {{"Calendars", "calendars", "Calendar"}},
+          .lists = {{"Calendars", "Calendar"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/calendars",

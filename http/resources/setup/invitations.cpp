@@ -105,7 +105,7 @@ Task list_invitations(Call& call) {
   query_of(call);
   return [caller = call.acting(), now = call.now](FrontContext context, const PendingPtr& asker) {
     answer_list(
-        *asker, "data", invitations_seen_by(caller, context, now),
+        *asker, invitations_seen_by(caller, context, now),
         [](Shape out, const Invitation& one) { invitation_shape(out, one, ""); }, &Invitation::id);
   };
 }
@@ -168,7 +168,7 @@ void link_rows(Shape out, const std::string& token) {
 
 Resource invitation_resource() {
   return {.shapes = {described<invitation_body>, described<invitation_shape>},
-          .lists = {{"Invitations", "data", "Invitation"}},
+          .lists = {{"Invitations", "Invitation"}},
           .routes = {
               {.method = "POST",
                .pattern = "/api/v1/invitations",

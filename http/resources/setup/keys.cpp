@@ -98,16 +98,13 @@ Task list_keys(Call& call) {
   const auto query = query_of(call, {"client"});
   if (!query) return {};
   const std::string client = (*query)["client"];
-  // A program of an earlier release takes the whole list for its own keys.
-  const bool whole_team =
-      call.gate.controls >= 2 || !client.empty() || call.client().scopes.has(Scope::clients_write);
   return [=, caller = call.acting(), now = call.now](FrontContext context, const PendingPtr& asker) {
     context.ask<RecordsFound>(
         &FrontActors::ledger, all_keys(), asker,
         [=, keys = context.self->state.keys](PendingRequest& t, const RecordsFound& found) {
-          const auto all = keys_seen_by(caller, found.records, whole_team);
+          const auto all = keys_seen_by(caller, found.records, true);
           answer_list(
-              t, "keys", client.empty() ? all : keys_of(client, all),
+              t, client.empty() ? all : keys_of(client, all),
               [&](Shape out, const AccessKey& key) { key_shape(out, key, keys->last_used(key.id), now); },
               &AccessKey::id);
         });
@@ -318,7 +315,7 @@ Task with_key(const Client& client, const std::string& id, const WithKey& next, 
 
 Resource key_resource() {
   return {.shapes = {described<new_key_body>, described<key_rotation_body>, described<key_shape>},
-          .lists = {{"Keys", "keys", "Key"}},
+          .lists = {{"Keys", "Key"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/keys",

@@ -89,7 +89,7 @@ const RecordType* type_in_path(Call& call, bool for_a_decision = false) {
 
 void answer_with_records(PendingRequest& asker, const std::vector<const Record*>& records) {
   answer_list(
-      asker, "records", records, [](Shape out, const Record* record) { record_shape(out, *record); },
+      asker, records, [](Shape out, const Record* record) { record_shape(out, *record); },
       [](const Record* record) { return record->kind + '/' + record->name; });
 }
 
@@ -300,7 +300,7 @@ Resource record_resource() {
       Errc::connector_in_use,   Errc::period_closed,      Errc::account_unavailable, Errc::blocked_party,
       Errc::netting_infeasible, Errc::bank_suspended,     Errc::wrong_code,          Errc::account_exists};
   return {.shapes = {described<record_change_body>, described<record_shape>, described<story_shape>},
-          .lists = {{"Records", "records", "Record"}},
+          .lists = {{"Records", "Record"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/proposals",

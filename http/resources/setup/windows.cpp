@@ -10,9 +10,8 @@ void window_shape(Shape out, const WindowDefinition& window) { stored_shape(out,
 
 Task list_windows(Call& call) {
   query_of(call);
-  return ask_rules([](PendingRequest& asker, const Rules& rules) {
-    answer_list(asker, "windows", rules.windows, window_shape);
-  });
+  return ask_rules(
+      [](PendingRequest& asker, const Rules& rules) { answer_list(asker, rules.windows, window_shape); });
 }
 
 void next_window_shape(Shape out, const WindowAnswer& answer, Lang lang) {
@@ -85,7 +84,7 @@ Resource window_resource() {
   "examples": [{"currency": "XOF", "zone": "Africa/Abidjan", "weekdays": [1, 2, 3, 4, 5], "calendar": "UEMOA", "sessions": [{"opens": "08:00", "closes": "15:30", "cut_off": "15:00"}]}]}
 })json",
           .shapes = {described<next_window_shape>},
-          .lists = {{"Windows", "windows", "Window"}},
+          .lists = {{"Windows", "Window"}},
           .routes = {
               {.method = "GET",
                .pattern = "/api/v1/windows",

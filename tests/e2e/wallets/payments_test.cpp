@@ -113,7 +113,7 @@ BOOST_AUTO_TEST_CASE(money_goes_from_one_operator_to_the_other) {
   for (const auto& leg : legs)
     BOOST_TEST(timeline.find(leg.at("id").get<std::string>()) != std::string::npos);
   BOOST_TEST(timeline.find(ama) == std::string::npos);
-  const auto routing = get("payments/" + sent.text("id") + "/routing").json().at("choices");
+  const auto routing = get("payments/" + sent.text("id") + "/routing").json().at("data");
   BOOST_REQUIRE(routing.size() == 2U);
   for (const auto& one : routing) BOOST_TEST(one.at("confirmed") == true);
 }
