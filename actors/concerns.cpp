@@ -17,6 +17,8 @@ ConcernKind kind_of_health_item(std::string_view name) {
                                                    {"recovery", K::not_ready},
                                                    {"rules", K::not_ready},
                                                    {"owner", K::not_ready},
+                                                   {"connectors", K::not_ready},
+                                                   {"orders", K::not_ready},
                                                    {"database", K::database},
                                                    {"ledger", K::database},
                                                    {"sending", K::sends_stopped},
@@ -46,13 +48,12 @@ void add_health(const HealthReport& report, std::vector<Concern>& all) {
     const ConcernKind kind = kind_of_health_item(item.name);
     // The ledger comes first, and names the cause.
     if (kind == ConcernKind::database && std::ranges::count(all, kind, &Concern::kind) > 0) continue;
-    all.push_back({kind, item.name, verbatim(item.name + ": " + item.detail)});
+    all.push_back({kind, item.name,
+                   item.name == "connectors" ? say_concern("no_connector_runs")
+                                             : verbatim(item.name + ": " + item.detail)});
     explains_readiness = explains_readiness || all.back().needs_a_person();
   }
-  if (explains_readiness) return;
-  const bool has_rail = std::ranges::any_of(
-      report.items, [](const HealthItem& item) { return item.name.starts_with("rail:"); });
-  all.push_back({ConcernKind::not_ready, "", has_rail ? Text() : say_concern("no_connector_runs")});
+  if (!explains_readiness) all.push_back({ConcernKind::not_ready, "", Text()});
 }
 
 void add_jobs(const JobsReport& report, Micros started_at, Micros now, std::vector<Concern>& all) {

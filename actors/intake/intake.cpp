@@ -2,6 +2,7 @@
 #include "domain/settlements/kinds.hpp"
 #include "text/card_numbers.hpp"
 #include "text/catalogue/accounts.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/controls.hpp"
 
 #include <caf/send.hpp>
@@ -231,16 +232,22 @@ IntakeWithTimers::behavior_type intake(IntakeSelf self, IntakeSettings settings)
           report.items.push_back({"calendars", false, look});
         // Orders for a full rail are refused. If all rails are full, a load balancer should choose another
         // server.
-        bool any_room = false;
+        bool any_open = false, any_room = false;
         for (std::size_t i = 0; i < s.settings.rules.size(); ++i) {
           if (!s.settings.rails[i]) continue;
           const auto& connector = s.settings.rules[i].connector;
           const auto room = static_cast<std::int64_t>(room_on(s, i));
+          any_open = any_open || s.settings.rules[i].open;
           any_room = any_room || (room > 0 && s.settings.rules[i].open);
           if (room == 0)
             report.items.push_back({"room:" + connector, false, bank_is_full(s, i).detail.in(Lang::en)});
           report.rails.push_back({connector, static_cast<std::int64_t>(s.in_flight.load()[i]), room});
         }
+        if (!any_open)
+          report.items.push_back({"connectors", false, say_concern("no_connector_runs").in(Lang::en)});
+        else if (!any_room)
+          report.items.push_back(
+              {"orders", false, "each active connector is full. Wait until its bank answers"});
         report.ready = report.ready && any_room;
         if (const auto parked = s.in_flight.count(Phase::parked); parked > 0)
           report.items.push_back({"parked", false, std::to_string(parked) + " settlements need a person"});

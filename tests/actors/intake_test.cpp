@@ -365,6 +365,34 @@ BOOST_AUTO_TEST_CASE(an_intake_that_cannot_have_its_rules_says_so_and_asks_again
   BOOST_TEST(named);
 }
 
+BOOST_AUTO_TEST_CASE(an_intake_without_an_active_connector_that_has_room_says_why_it_is_not_ready) {
+  const auto causes = [this](const IntakeActor& intake) {
+    const auto health = world.ask<HealthReport>(intake, ReadHealth{});
+    BOOST_TEST(!health.ready);
+    std::string names;
+    for (const auto& item : health.items)
+      if (!item.ok) names += item.name + ' ';
+    return names;
+  };
+  IntakeSettings idle{
+      .policy = policy, .zone_offset = utc, .clock = world.wall(), .ids = world.ids(), .ledger = writer};
+  const auto start_idle = [&] {
+    auto started = caf::actor_cast<IntakeActor>(world.system().spawn(settled::intake, idle));
+    world.settle();
+    return started;
+  };
+  BOOST_TEST(causes(start_idle()) == "connectors ");
+  idle.rules = {{.connector = "bank", .banks = {"*"}, .methods = {}, .open = false}};
+  idle.rails = {context()};
+  BOOST_TEST(causes(start_idle()) == "connectors ");
+
+  in_flight_max = 1;
+  rail->on_send = [] { return reply(Outcome::completed, 10s); };
+  const auto full = start();
+  submit(full, "k");
+  BOOST_TEST(causes(full) == "room:bank orders ");
+}
+
 BOOST_AUTO_TEST_CASE(an_order_that_waits_is_counted_once_however_often_it_is_seen) {
   const auto intake = start();
   owe_each_other(intake);
