@@ -17,9 +17,11 @@ Micros last_send_over(const SettlementState& state) {
 }
 
 std::string proof_of_absence(const SettlementState& state, Micros asked_at) {
+  const auto final_after = state.context->capability.not_found_final_after;
+  if (!final_after) return "the bank said 'not found', and no send was in doubt";
   const auto waited_ms = (asked_at - last_send_over(state)) / 1000;
   return "the bank said 'not found' " + std::to_string(waited_ms) + " ms after the send (final after " +
-         std::to_string(state.context->capability.not_found_final_after.count()) + " ms)";
+         std::to_string(final_after->count()) + " ms)";
 }
 
 /// True for a 'not found' of a bank that was asked late enough after the last send.
@@ -31,9 +33,13 @@ bool final_not_found(const SettlementState& state, const Attempt& attempt, Micro
   if (const Settlement& s = state.settlement;
       s.status != Status::FUNDS_LOCKED && s.last_sent_at < state.context->moved_at())
     return false;
+  // Without the bank's promise, 'not found' ends no doubt. In FUNDS_LOCKED the books have none: each send was
+  // turned away or proven absent. Such an order must still be able to leave, or to expire.
+  if (!bank.not_found_final_after && state.settlement->status != Status::FUNDS_LOCKED) return false;
   return attempt.answer.outcome == Outcome::not_found && attempt.kind == Attempt::Kind::inquiry &&
          bank.status_by_reference &&
-         asked_at - last_send_over(state) >= std::chrono::microseconds(bank.not_found_final_after).count();
+         asked_at - last_send_over(state) >=
+             micros(bank.not_found_final_after.value_or(std::chrono::milliseconds(0)));
 }
 
 /// True for a 'not found' that proves that the bank never had the payment.

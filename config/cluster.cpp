@@ -23,6 +23,14 @@ bool is_for_money(std::string_view name) {
                            "hub.token", "hub.ca_file"};
   return std::ranges::any_of(sections, begins) && std::ranges::none_of(own, begins);
 }
+
+/// Nodes compare only the names that both have. Version 0.5.0 has other defaults for two settings, so the
+/// same file gives it other values. These two have names that it does not know.
+std::string name_among_digests(const std::string& connector, const std::string& setting) {
+  if (setting == "priority" || setting == "not_found_final_after_ms")
+    return setting + " of connector." + connector;
+  return "connector." + connector + '.' + setting;
+}
 }  // namespace
 
 std::pair<std::string, std::uint16_t> host_and_port_of(const ClusterConfig& cluster) {
@@ -115,7 +123,7 @@ std::string digests_of_money_settings(const Config& config, const std::vector<Co
     names += connector.name + '\n';
     for (const auto& key : connector_settings(types, find_type(types, connector.type)))
       if (!key.secret && !key.name.ends_with("_file"))
-        add("connector." + connector.name + '.' + key.name, key.show(connector));
+        add(name_among_digests(connector.name, key.name), key.show(connector));
   }
   add("connectors", names);
   return digests.done();

@@ -353,6 +353,9 @@ class Loader {
       if (const auto* setting = find_setting(settings, name)) {
         apply(*setting, target, raw_from(value), line, "connector." + name);
         sources_[connector_name(i, name)] = line.substr(0, line.size() - 2);
+      } else if (type && std::ranges::contains(type->always_on, name)) {
+        if (value.value_exact<bool>() != true)
+          problem(line + "connector." + name + " cannot be turned off. Remove this line.");
       } else if (type) {  // with a wrong type, which is reported, its own settings are not known
         unknown_to(*type, name, line, names_of(settings));
       }

@@ -11,6 +11,7 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 
 namespace settled {
@@ -42,6 +43,7 @@ struct ConnectorContext {
   std::function<std::shared_ptr<const Records>()> records = {};
   bool has_dual_approval = false;  // its settings are a record, and not from the configuration file
   bool has_production_rules = false;
+  std::set<std::string> sent_without_payee = {};  // as in ConnectorPast
 };
 
 /// What a connector to wallets can do.
@@ -53,7 +55,7 @@ struct WalletServices {
 
 struct ConnectorType {
   ConnectorSchema schema;
-  /// The setting not_found_final_after_ms replaces the last member.
+  /// The setting not_found_final_after_ms replaces its member of that name.
   Capability capability;
   /// It reaches wallets by their phone number. Then the `banks` of the connector are operators.
   bool wallets = false;

@@ -62,6 +62,23 @@ Setting<ConnectorConfig> multiplier_setting() {
           .kind = SettingKind::number};
 }
 
+Setting<ConnectorConfig> not_found_setting() {
+  const Range range{0, 86'400'000, "milliseconds"};
+  return {.name = "not_found_final_after_ms",
+          .allowed = range.text(),
+          .set = [range](ConnectorConfig& c, const RawValue& raw) -> std::optional<std::string> {
+            std::int64_t ms = c.not_found_final_after.value_or(std::chrono::minutes(1)).count();
+            if (auto wrong = read_number(raw, range, ms)) return wrong;
+            c.not_found_final_after = std::chrono::milliseconds(ms);
+            return std::nullopt;
+          },
+          .show =
+              [](const ConnectorConfig& c) {
+                return c.not_found_final_after ? std::to_string(c.not_found_final_after->count()) : "";
+              },
+          .kind = SettingKind::number};
+}
+
 std::vector<Setting<ConnectorConfig>> breaker_and_retry_settings() {
   using C = ConnectorConfig;
   const auto time = [](const char* name, std::chrono::milliseconds C::*at, std::int64_t least) {
@@ -110,27 +127,29 @@ std::vector<Setting<ConnectorConfig>> connector_settings(const std::vector<Conne
     c.type = *s;
     return std::nullopt;
   };
+  auto banks = list<C>("banks", &C::banks, R"(BICs, operators such as "MTN-GH", or ["*"])");
+  // A new connector must not take the payments of every bank by an oversight.
+  banks.required = type && type->banks.empty();
   std::vector<Setting<C>> all{
       text<C>("name", &C::name, "1–64 characters, each name once")
           .means("its name in logs, metrics and the ledger"),
       std::move(type_setting).means("the protocol of the bank"),
-      list<C>("banks", &C::banks, R"(BICs, operators such as "MTN-GH", or ["*"])")
-          .means("payee banks; `*` is every bank"),
+      std::move(banks).means("payee banks; `*` is every bank"),
       list<C>("methods", &C::methods, "SWIFT, SEPA, LOCAL_ACH, MOCK", {"SWIFT", "SEPA", "LOCAL_ACH", "MOCK"})
           .means("methods of settlement"),
       choice<C>("status", &C::status, connector_statuses)
           .means("only an `active` one takes new orders, and only one in `testing` is certified"),
       number<C>("priority", &C::priority, 0, 1'000)
           .means("the lowest number that works gets the order. 0: it ranks as 100, and never stands in or "
-                 "gives way. In a record the default is 100"),
+                 "gives way"),
       number<C>("send_timeout_ms", &C::send_timeout, 100, 300'000, "milliseconds")
           .means("without an answer for so long, the outcome of a payment is unknown; longer than the bank's "
                  "own limit"),
       number<C>("inquiry_timeout_ms", &C::inquiry_timeout, 100, 300'000, "milliseconds")
           .means("how long an inquiry waits for an answer"),
-      number<C>("not_found_final_after_ms", &C::not_found_final_after, 0, 86'400'000, "milliseconds")
-          .means("so long after the last send, *not found* is final. The bank must promise this: a value "
-                 "that is too short can pay twice"),
+      not_found_setting().means(
+          "so long after the last send, *not found* is final. The bank must promise this: a value "
+          "that is too short can pay twice. Without a value, such a payment stays in doubt"),
       number<C>("in_flight_max", &C::in_flight_max, 1, 100'000)
           .means("payments that are sent and not answered; beyond it, orders wait with their money held"),
       number<C>("inquiries_per_s", &C::inquiries_per_s, 0, 100'000)
@@ -159,11 +178,12 @@ const ConnectorSchema* find_type(const std::vector<ConnectorSchema>& types, std:
 }
 
 ConnectorConfig connector_of(const ConnectorSchema& type) {
-  ConnectorConfig fresh{.type = type.type, .own = type.defaults};
-  if (!type.banks.empty()) fresh.banks = type.banks;
+  ConnectorConfig fresh{.type = type.type,
+                        .own = type.defaults,
+                        .banks = type.banks,
+                        .not_found_final_after = type.not_found_final_after};
   if (type.send_timeout.count() > 0) fresh.send_timeout = type.send_timeout;
   if (type.inquiry_timeout.count() > 0) fresh.inquiry_timeout = type.inquiry_timeout;
-  if (type.not_found_final_after.count() > 0) fresh.not_found_final_after = type.not_found_final_after;
   return fresh;
 }
 
@@ -187,6 +207,8 @@ std::vector<std::string> problems_of_connector(const ConnectorConfig& c,
   } catch (const SecurityError& wrong) {
     add(std::string("client_certificate: ") + wrong.what() + '.');
   }
+  if (c.banks.empty())
+    add(R"(banks is missing. Name the banks or operators that it pays, such as ["DAKRSNDA"], or write ["*"] for every bank.)");
   for (const auto& bank : c.banks)
     if (bank != "*" && !bank_or_operator_from(bank))
       add("banks has \"" + bank +

@@ -9,19 +9,22 @@
 
 namespace settled {
 
+/// The priority of a connector that names none, and the place of one with the priority 0.
+inline constexpr int usual_priority = 100;
+
 /// `connector_settings` says what each value means.
 struct ConnectorConfig {
   std::string name;
   std::string type;  // "rest_bank"; connectors/registry.cpp lists all
   /// The settings that only this type has, as the struct that its folder in connectors/ defines.
   std::any own;
-  std::vector<std::string> banks{"*"};
+  std::vector<std::string> banks{};
   std::vector<std::string> methods{"SWIFT", "SEPA", "LOCAL_ACH", "MOCK"};
   ConnectorStatus status = ConnectorStatus::active;
-  int priority = 0;
+  int priority = usual_priority;
   std::chrono::milliseconds send_timeout{15'000};
   std::chrono::milliseconds inquiry_timeout{5'000};
-  std::chrono::milliseconds not_found_final_after{30'000};
+  std::optional<std::chrono::milliseconds> not_found_final_after{};
   std::size_t in_flight_max = 256;
   std::size_t inquiries_per_s = 0;
   std::chrono::seconds health_every{60};
@@ -40,9 +43,6 @@ struct ConnectorConfig {
   double backoff_multiplier = 2;
   int jitter_percent = 10;
 };
-
-/// The priority of a record that names none, and the place of a connector without one.
-inline constexpr int usual_priority = 100;
 
 /// With the defaults of this type.
 ConnectorConfig connector_of(const ConnectorSchema& type);

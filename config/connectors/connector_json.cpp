@@ -18,17 +18,7 @@ std::vector<ConnectorSetting> record_settings(const std::vector<ConnectorSchema>
                                               const ConnectorSchema& type) {
   auto all = connector_settings(types, &type);
   std::erase_if(all, [](const ConnectorSetting& one) { return one.name == "name" || one.name == "type"; });
-  // In a file, the default is every bank. A new record must not take their payments by an oversight.
-  for (ConnectorSetting& one : all)
-    one.required = one.required || (one.name == "banks" && type.banks.empty());
   return all;
-}
-
-ConnectorConfig record_defaults(const ConnectorSchema& type) {
-  auto c = connector_of(type);
-  c.priority = usual_priority;
-  if (type.for_records) type.for_records(c.own);
-  return c;
 }
 
 JsonKind json_kind_of(SettingKind kind) {
@@ -70,7 +60,8 @@ std::string json_of(const ConnectorSetting& key, ConnectorConfig& c) {
   if (key.secret_in && !key.secret_in(c).reference().empty())
     return json_string(key.secret_in(c).reference());
   auto shown = key.show(c);
-  if (key.kind == SettingKind::number || key.kind == SettingKind::on_off) return shown;
+  if (key.kind == SettingKind::number || key.kind == SettingKind::on_off)
+    return shown.empty() ? "null" : shown;
   if (key.kind != SettingKind::list) return json_string(shown);
   std::vector<std::string> items;
   setting::read_list({.value = shown}, {}, items);
@@ -91,16 +82,18 @@ ConnectorConfig connector_from(const std::string& name, const std::string& value
                         verbatim(known)});
     return {};
   }
-  auto c = record_defaults(*type);
+  auto c = connector_of(*type);
   c.name = name;
   const JsonValue* given = JsonFields(record, "", {"type", "settings", "accounts"}, problems)
                                .find("settings", true, JsonKind::object);
   if (!given) return c;
   const auto keys = record_settings(types, *type);
-  std::vector<std::string_view> names;
-  names.reserve(keys.size());
+  std::vector<std::string_view> names(type->always_on.begin(), type->always_on.end());
   for (const ConnectorSetting& key : keys) names.emplace_back(key.name);
   JsonFields fields(*given, "/settings", names, problems);
+  for (const std::string& always : type->always_on)
+    if (const JsonValue* one = fields.find(always, false, JsonKind::boolean); one && one->text != "true")
+      fields.refuse(always, Errc::invalid_value, say_connector("always_on", always), verbatim("true"));
   for (const ConnectorSetting& key : keys)
     if (const JsonValue* one = fields.find(key.name, key.required, json_kind_of(key.kind)))
       if (auto wrong = take_setting(key, *one, sources, c); !wrong.empty())
@@ -127,7 +120,7 @@ std::vector<Refusal> refusals_of_connector(const ConnectorConfig& c,
 
 std::string settings_json(ConnectorConfig c, const std::vector<ConnectorSchema>& types) {
   const ConnectorSchema& type = *find_type(types, c.type);
-  auto defaults = record_defaults(type);
+  auto defaults = connector_of(type);
   JsonObject json;
   for (const ConnectorSetting& key : record_settings(types, type))
     if (const auto value = json_of(key, c); key.required || value != json_of(key, defaults))
@@ -137,7 +130,7 @@ std::string settings_json(ConnectorConfig c, const std::vector<ConnectorSchema>&
 
 std::string connector_types_json(const std::vector<ConnectorSchema>& types) {
   const auto described = [&](const ConnectorSchema& type) {
-    auto defaults = record_defaults(type);
+    auto defaults = connector_of(type);
     const auto row = [&](const ConnectorSetting& key) {
       const bool own = std::any_of(type.settings.begin(), type.settings.end(),
                                    [&](const auto& one) { return one.name == key.name; });

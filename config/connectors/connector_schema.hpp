@@ -8,6 +8,7 @@
 #include <any>
 #include <chrono>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,9 +28,11 @@ struct ConnectorSchema {
   Check problems{};
   /// Defaults of this type for settings that all connectors have. Empty or 0: the usual ones.
   std::vector<std::string> banks{};
-  std::chrono::milliseconds send_timeout{0}, inquiry_timeout{0}, not_found_final_after{0};
-  /// Changes the defaults for a record. Those of settled.toml must stay as they were released. May be empty.
-  std::function<void(std::any& own)> for_records{};
+  std::chrono::milliseconds send_timeout{0}, inquiry_timeout{0};
+  /// Only a type that leads to one known system can have this default. We invent no bank's promise.
+  std::optional<std::chrono::milliseconds> not_found_final_after{};
+  /// Switches that cannot be turned off. They are no settings, but people may write them as `true`.
+  std::vector<std::string> always_on{};
 };
 
 /// Own is the struct of the type's own settings.

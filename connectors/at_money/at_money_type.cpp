@@ -56,7 +56,9 @@ std::vector<std::string> AtMoneySettings::problems(const std::string& who, Envir
 }
 
 ConnectorType at_money_type() {
-  return {.schema = connector_schema<AtMoneySettings>("at_money", settings(), problems),
+  auto schema = connector_schema<AtMoneySettings>("at_money", settings(), problems);
+  schema.not_found_final_after = std::chrono::seconds(30);
+  return {.schema = std::move(schema),
           .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
           .make = make};

@@ -52,11 +52,12 @@ class Trial {
 
   /// It asks at least once. It goes on after a final 'not found', because that may prove false.
   void ask_until_verdict() {
+    const auto final_after = bank_.not_found_final_after;
     const auto until =
-        BootClock::now() + std::min<std::chrono::milliseconds>(bank_.not_found_final_after + 10s, 2min);
+        BootClock::now() + std::min<std::chrono::milliseconds>(final_after.value_or(2min) + 10s, 2min);
     int failures = 0;
     for (auto pause = 100ms; plan_.keep_going(); pause = std::min(2 * pause, 2'000ms)) {
-      const bool is_final = BootClock::now() - sent_at_ >= bank_.not_found_final_after;
+      const bool is_final = final_after && BootClock::now() - sent_at_ >= *final_after;
       const Outcome said = ask();
       if (said == Outcome::completed || said == Outcome::rejected) return;
       proved_absent_ = proved_absent_ || (said == Outcome::not_found && is_final);
@@ -232,15 +233,16 @@ std::string capabilities_json(const Capability& bank, const std::map<std::string
         .raw("holds", disproved || shown ? json_flag(!disproved) : "null")
         .done();
   };
+  const auto final_after = bank.not_found_final_after;
   return '[' +
          row("idempotent_by_reference", json_flag(bank.idempotent_by_reference), "duplicate",
              {Finding::paid_twice}) +
          ',' +
          row("status_by_reference", json_flag(bank.status_by_reference), "lost_answer",
              {Finding::no_not_found, Finding::no_verdict, Finding::wrong_belief}) +
-         ',' +
-         row("not_found_final_after_ms", std::to_string(bank.not_found_final_after.count()), "late_effect",
-             {Finding::not_found_too_early}) +
+         (final_after ? ',' + row("not_found_final_after_ms", std::to_string(final_after->count()),
+                                  "late_effect", {Finding::not_found_too_early})
+                      : "") +
          ']';
 }
 }  // namespace

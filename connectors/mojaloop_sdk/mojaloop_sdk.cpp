@@ -279,7 +279,9 @@ struct MojaloopSdk::Line : std::enable_shared_from_this<MojaloopSdk::Line> {
     const std::string& id = settlement.bank_reference;
     RailAnswer answer{
         .code = "3208", .detail = "the hub does not know the transfer " + id, .reached = Reached::bank};
-    if (memory.unknown_for(id) < settings.capability.not_found_final_after) return answer;
+    if (const auto after = settings.capability.not_found_final_after;
+        !after || memory.unknown_for(id) < *after)
+      return answer;
     // The hub announces a transfer only after it has recorded it. So this one was never real.
     answer.outcome = comes_unasked(settlement.order) ? Outcome::rejected : Outcome::not_found;
     return proven(std::move(answer), settlement.attempts - 1);

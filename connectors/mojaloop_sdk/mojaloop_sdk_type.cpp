@@ -72,7 +72,7 @@ std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
   settings.send_max = context.send_max;
   settings.inquiry_max = context.inquiry_max;
   settings.capability = context.capability;
-  settings.capability.not_found_final_after += settings.expiry;
+  if (auto& after = settings.capability.not_found_final_after) *after += settings.expiry;
   settings.on_call = std::move(context.on_call);
   return std::make_shared<MojaloopSdk>(std::move(settings), std::move(context.http));
 }
@@ -85,6 +85,7 @@ ConnectorType mojaloop_sdk_type() {
   schema.banks = {"MOJA-CI", "MOJA-GH"};
   schema.send_timeout = usual.send_max;
   schema.inquiry_timeout = usual.inquiry_max;
+  schema.not_found_final_after = std::chrono::seconds(30);
   return {.schema = std::move(schema),
           .capability = {.idempotent_by_reference = false,
                          .status_by_reference = true,

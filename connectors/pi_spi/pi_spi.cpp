@@ -127,6 +127,7 @@ ConnectorType pi_spi_type() {
   };
   auto schema = connector_schema<S>("pi_spi", settings, problems);
   schema.banks = {pi_spi_code};
+  schema.not_found_final_after = std::chrono::seconds(30);
   return {.schema = std::move(schema),
           .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,

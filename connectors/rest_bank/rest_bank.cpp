@@ -143,7 +143,8 @@ void RestBank::send(const SettlementPtr& settlement, int attempt, std::int64_t n
       .method = "POST",
       .headers = {std::string(idempotency_header) + ": " + settlement->reference,
                   "Content-Type: application/json"},
-      .body = encode_order(settlement, line_->settings.sends_beneficiary, line_->settings.payouts.bank),
+      .body = encode_order(settlement, !line_->settings.sent_without_payee.contains(settlement->reference),
+                           line_->settings.payouts.bank),
       .total_max = line_->settings.send_max,
       .handed_over_by = BootClock::time_point(std::chrono::microseconds(not_after))};
   line_->perform(

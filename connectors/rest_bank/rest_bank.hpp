@@ -22,6 +22,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -38,11 +39,12 @@ struct RestBankSettings {
   SignatureAlgorithm signing_algorithm = SignatureAlgorithm::rsa_sha256;
   std::shared_ptr<Signer> signer;  // of that key
   Secret bank_certificate;         // empty: the bank does not sign its answers
-  bool sends_beneficiary = false;
+  /// The references of payments that must be resent as they were first sent, without their payee.
+  std::set<std::string> sent_without_payee;
   PayoutOffer payouts = {};
   std::chrono::milliseconds send_max{15'000};
   std::chrono::milliseconds inquiry_max{5'000};
-  Capability capability{true, true, std::chrono::milliseconds(30'000)};
+  Capability capability{true, true};
   std::function<void(const CallRecord&)> on_call;  // may be empty; called on the client's thread
   std::function<std::int64_t()> unix_seconds;      // empty: the system's clock
   /// Everything that is wrong with these settings, a sentence each. Operators read them, so they name the
@@ -65,7 +67,7 @@ class RestBank final : public Connector, private StatementSource {
   StatementSource* statements() override { return this; }
 
   /// The exact bytes of the body of a send, for the ledger's digest: a function of the order alone.
-  static std::string encode_order(const Settlement& settlement, bool with_beneficiary = false,
+  static std::string encode_order(const Settlement& settlement, bool with_beneficiary = true,
                                   const std::string& paying_bank = {});
   /// What an answer to a send or an inquiry means. Pure functions, public for the tests.
   static RailAnswer read_send(const HttpResponse& response, const Settlement& settlement, int attempt);

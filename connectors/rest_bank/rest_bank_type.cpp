@@ -26,8 +26,6 @@ std::vector<Setting<RestBankSettings>> settings() {
           .means("how that key signs"),
       setting::secret<S>("bank_certificate", &S::bank_certificate)
           .means("PEM; one of these must have signed each answer. Empty: the bank does not sign"),
-      setting::on_off<S>("sends_beneficiary", &S::sends_beneficiary)
-          .means("an order tells the bank its payee's name and account. In a record the default is true"),
   };
   for (const auto& one : payout_settings()) all.push_back(setting::inside<S>(one, &S::payouts));
   return all;
@@ -48,6 +46,7 @@ std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
   settings.send_max = context.send_max;
   settings.inquiry_max = context.inquiry_max;
   settings.capability = context.capability;
+  settings.sent_without_payee = std::move(context.sent_without_payee);
   settings.on_call = std::move(context.on_call);
   if (!settings.signing_key.empty())
     settings.signer = context.signers->open(settings.signing_key.reveal(), settings.signing_algorithm);
@@ -58,7 +57,7 @@ std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
 
 ConnectorType rest_bank_type() {
   auto schema = connector_schema<RestBankSettings>("rest_bank", settings(), problems);
-  schema.for_records = [](std::any& own) { std::any_cast<RestBankSettings&>(own).sends_beneficiary = true; };
+  schema.always_on = {"sends_beneficiary"};
   return {
       .schema = std::move(schema),
       .capability = {.idempotent_by_reference = true, .status_by_reference = true},

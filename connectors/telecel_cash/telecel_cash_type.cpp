@@ -65,7 +65,9 @@ std::vector<std::string> TelecelCashSettings::problems(const std::string& who,
 }
 
 ConnectorType telecel_cash_type() {
-  return {.schema = connector_schema<TelecelCashSettings>("telecel_cash", settings(), problems),
+  auto schema = connector_schema<TelecelCashSettings>("telecel_cash", settings(), problems);
+  schema.not_found_final_after = std::chrono::seconds(30);
+  return {.schema = std::move(schema),
           .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
           .make = make};

@@ -24,6 +24,19 @@ const RecordType connector_record_type{.name = "connector",
                                        .at_once = true,
                                        .changed_at = "/api/v1/connectors/{name}"};
 
+std::string value_as_approved(const ConnectorRecord& record, const ConnectorPast& past) {
+  auto value = json_value_from(record.value).value_or(JsonValue{});
+  const auto settings = std::ranges::find(value.below, "settings", &JsonValue::name);
+  if (text_of(value, "type") != "rest_bank" || settings == value.below.end()) return record.value;
+  std::erase_if(settings->below, [](const JsonValue& one) {
+    return one.name == "sends_beneficiary" || one.kind == JsonKind::null;
+  });
+  const std::string not_found = "not_found_final_after_ms";
+  if (record.version == past.version_with_default && !settings->member(not_found))
+    settings->below.push_back({.kind = JsonKind::number, .name = not_found, .text = "30000", .below = {}});
+  return json_text(value);
+}
+
 bool leaves_its_bank(const std::string& value) {
   const auto record = json_value_from(value).value_or(JsonValue{});
   const JsonValue* settings = record.member("settings");

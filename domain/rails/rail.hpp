@@ -91,8 +91,9 @@ void hide_numbers(RailAnswer& answer, const SettlementOrder& order);
 struct Capability {
   bool idempotent_by_reference = false;  // a second send with the same reference does not pay again
   bool status_by_reference = false;      // we can ask the bank about a payment by our reference
-  /// A 'not found' is final if we ask later than this after the end of the last send.
-  std::chrono::milliseconds not_found_final_after{30'000};
+  /// A 'not found' is final if we ask later than this after the end of the last send. Nothing: the bank
+  /// has promised no time, so its 'not found' proves nothing.
+  std::optional<std::chrono::milliseconds> not_found_final_after = {};
   /// It finds a payment only by an id of its own. A restored backup may have lost that id.
   bool names_payments_itself = false;
   /// It never says "paid" in its answer to a send. So each payment needs an inquiry.

@@ -16,6 +16,7 @@ ConnectorConfig sandbox_connector(std::string name, std::string type, std::vecto
                                   std::any own) {
   ConnectorConfig out{
       .name = std::move(name), .type = std::move(type), .own = std::move(own), .banks = std::move(banks)};
+  out.priority = 0;  // It never stands in for a real bank.
   // The sandbox decides at once. With short limits, developers do not have to wait.
   out.not_found_final_after = 2s;
   out.send_timeout = out.inquiry_timeout = 5s;

@@ -191,7 +191,8 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
            .queue = type.capability.takes_files ? factory.queue_of(c.name) : nullptr,
            .records = factory.records,
            .has_dual_approval = rail.setup.source == ConnectorSource::record,
-           .has_production_rules = has_production_rules(factory.config.environment)});
+           .has_production_rules = has_production_rules(factory.config.environment),
+           .sent_without_payee = factory.past_of(c.name).sent_without_payee});
   } catch (const WrongSetting& wrong) {
     made.problems.push_back({Errc::invalid_value, "/settings/" + wrong.setting, wrong.text});
   } catch (const SecurityError& wrong) {
@@ -225,6 +226,11 @@ std::chrono::milliseconds rail_answer_max(const Config& config, const ConnectorC
   return config.settlement.send_begins_max + std::max(c.send_timeout, c.inquiry_timeout) + 2s;
 }
 }  // namespace
+
+ConnectorPast ConnectorFactory::past_of(const std::string& connector) const {
+  const auto found = pasts.find(connector);
+  return found == pasts.end() ? ConnectorPast{} : found->second;
+}
 
 MadeRail ConnectorFactory::of_file(const ConnectorConfig& c) const {
   const auto source = config.sandbox.enabled && is_sandbox_connector(c.name) ? ConnectorSource::sandbox

@@ -26,7 +26,9 @@ struct ConnectorFactory {
   std::function<std::string()> sandbox_callback_url;
   std::function<std::shared_ptr<FileQueue>(const std::string& connector)> queue_of;
   std::function<std::shared_ptr<const Records>()> records;
+  std::map<std::string, ConnectorPast> pasts = {};  // by connector; the manager reads them
 
+  ConnectorPast past_of(const std::string& connector) const;
   MadeRail of_file(const ConnectorConfig& c) const;
   /// With an unknown type, only the problems are set.
   MadeRail of_record(const ConnectorRecord& record) const;

@@ -45,6 +45,7 @@ std::string setting_of(const Refusal& problem) { return problem.field.substr(pro
 ConnectorManager::ConnectorManager(caf::actor_system& system, ConnectorManagerSettings settings)
     : system_(system), settings_(std::move(settings)) {
   for (const auto& one : registered_connectors(settings_.database)) known_[one.name] = one;
+  settings_.factory.pasts = connector_pasts(settings_.database);
 }
 
 void ConnectorManager::start() {
@@ -89,7 +90,10 @@ void ConnectorManager::follow_all(bool at_start) {
   const ConnectorFactory& factory = settings_.factory;
   const auto records = settings_.records();
   const auto follow_record = [&](const ConnectorRecord& record) {
-    follow(record.name, record.version, [&] { return factory.of_record(record); });
+    follow(record.name, record.version, [&] {
+      return factory.of_record(
+          {record.name, record.version, value_as_approved(record, factory.past_of(record.name))});
+    });
   };
   for (const ConnectorConfig& c : factory.config.connectors) {
     const auto record = std::find_if(records.begin(), records.end(),

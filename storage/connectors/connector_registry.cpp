@@ -18,11 +18,12 @@ void register_one(pqxx::work& tx, const RegisteredConnector& c) {
                       ") on conflict do nothing";
   const auto update = "update bank_connectors_registry set (" + columns + ") = (" + values +
                       ") where name = $1 and (" + columns + ") is distinct from (" + values + ')';
+  const auto final_after_ms = c.capability.not_found_final_after.transform(
+      [](std::chrono::milliseconds time) { return time.count(); });
   for (const auto& statement : {insert, update})
     tx.exec_params0(statement, c.name, c.type, c.capability.idempotent_by_reference,
-                    c.capability.status_by_reference, c.capability.not_found_final_after.count(), c.source,
-                    c.status, c.priority, c.settings, std::string(to_string(c.breaker)), c.address,
-                    c.moved_at);
+                    c.capability.status_by_reference, final_after_ms, c.source, c.status, c.priority,
+                    c.settings, std::string(to_string(c.breaker)), c.address, c.moved_at);
   for (const SecretInUse& secret : c.secrets)
     tx.exec_params0("insert into bank_connector_secrets values ($1, $2, $3, " + time_param(4) + ", " +
                         time_param(5) + ')',
@@ -61,6 +62,19 @@ std::vector<RegisteredConnector> registered_connectors(const DatabaseUrl& databa
         .moved_at = row["moved_at"].is_null() ? 0 : micros_from(row["moved_at"].c_str())});
     for (const auto state : {BreakerState::OPEN, BreakerState::HALF_OPEN})
       if (to_string(state) == row["circuit_breaker_state"].c_str()) one.breaker = state;
+  }
+  return all;
+}
+
+std::map<std::string, ConnectorPast> connector_pasts(const DatabaseUrl& database) {
+  const auto db = pg_connect(database);
+  std::map<std::string, ConnectorPast> all;
+  for (const auto& row : pqxx::nontransaction(*db).exec(
+           "select name, version_with_default, reference from bank_connectors_registry "
+           "left join unnest(sent_without_payee) reference on true")) {
+    ConnectorPast& past = all[row[0].c_str()];
+    past.version_with_default = row[1].as<std::int64_t>();
+    if (!row[2].is_null()) past.sent_without_payee.emplace(row[2].c_str());
   }
   return all;
 }

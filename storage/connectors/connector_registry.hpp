@@ -3,8 +3,11 @@
 // throws what libpqxx throws.
 #pragma once
 #include "domain/rails/breaker.hpp"
+#include "domain/rails/connector_record.hpp"
 #include "domain/rails/connector_setup.hpp"
 #include "storage/database_url.hpp"
+
+#include <map>
 
 namespace settled {
 
@@ -28,6 +31,8 @@ void register_connectors(const DatabaseUrl& database, const std::vector<Register
 
 /// With name, type, source, breaker, address and moved_at.
 std::vector<RegisteredConnector> registered_connectors(const DatabaseUrl& database);
+
+std::map<std::string, ConnectorPast> connector_pasts(const DatabaseUrl& database);
 
 /// True if a connector was ever active at this address.
 bool was_live(const DatabaseUrl& database, const std::string& address);

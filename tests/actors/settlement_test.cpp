@@ -265,6 +265,63 @@ BOOST_AUTO_TEST_CASE(after_the_timeout_a_payment_that_never_arrives_is_sent_agai
   BOOST_TEST(recorded(s.id).failure_code == "expired");
 }
 
+BOOST_AUTO_TEST_CASE(without_the_banks_promise_a_payment_that_is_not_found_stays_in_doubt) {
+  capability.not_found_final_after.reset();
+  const auto s = row();
+  rail->on_send = [] { return reply(Outcome::unknown); };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(2h);
+  BOOST_TEST(rail->sends.size() == 1U);
+  BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
+  BOOST_TEST(recorded(s.id).unknown_since != 0);
+  BOOST_TEST(!books->holds.at(s.id).ended);
+  rail->on_inquiry = [] { return reply(Outcome::completed); };
+  world.advance(10min);
+  BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
+}
+
+BOOST_AUTO_TEST_CASE(without_the_banks_promise_an_order_that_was_only_turned_away_still_expires) {
+  capability.not_found_final_after.reset();
+  const auto s = row();
+  rail->on_send = [] { return Reply{RailAnswer{.outcome = Outcome::not_sent, .code = "http_429"}}; };
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s);
+  world.advance(3min);
+  BOOST_TEST(!rail->inquiries.empty());
+  BOOST_TEST(recorded(s.id).failure_code == "expired");
+}
+
+BOOST_AUTO_TEST_CASE(without_the_banks_promise_an_unsent_order_of_a_restored_backup_is_asked_for_and_leaves) {
+  capability.not_found_final_after.reset();
+  in_quarantine = true;
+  const auto s = locked_only();
+  rail->on_inquiry = [] { return reply(Outcome::not_found); };
+  start(s, Start::recovered);
+  world.advance(10s);
+  BOOST_TEST(rail->sends.empty());
+  world.advance(10min);
+  BOOST_TEST(rail->sends.size() == 1U);
+  BOOST_TEST(recorded(s.id).status == Status::COMPLETED);
+}
+
+BOOST_AUTO_TEST_CASE(a_resend_that_the_bank_takes_for_another_order_never_releases_the_money) {
+  const auto s = row();
+  rail->on_send = [this] {
+    return rail->sends.size() == 1
+               ? reply(Outcome::unknown)
+               : Reply{RailAnswer{.outcome = Outcome::unknown, .code = "reference_reused"}};
+  };
+  rail->on_inquiry = [this] {
+    return reply(rail->sends.size() == 1 ? Outcome::not_found : Outcome::unknown);
+  };
+  start(s);
+  world.advance(1h);
+  BOOST_TEST(rail->sends.size() == 2U);
+  BOOST_TEST(recorded(s.id).status == Status::CONFIRMING);
+  BOOST_TEST(!books->holds.at(s.id).ended);
+}
+
 BOOST_AUTO_TEST_CASE(a_payment_that_proves_absent_after_its_cut_off_is_not_sent_again) {
   const auto s = row("k", until(1s));
   at_the_cut_off.state = WindowState::closed;

@@ -292,16 +292,24 @@ BOOST_AUTO_TEST_CASE(production_wants_an_sslmode_for_a_database_on_another_machi
 BOOST_AUTO_TEST_CASE(mtn_has_minutes_to_find_a_payment_and_production_wants_its_market) {
   const std::string shop =
       "[[connector]]\nname = \"mtn\"\ntype = \"mtn_momo\"\nurl = \"https://mtn.example\"\n"
-      "collection_subscription_key = \"env:K\"\ncollection_user = \"u\"\ncollection_key = \"env:K\"\n";
+      "collection_subscription_key = \"env:K\"\ncollection_user = \"u\"\ncollection_key = \"env:K\"\nbanks = "
+      "[\"MTN-GH\"]\n";
   write("settled.toml", shop);
   const auto left_out = in_production({"K=k"});
-  BOOST_TEST(contains(only_warning(left_out), "connector \"mtn\": target_environment"));
-  BOOST_TEST(left_out.config.connectors.at(0).not_found_final_after.count() == 300'000);
-  BOOST_TEST(load({}, {"K=k"}).warnings.empty());
+  BOOST_TEST(contains(only_problem(left_out), "connector \"mtn\": target_environment"));
+  BOOST_TEST(left_out.config.connectors.at(0).not_found_final_after.value().count() == 300'000);
+  BOOST_TEST(load({}, {"K=k"}).problems.empty());
   write("settled.toml", shop + "target_environment = \"mtnghana\"\nnot_found_final_after_ms = 60000\n");
   const auto given = in_production({"K=k", "SETTLED_STRICT=true"});
   BOOST_TEST(given.problems.empty());
-  BOOST_TEST(given.config.connectors.at(0).not_found_final_after.count() == 60'000);
+  BOOST_TEST(given.config.connectors.at(0).not_found_final_after.value().count() == 60'000);
+}
+
+BOOST_AUTO_TEST_CASE(a_connector_that_asks_for_the_payee_to_be_sent_is_taken) {
+  write("settled.toml",
+        "[[connector]]\nname = 'b1'\nurl = 'https://b1'\nkey_id = 'k'\nsecret = 'env:S'\nbanks = ['*']\n"
+        "sends_beneficiary = true\n");
+  BOOST_TEST(load({}, {"S=s"}).problems.empty());
 }
 
 BOOST_AUTO_TEST_CASE(a_connector_may_have_a_proxy_whose_password_is_never_shown) {
@@ -376,6 +384,8 @@ BOOST_AUTO_TEST_CASE(every_kind_of_bad_value_is_refused_by_name) {
       {"[[connector]]\nname = \"mtn_momo\"\ntype = \"on_us\"\n", "to the sandbox has this name"},
       {"[[connector]]\nnmae = \"b1\"\n", "nmae is not a key. Did you mean \"name\"?"},
       {"[[connector]]\nmethods = [\"FAX\"]\n", "names \"FAX\", which is not one of SWIFT"},
+      {"[[connector]]\nname = \"b1\"\n", "connector \"b1\": banks is missing."},
+      {"[[connector]]\nsends_beneficiary = false\n", "connector.sends_beneficiary cannot be turned off."},
       {"[[connector]]\nbanks = []\n", "is not a list of texts"},
       {"[[connector]]\nname = \"b1\"\nbanks = [\"not a bic\"]\n",
        "banks has \"not a bic\", which is not a BIC."},
@@ -424,7 +434,7 @@ BOOST_AUTO_TEST_CASE(what_the_connector_cannot_use_is_refused_before_the_start) 
     const RestBankSettings connector{
         .name = "b1", .base_url = url, .key_id = key_id, .secret = Secret("env:S", "s")};
     Config config;
-    config.connectors.push_back({.name = "b1", .type = "rest_bank", .own = connector});
+    config.connectors.push_back({.name = "b1", .type = "rest_bank", .own = connector, .banks = {"*"}});
     if (connector.problems().empty()) return;
     ++refused;
     BOOST_TEST(!problems(config, connector_schemas()).empty(), url << " with " << key_id);
@@ -518,7 +528,7 @@ BOOST_AUTO_TEST_CASE(secrets_come_from_their_reference_and_are_never_shown) {
 }
 
 BOOST_AUTO_TEST_CASE(a_type_of_connector_has_settings_that_no_other_type_knows) {
-  write("settled.toml", "[[connector]]\nname = \"house\"\ntype = \"on_us\"\n");
+  write("settled.toml", "[[connector]]\nname = \"house\"\ntype = \"on_us\"\nbanks = [\"*\"]\n");
   const auto loaded = load({});
   BOOST_TEST(loaded.problems.empty());
   BOOST_TEST(source(loaded, "connector[0].type") == "settled.toml:3");
@@ -547,7 +557,7 @@ BOOST_AUTO_TEST_CASE(a_variable_of_a_connector_makes_one_or_changes_the_one_of_t
   BOOST_TEST(entry(loaded, "connector[0].banks").value == "MOJA-CI,MOJA-GH");
 
   write("settled.toml",
-        "[[connector]]\nname = \"house\"\ntype = \"on_us\"\n"
+        "[[connector]]\nname = \"house\"\ntype = \"on_us\"\nbanks = [\"*\"]\n"
         "[[connector]]\nname = \"scheme\"\ntype = \"mojaloop_sdk\"\nurl = \"https://old.example\"\n");
   loaded = load({}, {"MOJALOOP_SDK_URL=https://sdk.example"});
   BOOST_TEST(loaded.problems.empty());
@@ -567,9 +577,9 @@ BOOST_AUTO_TEST_CASE(a_connector_is_shown_with_its_type_before_the_settings_that
   BOOST_TEST(
       shown ==
       "name=b1 type=rest_bank url= key_id= secret= bearer_token= signing_key= signing_algorithm=RSA-SHA256 "
-      "bank_certificate= sends_beneficiary=false paying_bank= slice_max= slices_in_flight_max=5000 "
-      "slices_per_account_max=5000 banks=* methods=SWIFT,SEPA,LOCAL_ACH,MOCK status=active "
-      "priority=0 send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms=30000 "
+      "bank_certificate= paying_bank= slice_max= slices_in_flight_max=5000 "
+      "slices_per_account_max=5000 banks= methods=SWIFT,SEPA,LOCAL_ACH,MOCK status=active "
+      "priority=100 send_timeout_ms=15000 inquiry_timeout_ms=5000 not_found_final_after_ms= "
       "in_flight_max=256 inquiries_per_s=0 health_every_s=60 proxy= ca_file= client_certificate= client_key= "
       "failure_threshold=0 success_threshold=0 timeout_ms=0 half_open_max_calls=0 "
       "inquiry_failure_threshold=0 inquiry_pause_ms=0 max_attempts=0 initial_delay_ms=250 max_delay_ms=10000 "
@@ -579,7 +589,7 @@ BOOST_AUTO_TEST_CASE(a_connector_is_shown_with_its_type_before_the_settings_that
 BOOST_AUTO_TEST_CASE(production_refuses_what_is_only_safe_in_development) {
   write("settled.toml",
         "environment = \"production\"\n[sandbox]\nenabled = true\n[[connector]]\nname = \"b1\"\n"
-        "url = \"http://b1\"\nkey_id = \"k\"\nsecret = \"env:S\"\n");
+        "banks = [\"*\"]\nurl = \"http://b1\"\nkey_id = \"k\"\nsecret = \"env:S\"\n");
   auto loaded = load({}, {"S=s"});
   BOOST_TEST(loaded.problems.size() == 4U);
   for (const auto& problem : loaded.problems)

@@ -83,11 +83,11 @@ BOOST_FIXTURE_TEST_CASE(our_orders_and_the_answers_of_the_sandbox_fit_the_openap
   s.order.metadata = R"({"creditor":"A Shop","creditor_account":"SN012"})";
   call(200, "/health", "/health");
   call(404, "/payments", "/payments?reference=R1");
-  const std::string id = call(201, "/payments", "/payments", RestBank::encode_order(s, true)).at("id");
+  const std::string id = call(201, "/payments", "/payments", RestBank::encode_order(s)).at("id");
   call(200, "/payments", "/payments?reference=R1");
   call(200, "/payments/{id}", "/payments/" + id);
   ++s.order.amount.minor;
-  call(409, "/payments", "/payments", RestBank::encode_order(s, true));
+  call(409, "/payments", "/payments", RestBank::encode_order(s));
   call(200, "/statements/{id}/transactions",
        "/statements/" + today + "/transactions?account=SBX-DAKRSNDA-XOF&currency=XOF");
 }

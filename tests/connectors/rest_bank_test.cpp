@@ -40,8 +40,9 @@ struct Rail {
   std::unique_ptr<RestBank> bank;
 
   explicit Rail(const std::string& url, const std::string& secret = "secret",
-                std::chrono::milliseconds send_max = 10s) {
+                std::chrono::milliseconds send_max = 10s, std::set<std::string> sent_without_payee = {}) {
     RestBankSettings settings;
+    settings.sent_without_payee = std::move(sent_without_payee);
     settings.base_url = url;
     settings.key_id = "sandbox";
     settings.secret = Secret("", secret);
@@ -279,6 +280,22 @@ BOOST_AUTO_TEST_CASE(the_wire_carries_what_the_protocol_asks) {
     BOOST_TEST(head.find(part) != std::string::npos, part);
   BOOST_TEST(head.ends_with("\r\n\r\n" + RestBank::encode_order(order("R1"))));
   BOOST_TEST(head.find("secret") == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(the_payee_is_sent_unless_the_bank_may_have_this_payment_without_one) {
+  std::string sent;
+  RawServer server([&sent](int, int, const std::string& request) {
+    sent = request;
+    return RawServer::ok("{}");
+  });
+  Rail rail(server.url(), "secret", 10s, {"R1"});
+  auto payment = order("R2");
+  payment.order.metadata = R"({"creditor":"A Shop","creditor_account":"SN012"})";
+  rail.send(payment);
+  BOOST_TEST(sent.ends_with(R"("method":"LOCAL_ACH","beneficiary":{"name":"A Shop","account":"SN012"}})"));
+  payment.reference = "R1";
+  rail.send(payment, 2);
+  BOOST_TEST(sent.ends_with(R"("method":"LOCAL_ACH"})"));
 }
 
 BOOST_AUTO_TEST_CASE(a_killed_bank_comes_back_on_its_port_and_knows_what_it_paid) {

@@ -28,7 +28,7 @@ struct SimBank::Plan {
 SimBank::Plan SimBank::plan_send(Record::Poison poison) {
   auto& chance = world_.chance();
   const std::int64_t longest = microseconds(settings_.send_lasts_max).count();
-  const std::int64_t final_after = microseconds(settings_.capability.not_found_final_after).count();
+  const std::int64_t final_after = microseconds(settings_.capability.not_found_final_after.value()).count();
   Plan plan;
   plan.begins = chance.per_mille(20) ? chance.between(0, microseconds(settings_.send_begins_max).count())
                                      : chance.between(0, 2 * millisecond);
@@ -112,7 +112,8 @@ void SimBank::send(const SettlementPtr& order, int attempt, std::int64_t, Done d
     if (answer.outcome == Outcome::not_sent)
       known.doubtful_until = world_.now();
     else if (answer.outcome == Outcome::unknown)
-      known.doubtful_until = world_.now() + microseconds(settings_.capability.not_found_final_after).count();
+      known.doubtful_until =
+          world_.now() + microseconds(settings_.capability.not_found_final_after.value()).count();
     if (verdict_.keeps())
       verdict_.note("bank: answers " + std::string(to_string(answer.outcome)) + " for " + order->reference);
     done(std::move(answer));

@@ -1,6 +1,7 @@
 // Databases of older versions, and empty ones, get the same schema.
 #include "domain/rules/rule_records.hpp"
 #include "postgres/postgres_cluster.hpp"
+#include "storage/connectors/connector_registry.hpp"
 #include "storage/migrations.hpp"
 #include "storage/write/pg_ledger_store.hpp"
 #include "tests/database_fixture.hpp"
@@ -163,6 +164,38 @@ BOOST_FIXTURE_TEST_CASE(each_settlement_of_a_release_gets_the_flow_that_its_colu
                  ('operator_reversal', 'reversal', 2, 1, false)) as old(flow, kind, payer, payee, own))");
   migrate(url);
   BOOST_TEST(query<int>("select count(*) from settlement_transactions where flow::text = idem_key") == 14);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_connector_remembers_what_it_sent_without_a_payee_and_which_default_was_approved,
+                        Older) {
+  for (const auto files : {former_migrations(), embedded_migrations().subspan(1)})
+    for (const MigrationFile& step : files)
+      if (step.number <= 88)
+        execute(std::string(step.sql) + "; insert into schema_migrations values (" +
+                std::to_string(step.number) + ", '" + std::string(step.name) + "')");
+  execute(R"(
+    insert into bank_connectors_registry(name, type, idempotent, status_by_reference, notfound_final_after, config)
+    values ('file', 'rest_bank', true, true, '30 s', '{"url": "u", "sends_beneficiary": false}'),
+           ('shown', 'rest_bank', true, true, '30 s', '{"url": "u"}'),
+           ('not_shown', 'rest_bank', true, true, '30 s', '{"url": "u"}');
+    insert into records(kind, name, version, state, value, valid_from, changed_by, approved_by, at)
+    values ('connector', 'shown', 2, 'in_force', '{}', now(), 'awa', 'kofi', now()),
+           ('connector', 'shown', 3, 'proposed', '{}', now(), 'awa', '', now()),
+           ('connector', 'not_shown', 2, 'in_force', '{}', now(), 'awa', 'kofi', now() - interval '1 day');
+    insert into settlement_transactions(
+      id, caller, idem_key, request_digest, obligation_id, from_bank, to_bank, amount, currency, settlement_date, priority,
+      method, status, debit_account, credit_account, connector, reference, attempts, created_at)
+    select gen_random_uuid(), 'client', reference, '', '', '', '', 1, 'GHS', '2026-12-17', 'NORMAL', 'MOCK',
+           status::settlement_status, gen_random_uuid(), gen_random_uuid(), connector, reference, attempts, now()
+    from (values ('file', 'in_doubt', 'CONFIRMING', 1), ('file', 'turned_away', 'FUNDS_LOCKED', 1),
+                 ('file', 'unsent', 'FUNDS_LOCKED', 0), ('file', 'paid', 'COMPLETED', 1),
+                 ('shown', 'with_payee', 'CONFIRMING', 1)) as old(connector, reference, status, attempts))");
+  migrate(url);
+  const auto pasts = connector_pasts(url);
+  BOOST_CHECK(pasts.at("file").sent_without_payee == (std::set<std::string>{"in_doubt", "turned_away"}));
+  BOOST_TEST(pasts.at("shown").sent_without_payee.empty());
+  BOOST_TEST(pasts.at("shown").version_with_default == 2);
+  BOOST_TEST(pasts.at("not_shown").version_with_default == 0);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_database_knows_each_flow_of_the_table, DatabaseFixture) {

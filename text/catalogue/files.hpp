@@ -286,9 +286,9 @@ inline constexpr auto file_catalogue = std::to_array<Phrase>({
      "{day}."},
     {"pain_accounts",
      "Transfers that name the creditor's account: {count}. Account and name are kept in the order's "
-     "metadata. The bank is told them only if its connector has sends_beneficiary.",
+     "metadata. A connector of the type rest_bank sends them to the bank.",
      "Virements qui nomment le compte du créancier : {count}. Le compte et le nom sont gardés dans les "
-     "métadonnées de l'ordre. La banque ne les reçoit que si son connecteur a sends_beneficiary."},
+     "métadonnées de l'ordre. Un connecteur de type rest_bank les transmet à la banque."},
 
     // The template and the result.
     {"template_file", "payroll", "paie"},

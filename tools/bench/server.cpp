@@ -154,7 +154,8 @@ std::string Bank::connector(const std::string& name, int in_flight_max, const st
                             const std::string& banks) const {
   return "[[connector]]\nname = \"" + name + "\"\nurl = \"" + url_ +
          "\"\nkey_id = \"settled\"\nsecret = \"file:" + key_.string() + "\"\nbanks = [\"" + banks +
-         "\"]\nin_flight_max = " + std::to_string(in_flight_max) + "\n" + more;
+         "\"]\nin_flight_max = " + std::to_string(in_flight_max) + "\n" +
+         (more.contains("not_found_final_after_ms") ? "" : "not_found_final_after_ms = 30000\n") + more;
 }
 
 std::string Bank::wallet_connectors(int in_flight_max) const {

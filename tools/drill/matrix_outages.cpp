@@ -52,7 +52,8 @@ SiteSettings site_with(const RowSettings& row, const BankApart& bank, const std:
   auto site = row.site();
   site.bank_url = bank.url();
   site.toml = "[sandbox]\nenabled = false\n" + others + "[[connector]]\nname = \"bank\"\nurl = \"" +
-              bank.url() + "\"\nkey_id = \"settled\"\nsecret = \"env:DRILL_KEY\"\n" + connector;
+              bank.url() + "\"\nkey_id = \"settled\"\nsecret = \"env:DRILL_KEY\"\nbanks = [\"*\"]\n" +
+              connector;
   site.environment.emplace_back("DRILL_KEY=drill");
   return site;
 }
@@ -66,7 +67,8 @@ std::string outage(const RowSettings& settings) {
   bank.start();
   Drill drill(site_with(
       settings, bank,
-      settings.options.full ? "" : "send_timeout_ms = 1000\nnot_found_final_after_ms = 20000\n",
+      settings.options.full ? "not_found_final_after_ms = 30000\n"
+                            : "send_timeout_ms = 1000\nnot_found_final_after_ms = 20000\n",
       settings.options.full ? "" : "[settlement]\ninquiry_max_ms = 5000\n[breaker]\ntimeout_ms = 6000\n"));
   drill.open();
   std::int64_t most = 0, orders = 0;

@@ -56,7 +56,7 @@ void Site::write_settings() {
          "[[connector]]\nname = \"bank\"\nurl = \"http://127.0.0.1:"
       << port << "\"\nkey_id = \"settled\"\nsecret = \"file:" << key.string()
       << "\"\nsend_timeout_ms = 500\ninquiry_timeout_ms = 500\nnot_found_final_after_ms = 300\n"
-         "in_flight_max = 200\n";
+         "banks = [\"*\"]\nin_flight_max = 200\n";
   if (!out.flush()) throw Broken("cannot write " + (settings_.folder / "settled.toml").string());
 }
 

@@ -97,6 +97,8 @@ inline constexpr auto connector_catalogue = std::to_array<Phrase>({
     {"head_believed", "believed", "cru"},
     {"head_true", "true", "réel"},
     {"head_result", "result", "résultat"},
+    {"always_on", "{setting} cannot be turned off. Leave it out",
+     "{setting} ne peut pas être désactivé. Retirez-le"},
     {"head_priority", "priority", "priorité"},
     {"head_banks", "banks", "banques"},
     {"head_status", "status", "statut"},

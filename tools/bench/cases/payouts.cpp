@@ -13,6 +13,7 @@ std::string file_connector(const Bank& bank, const std::filesystem::path& key, c
   return fmt::format(R"([[connector]]
 name = "{0}"
 type = "iso20022"
+banks = ["*"]
 methods = ["{0}"]
 message = "{1}"
 url = "{2}/files"

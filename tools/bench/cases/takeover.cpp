@@ -35,9 +35,11 @@ url = "http://127.0.0.1:{}"
 key_id = "settled"
 secret = "file:sandbox/hmac_key"
 banks = ["DAKRSNDA"]
+not_found_final_after_ms = 30000
 [[connector]]
 name = "house"
 type = "on_us"
+banks = ["*"]
 )",
                                                                  settings.sandbox_port);
   settings.flags = {"--config", settings.folder / "settled.toml", "--sandbox", "off"};
