@@ -52,7 +52,7 @@ export type Leg = Shown<"PaymentLeg">;
 export const wayTerms = ["number", "success", "cost", "funds", "speed"] as const;
 export type WayTerms = Shown<"WayTerms">;
 /** Why a payment took its way. */
-export type WayChoice = Shown<"Routing">["choices"][number];
+export type WayChoice = Shown<"Routing">["data"][number];
 export type DailyReport = Shown<"DailyReport">;
 export type StatementFile = Shown<"StatementFile", "duplicate" | "reports" | "replaces">;
 export type BankLine = Schemas["BankLine"];

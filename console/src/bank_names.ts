@@ -15,13 +15,10 @@ export function useBankNames(): void {
   const path = (kind: string) => (ofTheHouse() && may("accounts:read") ? `/api/v1/accounts?kind=${kind}&limit=200` : null);
   const nostros = useAsked<Page<Account>>(path("nostro"), 0).data?.data;
   const vostros = useAsked<Page<Account>>(path("vostro"), 0).data?.data;
-  const profiles = useAsked<{ banks: { bic: string; name: string }[] }>(
-    ofTheHouse() && may("settings:read") ? "/api/v1/banks" : null,
-    0,
-  ).data;
+  const profiles = useAsked<Page<{ bic: string; name: string }>>(ofTheHouse() && may("settings:read") ? "/api/v1/banks" : null, 0).data;
   useEffect(() => {
     const accounts = [...(nostros?.filter(({ bank }) => isOperator(bank)) ?? []), ...(vostros ?? [])];
-    const all = [...accounts.map(({ bank, name }) => ({ bic: bank ?? "", name })), ...(profiles?.banks ?? [])];
+    const all = [...accounts.map(({ bank, name }) => ({ bic: bank ?? "", name })), ...(profiles?.data ?? [])];
     names.value = new Map(all.filter(({ name }) => name).map(({ bic, name }) => [bic, name]));
     withNostro.value = [...new Set(nostros?.map(({ bank }) => bank ?? ""))];
   }, [nostros, vostros, profiles]);

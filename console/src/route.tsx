@@ -9,11 +9,7 @@ export interface Place {
 }
 const read = (): Place => {
   const [, , view = "", id = ""] = location.pathname.split("/");
-  const filters = new URLSearchParams(location.search);
-  // Alerts, dashboards and bookmarks have these other addresses of payments and of reviews.
-  if (view === "review") return { view: "todo", id: "", filters: new URLSearchParams({ kind: "review" }) };
-  const isPayment = view === "payments" || (["wallets", "payouts"].includes(view) && /^(set|out)_/.test(id));
-  return { view: isPayment ? "activity" : view || "today", id: decodeURIComponent(id), filters };
+  return { view: view || "today", id: decodeURIComponent(id), filters: new URLSearchParams(location.search) };
 };
 export const place = signal<Place>(read());
 addEventListener("popstate", () => (place.value = read()));

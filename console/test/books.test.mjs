@@ -18,7 +18,7 @@ const post = (path, body) => door.ask(door.first, "POST", path, body);
 const { visit, sees, press, field } = handsOn(door, () => page);
 
 async function approveRecord() {
-  const { kind, name } = await until("a request waits", async () => (await get("proposals")).records[0]);
+  const { kind, name } = await until("a request waits", async () => (await get("proposals")).data[0]);
   const { digest } = (await get(`records/${kind}/${name}`)).proposal;
   await door.ask(door.second, "POST", `records/${kind}/${name}/approve`, { digest });
 }

@@ -15,7 +15,7 @@ const submit = () => page.locator("dialog[open] button[type=submit]").click();
 const transfer = { sender_msisdn: "+221775550101", receiver_msisdn: "+221775550102", amount: "500", currency: "XOF" };
 
 async function approveRecord() {
-  const { kind, name } = await until("a request waits", async () => (await get("proposals")).records[0]);
+  const { kind, name } = await until("a request waits", async () => (await get("proposals")).data[0]);
   await door.ask(door.second, "POST", `records/${kind}/${name}/approve`, {
     digest: (await get(`records/${kind}/${name}`)).proposal.digest,
   });
@@ -37,7 +37,7 @@ test("an officer loads a list, judges a hit and clears the namesake", async () =
   await submit();
   await sees("Added (2)");
   await post("accounts", { kind: "wallet", msisdn: transfer.receiver_msisdn, currency: "XOF", name: "Ousmane Exemplaire" });
-  await visit(`payments/${(await post("transfers", transfer)).id}`);
+  await visit(`activity/${(await post("transfers", transfer)).id}`);
   await sees("Kiosque, +221775550101");
   await sees("1971-03-24");
   assert.deepEqual(await barriers(page), []);

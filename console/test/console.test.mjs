@@ -109,7 +109,7 @@ test("by keyboard alone, a payment is found by its amount, and two people settle
     paid.map((payment) => payment.status),
     ["COMPLETED"],
   );
-  await second.goto(`${night.url}/console/payments/${paid[0].id}`);
+  await second.goto(`${night.url}/console/activity/${paid[0].id}`);
   await second.getByText(/Your staff recorded it as paid.*Fatou Ndiaye/).waitFor();
   await second.locator(".story").getByText("Recorded as paid, with dual approval. Booked.").waitFor();
   await second.context().close();
@@ -203,7 +203,7 @@ test("an order that was sent again leaves the unpaid ones, and leads to the new 
   await page.getByText(/^Paid at /).waitFor();
   await page.goto(`${night.url}/console/failed`);
   await page.getByText("Nothing of this time is left to send again.").waitFor();
-  await page.goto(`${night.url}/console/payments/${cancelled.id}`);
+  await page.goto(`${night.url}/console/activity/${cancelled.id}`);
   await page.getByRole("link", { name: "Show the new order" }).waitFor();
 });
 
@@ -249,7 +249,7 @@ test("money that was given back does not show as paid, and its statement names t
   const [{ id, obligation_id }] = (await night.ask("GET", "/api/v1/settlements?amount=1250041")).data;
   await approve(await night.ask("POST", `/api/v1/settlements/${id}/compensate`, { reason: "The bank never got it" }));
   assert.deepEqual((await night.ask("GET", `/api/v1/breaks?settlement=${id}`)).data, []);
-  for (const view of ["find?text=1250041", "failed", "payments"]) {
+  for (const view of ["find?text=1250041", "failed", "activity"]) {
     await page.goto(`${night.url}/console/${view}`);
     await page.getByText("Refunded", { exact: true }).waitFor();
   }
@@ -268,14 +268,14 @@ test("what a bank paid after we gave it up is not owed, and two people book it",
   const { id } = await night.pay(555_001);
   await until("it is in doubt", async () => (await night.bank("DAKAR")).in_doubt.count === 1);
   await approve(await night.ask("POST", `/api/v1/unknowns/${id}/resolve`, { verdict: "not_executed", reason: "By phone" }));
-  await page.goto(`${night.url}/console/payments/${id}`);
+  await page.goto(`${night.url}/console/activity/${id}`);
   await page.getByRole("button", { name: "Send again" }).click();
   await page.getByText("If they were wrong, the payee gets the money twice.").waitFor();
   await night.answer();
   await page.goto(`${night.url}/console/breaks`);
   await page.getByRole("button", { name: "Ask the banks now" }).click();
   await page.getByText("The banks are being asked.").waitFor();
-  await page.goto(`${night.url}/console/payments/${id}`);
+  await page.goto(`${night.url}/console/activity/${id}`);
   await page.getByRole("button", { name: "Book it as paid" }).click();
   const owed = (await night.ask("GET", "/api/v1/settlements?still_owed=true")).data;
   assert.deepEqual(
@@ -286,7 +286,7 @@ test("what a bank paid after we gave it up is not owed, and two people book it",
   await page.keyboard.press("Enter");
   await page.waitForURL("**/signatures/*");
   await approve((await night.ask("GET", "/api/v1/actions")).data[0]);
-  await page.goto(`${night.url}/console/payments/${id}`);
+  await page.goto(`${night.url}/console/activity/${id}`);
   await page.getByText("Your staff recorded it as paid (default, approver): “It is on their statement”").waitFor();
 });
 
@@ -395,7 +395,7 @@ test("a sheet's question is answered with a button, and its reading is shown, co
   await own.getByRole("row", { name: /Retrait.*booked.*[-−]700/ }).waitFor();
   await own.getByRole("button", { name: "Read the next sheets of NIAMNENI like this" }).click();
   await until("the mapping is kept", async () =>
-    (await night.ask("GET", "/api/v1/records/statement_mapping")).records.some((one) => one.name === "NIAMNENI"),
+    (await night.ask("GET", "/api/v1/records/statement_mapping")).data.some((one) => one.name === "NIAMNENI"),
   );
   assert.match(
     JSON.stringify(await night.ask("GET", "/api/v1/records/statement_mapping/NIAMNENI")),
@@ -408,7 +408,7 @@ test("no view has a serious barrier", async () => {
   const [wallet] = (await night.ask("GET", "/api/v1/payments")).data;
   for (const scheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme: scheme });
-    for (const view of [...views, `payments/${payment.id}`, `wallets/${wallet.id}`, "banks/DAKAR"]) {
+    for (const view of [...views, `activity/${payment.id}`, `activity/${wallet.id}`, "banks/DAKAR"]) {
       await page.goto(`${night.url}/console/${view}`);
       await page.locator("h1").waitFor();
       await page.waitForTimeout(200); // its lists

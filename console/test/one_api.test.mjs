@@ -201,10 +201,10 @@ describe("each list of payments", () => {
   });
 });
 
-it("gives data and next_cursor to the lists that had a name of their own", async () => {
+it("gives each list of settings once, as data with next_cursor", async () => {
   for (const path of ["keys", "windows", "calendars", "banks", "jobs", "actors", "records/client"]) {
     const list = await get(path, house);
-    assert.deepEqual(list, { [path.split("/")[0]]: list.data, data: list.data, next_cursor: null });
+    assert.deepEqual(list, { data: list.data, next_cursor: null });
   }
 });
 

@@ -76,7 +76,7 @@ try {
   await upload.waitForURL("**/files/*");
   views.push(upload.url().split("/console/")[1]);
   await upload.close();
-  await takePictures(night.url, [...views, `payments/${doubts[0]}`, `wallets/${overOperators.id}`], join(folder, "outage"));
+  await takePictures(night.url, [...views, `activity/${doubts[0]}`, `activity/${overOperators.id}`], join(folder, "outage"));
   console.log(`The pictures are in ${folder}.`);
 } finally {
   await night.end();

@@ -68,7 +68,7 @@ test("two people replay a lost transfer and sign off the recovery", async () => 
   assert.deepEqual(await barriers(page), []);
   await submit();
   await sees(/These lost transfers are made again/);
-  await approve(`recovery_decision/${(await get("proposals")).records.find(({ kind }) => kind === "recovery_decision").name}`);
+  await approve(`recovery_decision/${(await get("proposals")).data.find(({ kind }) => kind === "recovery_decision").name}`);
   assert.equal((await get(`accounts/${ids[1]}`)).balance, "301");
 
   await visit("breaks");

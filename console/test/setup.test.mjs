@@ -96,7 +96,7 @@ test("a bank needs its time for “not found”, and its test finds a wrong secr
   await placeSecrets(awa, "another key than that of the bank");
   await submit(awa, "Test the connection");
   await alert(/does not work yet.*401/);
-  assert.deepEqual((await get("proposals")).records, []);
+  assert.deepEqual((await get("proposals")).data, []);
   await requestConnection(day);
   assert.deepEqual(
     bankLog().filter(({ effect }) => effect),
@@ -114,7 +114,7 @@ test("one approval connects the bank, and opens the safeguarding account with it
   await isDone(day.awa, "Choose the safeguarding account");
   const [{ external_id, balance }] = (await get("accounts?kind=treasury")).data;
   assert.deepEqual([external_id, balance], ["SBX-DAKRSNDA-XOF", "500000"]);
-  assert.deepEqual((await get("proposals")).records, []);
+  assert.deepEqual((await get("proposals")).data, []);
 });
 
 test("a month from before the installation has no open point, although an account is safeguarded now", async () => {

@@ -70,7 +70,7 @@ test("a dead letter is dismissed with a reason, and cannot be sent again afterwa
   await dismiss("Paid in cash");
   assert.equal(await page.getByRole("button", { name: /send again|Dismiss/ }).count(), 0);
   assert.deepEqual((await get("dead-letters")).data, []);
-  await visit(`payments/${slices[0].id}`);
+  await visit(`activity/${slices[0].id}`);
   await sees("Dismissed. Paid in cash");
 });
 
@@ -96,7 +96,7 @@ test("a payout that came back is a task until it is sent again, and then names w
 test("a part that came back is shown as a part: it is not sent again, and the rest can be recalled", async () => {
   const payout = await payOut("Fatou Sy", "20000");
   await bankReturns(payout, "5000");
-  await visit(`payments/${payout.slices[0].id}`);
+  await visit(`activity/${payout.slices[0].id}`);
   await sees(/The bank has sent 5\s000\sXOF back/);
   await page.locator(".state", { hasText: "Partly returned" }).waitFor();
   await visit("todo");

@@ -88,7 +88,7 @@ export function Books() {
             <Grid
               label={t("jobs")}
               heads={[t("f_name"), t("what_it_is"), t("job_result"), t("since")]}
-              rows={found.jobs.map((job) => [
+              rows={found.data.map((job) => [
                 job.name,
                 <span title={job.name}>
                   <Mark tone={job.last_ok === false ? "act" : job.last_ok ? "good" : "quiet"} /> {known(`job_${job.name}`, job.name)}

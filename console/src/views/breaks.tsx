@@ -185,7 +185,7 @@ export function Breaks() {
 
 /** A disagreement about a payment that has ended shows only when its bank is asked again. The job `retry` does that. */
 function AskAgain() {
-  const job = useAsked<Jobs>("/api/v1/jobs", 0).data?.jobs.find(({ name }) => name === "retry");
+  const job = useAsked<Jobs>("/api/v1/jobs", 0).data?.data.find(({ name }) => name === "retry");
   const [said, setSaid] = useState("");
   const ask = () =>
     post("/api/v1/jobs/retry/run").then(

@@ -35,9 +35,9 @@ export function recordTitle(id: string, value?: Record<string, unknown> | null):
 }
 
 export function useProposals() {
-  type Proposals = { records: { kind: string; name: string; value: Record<string, unknown> | null; changed_by: string; at: string }[] };
+  type Proposals = { data: { kind: string; name: string; value: Record<string, unknown> | null; changed_by: string; at: string }[] };
   const { data, refusal, again } = useAsked<Proposals>("/api/v1/proposals", 60, ["record.", "rules."]);
-  const open = (data?.records ?? []).map(({ kind, name, value, changed_by: by, at }) => ({
+  const open = (data?.data ?? []).map(({ kind, name, value, changed_by: by, at }) => ({
     id: `${kind}:${name}`,
     title: recordTitle(`${kind}:${name}`, value),
     by,

@@ -19,7 +19,7 @@ const payeeOf = (payment: WalletPayment): string => payment.payee_msisdn ?? paym
 export function OneWalletPayment({ id }: { id: string }) {
   const asked = useAsked<WalletPayment>(`/api/v1/payments/${id}`, 3);
   const timeline = useAsked<Timeline>(`/api/v1/payments/${id}/timeline?limit=200`, 3);
-  const routing = useAsked<{ choices: WayChoice[] }>(ofTheHouse() ? `/api/v1/payments/${id}/routing` : null, 10);
+  const routing = useAsked<{ data: WayChoice[] }>(ofTheHouse() ? `/api/v1/payments/${id}/routing` : null, 10);
   const [open, setOpen] = useState<"cancel" | "refund" | "retry" | null>(null);
   const account = useAsked<Account>(asked.data?.account ? `/api/v1/accounts/${asked.data.account}` : null, 0).data;
   // All sentences call the account by its name.
@@ -49,7 +49,7 @@ export function OneWalletPayment({ id }: { id: string }) {
       <Section title={t("way_of_money")}>
         <Way payment={payment} />
       </Section>
-      {routing.data?.choices.map((each) => (
+      {routing.data?.data.map((each) => (
         <Section key={each.settlement} title={t("why_this_way")} aside={<span>{t("why_this_way_note")}</span>}>
           <Choice choice={each.choice} />
         </Section>
