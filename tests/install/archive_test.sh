@@ -204,7 +204,7 @@ test_only_the_offline_key_reads_details_and_backups_and_the_archive_is_checked_w
   gpg --quiet --decrypt archive/*.details.*.gpg | zstdcat >said
   said 779990001
   echo >>"$(echo archive/*.gpg)"
-  ends_with 1 settlectl evidence check archive/*.manifest
+  ends_with 1 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
 
   stop_settled
   mkdir backups
@@ -272,7 +272,7 @@ test_a_changed_file_is_noticed_and_names_are_purged_before_the_rest() {
   printf changed | dd of="$ledger" bs=1 seek=200 conv=notrunc status=none
   ends_with 1 settlectl server job run archive
   said "${ledger#archive/}"
-  ends_with 1 settlectl evidence check archive/*.manifest
+  ends_with 1 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
   cp good "$ledger"
 
   run_archive_after 9000 # a clock that is wrong for a moment
@@ -286,7 +286,7 @@ test_a_changed_file_is_noticed_and_names_are_purged_before_the_rest() {
   run_archive_after 0
   zstdcat "${ledger%%.*}".*.zst >left
   ends_with 1 grep 779990001 left
-  ends_with 0 settlectl evidence check "${ledger%%.*}.manifest"
+  ends_with 0 settlectl evidence check "${ledger%%.*}.manifest" --key "$(settlectl evidence key)"
   said anonymous
 
   for days in 1840 8 8 8; do

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The nouns and verbs of settlectl, and the names that they had in earlier releases.
+# The nouns and verbs of settlectl.
 
 all_commands() { settlectl --help-all | sed -En 's/^  settlectl (([a-z-]+ )+) .*/\1/p'; }
 
@@ -18,23 +18,6 @@ test_each_help_has_an_example() {
   done < <(all_commands)
 }
 
-# A line of the file has a command with all its flags.
-test_each_released_command_takes_its_released_flags() {
-  local line flags flag
-  while read -r line; do
-    read -ra words <<<"${line%% --*}"
-    read -ra flags <<<"${line#"${words[*]}"}"
-    ends_with 0 settlectl "${words[@]}" --any --help
-    for flag in "${flags[@]}"; do
-      [[ ${words[0]}$flag =~ ^(bulk--(pause|resume|stop|rerun)|bank-files--content)$ ]] || said "  $flag"
-    done
-  done <"$SETTLED_SOURCE/tests/install/released_commands.txt"
-  ends_with 69 settlectl bulk blk_1 --pause --resume --stop --rerun
-  ends_with 69 settlectl bank-files fil_1 --content
-  ends_with 69 settlectl connector reset dakar
-  ends_with 69 settlectl calendars --name UEMOA drop UEMOA 2026-05-27
-}
-
 test_a_misspelt_noun_verb_or_setting_gets_the_nearest_one() {
   ends_with 64 settlectl --json acount list
   said 'Did you mean "account"?'
@@ -44,18 +27,22 @@ test_a_misspelt_noun_verb_or_setting_gets_the_nearest_one() {
   said 'Did you mean --limit?'
   ends_with 64 settlectl timelin
   said 'Did you mean "settlement timeline"?'
+  ends_with 64 settlectl backup books.dump
+  said 'Did you mean "server backup"?'
+  ends_with 64 settlectl unknowns
+  said 'unknown command "unknowns"'
   printf '[server]\nhttp_prot = 1\n' >settled.toml
   ends_with 78 settled config check
   said http_port
 }
 
-test_a_released_name_and_todays_give_the_same_json() {
+test_a_global_option_may_stand_anywhere_and_show_works_for_each_noun() {
   start_development
   open_accounts
   pay OB-1
   id=$(settlectl --json settlement list | member 'it["id"]')
-  diff <(settlectl timeline "$id" --json) <(settlectl --json settlement timeline "$id")
-  diff <(settlectl --json locks --state all | cut -d, -f1) <(settlectl account --json holds --state all | cut -d, -f1)
+  diff <(settlectl settlement timeline "$id" --json) <(settlectl --json settlement timeline "$id")
+  diff <(settlectl --json account holds --state all | cut -d, -f1) <(settlectl account --json holds --state all | cut -d, -f1)
   ends_with 0 settlectl settlement timeline "$id"
   said 'paid (COMPLETED)' '100 XOF' 'Paid, and booked.'
   ends_with 0 settlectl bank show sandbox

@@ -24,7 +24,9 @@ test_a_payout_comes_with_its_bank_messages_and_statement_lines_and_is_checked_wi
   rm -r settled-dev
   ends_with 0 settlectl evidence check all.zst --key "$key"
   said 'is intact'
-  ends_with 0 settlectl evidence check one --key ''
+  ends_with 64 settlectl --json evidence check one
+  said '--key is required'
+  ends_with 1 settlectl evidence check one --key ''
   [[ $(<said) != *intact* ]]
   ends_with 1 settlectl evidence check one --key "0$key"
   [[ $(tail -n 1 one) == end?$(head -n -1 one | sha256sum | cut -c 1-64)* ]]
@@ -35,7 +37,7 @@ test_a_payee_that_is_changed_after_its_seal_stops_payments_and_fails_the_evidenc
   pay_a_little
   in_books "update settlement_transactions set to_bank = 'THIEFSND' where idem_key = 'old-key'"
   ends_with 1 settlectl evidence export "$(id_of true)" --out forged
-  ends_with 1 settlectl evidence check forged
+  ends_with 1 settlectl evidence check forged --key "$(settlectl evidence key)"
   said 'was changed after it was sealed'
   eventually change_is_noticed
 

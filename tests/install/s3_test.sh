@@ -102,7 +102,7 @@ test_an_archived_month_is_locked_until_its_retention_ends() {
     [[ $(s3 "audit/$object" -X DELETE) == 400 && $(s3 "audit/$object") == 200 ]]
     mv answer "${object%\?*}"
   done
-  ends_with 0 settlectl evidence check ./*.manifest
+  ends_with 0 settlectl evidence check ./*.manifest --key "$(settlectl evidence key)"
 }
 
 test_a_wrong_region_is_a_concern_and_a_failed_export_is_not_locked_in_twice() {

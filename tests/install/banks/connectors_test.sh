@@ -60,7 +60,7 @@ test_wrong_settings_are_named_and_change_nothing() {
   openssl x509 -in ours.pem -key ours.key -days -1 -out ended.pem
   refused 'CN=ours has expired' set dakar client_certificate=file:ended.pem client_key=file:ours.key
   [[ $(api PUT connectors/dakar '{"type":"on_us","settings":{"banks":["*"]}}') == *'has the type rest_bank'* ]]
-  shows proposals 'it["records"] == []'
+  shows proposals 'it["data"] == []'
   pay STILL
   paid_once_each 1 dakar
 }
@@ -81,7 +81,7 @@ test_a_connector_is_removed_only_without_payments_in_flight() {
   api POST connectors/dakar/release '{"reason":"to let them end"}' >said
   eventually counts 3 "settlement_transactions where status = 'COMPLETED'"
   agreed remove dakar
-  eventually shows actors '"breaker:dakar" not in [a["name"] for a in it["actors"]]'
+  eventually shows actors '"breaker:dakar" not in [a["name"] for a in it["data"]]'
   add_bank dakar dakar
   pay AGAIN
   paid_once_each 3 dakar

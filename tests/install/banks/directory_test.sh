@@ -48,7 +48,7 @@ test_wrong_numbers_and_wrong_lists_are_named() {
   ends_with 65 load SN 'SN010;DAKRSNDA;' 'SN010;OTHRSNDA;' 'SN011;ABIDCIAB;' '12;DAKRSNDA;'
   said 'SN010 stands for DAKRSNDA already' 'ABIDCIAB is not a bank of the country SN' 'such as SN010'
   [[ $(api PUT records/bank_directory/SN '{"value":{"banks":[{"code":"SN010","bic":"X"}]}}') == *'/value/banks/0/bic'* ]]
-  shows proposals 'it["records"] == []'
+  shows proposals 'it["data"] == []'
 
   listed CI 'CI008;ABIDCIAB;'
   ends_with 0 settlectl bank directory find CI008 01113 011342912005 89

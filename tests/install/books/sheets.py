@@ -16,13 +16,21 @@ class Sheets(Case):
     def test_a_bank_keeps_a_mapping_for_each_layout_and_none_says_which_way_a_file_goes(self):
         nostro = self.house.nostro()
         own = "?account=" + nostro["id"]
-        for titles, amount, answers in (("Quand;Combien", -5, "&date_column=A&amount_column=B"), ("Date;Montant", 7, "&debits=negative")):
+        for titles, amount, answers in (("Quand;Combien", -5, "&date_column=A&amount_column=B"), ("Date;Montant", 7, "&all_rows=in")):
             file = self.upload(f"{titles}\n{TODAY};{amount}\n", own + answers).ok()
             self.house.agree("statement_mapping/" + nostro["bank"], **file["mapping"])
         self.assertEqual(self.upload(f"Quand;Combien\n{TODAY};-9\n", own).ok()["statements"][0]["debits"], "9")
         payouts = f"Date;Montant\n{TODAY};11\n"
         self.refused(self.upload(payouts, own), 422, "With all_rows out, money in adds up to 0 and money out to 11.")
         self.assertEqual(self.upload(payouts, own + "&all_rows=out").ok()["statements"][0]["debits"], "11")
+
+    def test_a_mapping_without_titles_turns_no_payout_into_a_credit(self):
+        nostro = self.house.nostro()
+        self.house.agree("statement_mapping/" + nostro["bank"], debits="negative")
+        payouts, own = f"Date;Libellé;Montant\n{TODAY};Retrait;50000\n", "?account=" + nostro["id"]
+        for answer in ("", "&debits=negative", "&debits=positive"):
+            self.refused(self.upload(payouts, own + answer), 422, "all_rows")
+        self.assertEqual(self.upload(payouts, own + "&all_rows=out").ok()["statements"][0]["debits"], "50000")
 
     def test_a_faulty_section_does_not_void_the_others(self):
         faulty, sound = self.house.nostro(), self.house.nostro()

@@ -147,7 +147,7 @@ class Approvals(Case):
         approver.approve("client/fatou@tailor").ok(200)
         self.assertEqual(self.house.key_for("fatou@tailor", admin, approver).get("session")["participant"], "tailor")
         admin.call("DELETE", "records/second_person/tailor").ok(202)
-        self.assertEqual([one["kind"] for one in approver.get("proposals")["records"]], ["second_person"])
+        self.assertEqual([one["kind"] for one in approver.get("proposals")["data"]], ["second_person"])
         shop.transfer(shop.wallet, self.house.wallet(), 5_001).ok(202)
         admin.call("DELETE", "keys/" + shop.key_id).ok(204)
 

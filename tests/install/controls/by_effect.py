@@ -17,8 +17,8 @@ class ByEffect(Case):
         half = self.awa.post("keys", client="in-its-name").ok(202)
         self.assertEqual(Client(self.house, half["first_half"]).call("GET", "session").status, 401)
         self.assertIn("a system of seen", self.kofi.get("records/key/" + half["id"])["proposal"]["words"][0])
-        self.assertEqual({one["client"] for one in shop.get("keys")["keys"]}, {"seen-erp", "in-its-name"})
-        self.assertEqual({one["name"] for one in shop.get("records/client")["records"]}, {"seen-erp", "in-its-name"})
+        self.assertEqual({one["client"] for one in shop.get("keys")["data"]}, {"seen-erp", "in-its-name"})
+        self.assertEqual({one["name"] for one in shop.get("records/client")["data"]}, {"seen-erp", "in-its-name"})
         self.assertEqual([shop.call("GET", path).status for path in ("records/client/awa", "records/mandate")], [404, 403])
         self.assertIn("key", shop.post(f"keys/{shop.key_id}/rotate").ok(201))
 

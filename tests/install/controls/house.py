@@ -251,7 +251,7 @@ class House:
         return int(self.kofi.get("accounts/" + account["id"])["balance"])
 
     def proposed(self, kind):
-        return [one["name"] for one in self.kofi.get("proposals")["records"] if one["kind"] == kind]
+        return [one["name"] for one in self.kofi.get("proposals")["data"] if one["kind"] == kind]
 
     def release(self, settlement, reason="checked"):
         action = self.awa.post(f"settlements/{settlement}/decide", verdict="release", reason=reason).ok()

@@ -29,7 +29,7 @@ class Levels(Case):
         renewed.transfer(customer, other, 5_000).ok(201)
         self.assertNotIn("open at level 1", self.awa.ctl("doctor", code=None))
 
-        kofis = next(one["id"] for one in self.awa.get("keys?client=kofi")["keys"])
+        kofis = next(one["id"] for one in self.awa.get("keys?client=kofi")["data"])
         self.awa.call("DELETE", "keys/" + kofis).ok(204)
         self.assertIn("fewer than two people", self.awa.ctl("doctor", code=None))
 

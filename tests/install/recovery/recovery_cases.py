@@ -79,7 +79,9 @@ class Replay(RecoveryCase):
         self.assertEqual(self.transfer(20_000, "all").ok()["status"], "CONFIRMED")
         self.refused(self.transfer(19_000, "all"), 409, "idempotency_mismatch")
         (replaced,) = self.items("transfer")
-        self.house.agree("lost_transfers/replaced", ids=[replaced["id"]])
+        for kind in ("lost_transfers", "lost_payment"):
+            self.refused(self.awa.call("PUT", f"records/{kind}/{replaced['id']}", {"value": {}}), 422, "recovery_decision")
+        self.decide("--waive", replaced["id"]).ok()
         self.sign_off().ok()
         eventually(lambda: self.balances() == (4_000, 15_700))
         self.assertEqual(self.frozen(), {})
@@ -107,7 +109,7 @@ class StillOpen(RecoveryCase):
 
         self.assertEqual((self.balances(), self.frozen()), ((20_000, 0), {self.wallet["id"]: "4700"}))
         self.assertIn(line["id"], [one["item"] for one in self.awa.get("suspense")["data"]])
-        self.assertEqual(self.awa.get("records/netting_hold")["records"], [])
+        self.assertEqual(self.awa.get("records/netting_hold")["data"], [])
         for _ in ("before", "after a restart"):
             self.refused(self.payout(4_000, "paid"), 409, "it was paid before")
             self.house.start()
@@ -204,7 +206,7 @@ class Payroll(RecoveryCase):
             self.decide("--waive", *(one["id"] for one in self.items("sent"))).ok()
             self.sign_off().ok()
 
-        self.refused(self.approve_job(self.draft(SALARIES), checked_unpaid=True), 409, lost + " was lost in a restore")
+        self.refused(self.approve_job(self.draft(SALARIES)), 409, lost + " was lost in a restore")
         self.refused(self.approve_job(draft), 409, "was lost in a restore")
         saved_anew = self.draft("amount;msisdn\n100;+221773000003\n3000;+221773000002\n")
         self.assertEqual(self.awa.get("bulk/" + saved_anew["id"])["pays_again"], [{"job": lost, "rows": 1, "lost": True}])
