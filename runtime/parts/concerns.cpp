@@ -1,6 +1,7 @@
 #include "actors/concerns.hpp"
 
 #include "config/cluster.hpp"
+#include "domain/access/stopped_keys.hpp"
 #include "domain/recovery/recovery_records.hpp"
 #include "runtime/parts/compliance.hpp"
 #include "runtime/parts/own_books.hpp"
@@ -16,6 +17,18 @@ void add_proposals(const Records& records, std::vector<Concern>& all) {
   if (waiting.empty()) return;
   all.push_back({ConcernKind::signatures, "records", verbatim("records"),
                  std::ranges::min(waiting, {}, &Record::at)->at, std::ssize(waiting)});
+}
+
+/// Adds what cannot pay until people have changed how it is set up.
+void add_what_is_stopped(const PartContext& context, std::vector<Concern>& all) {
+  if (context.config.is_rehearsal) return all.push_back({ConcernKind::rehearsal});
+  if (const Environment environment = context.config.environment; has_production_rules(environment))
+    all.append_range(
+        stopped_keys(*context.records.get(), environment == Environment::production, context.clock()));
+  for (const RailPtr& rail : context.connectors.registry.running())
+    if (!rail->usable && !rail->removed && rail->config.status != ConnectorStatus::testing)
+      all.push_back({ConcernKind::unusable_connector, rail->name(),
+                     say_concern("named_connector", rail->name(), rail->setup.trouble)});
 }
 
 void show_in_metric(Metrics& metrics, const std::vector<Concern>& all) {
@@ -51,6 +64,7 @@ void start_concerns(PartContext& context) {
       std::vector<Concern> all;
       add_proposals(*context.records.get(), all);
       add_screening_concerns(context, all);
+      add_what_is_stopped(context, all);
       std::ranges::copy(*context.feed_concerns.get(), std::back_inserter(all));
       std::ranges::copy(*context.inbound_concerns.get(), std::back_inserter(all));
       std::ranges::copy(*context.mail_concerns.get(), std::back_inserter(all));

@@ -40,14 +40,13 @@ TokenRules token_rules(const Process& process, const std::string& own_secret) {
           .provider = process.identity_provider,
           .names = {oidc.issuer, oidc.audience, oidc.client_id, oidc.redirect_uri},
           .own_secret = own_secret,
-          .strict_for_people = is_strict(config, "sign_in"),
+          .strict_for_people = has_production_rules(config.environment),
           .applications = oidc.applications};
 }
 
 std::vector<std::string> allowed_origins(const ServerConfig& server) {
   std::vector<std::string> origins;
-  for (const std::string& written : server.cors_allowed_origins)
-    if (auto origin = origin_from(written); !origin.empty()) origins.push_back(std::move(origin));
+  std::ranges::transform(server.cors_allowed_origins, std::back_inserter(origins), origin_from);
   return origins;
 }
 
@@ -133,10 +132,6 @@ void make_front(PartContext& context) {
                .development = development,
                .environment = to_string(context.config.environment),
                .tokens = token_rules(context.process, token_secret),
-               .controls = context.config.security.controls,
-               .of_keys = {is_strict(context.config, "keys"),
-                           context.config.environment == Environment::production &&
-                               is_strict(context.config, "test_keys")},
                .connector_secrets = context.config.security.connector_secrets,
                .has_tls = context.process.certificate != nullptr},
       .allowed_origins = allowed_origins(context.config.server),

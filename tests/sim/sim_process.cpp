@@ -60,6 +60,7 @@ void SimProcess::start() {
       .make_store = [store] { return make_memory_ledger_store(store); },
       .book = {.clock = world_.wall(),
                .ids = world_.ids(),
+               .two_people = true,
                .wallet_rails = [] { return std::vector<WalletRail>{operators}; },
                .connector_for = [](const SettlementOrder&) { return "bank"; },
                .rails = [this] { return more_rules_; }}};

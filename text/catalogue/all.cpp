@@ -34,7 +34,6 @@
 #include "text/catalogue/house/work.hpp"
 #include "text/catalogue/install.hpp"
 #include "text/catalogue/jobs.hpp"
-#include "text/catalogue/levels.hpp"
 #include "text/catalogue/office.hpp"
 #include "text/catalogue/order_files.hpp"
 #include "text/catalogue/orders.hpp"
@@ -62,11 +61,10 @@ std::span<const std::span<const Phrase>> catalogues() {
        proof_catalogue,    secret_catalogue,    beneficiary_catalogue, connector_catalogue,
        payout_catalogue,   bank_file_catalogue, reason_catalogue,      access_catalogue,
        webhook_catalogue,  history_catalogue,   office_catalogue,      try_catalogue,
-       sheet_catalogue,    approval_catalogue,  level_catalogue,       concern_catalogue,
-       job_catalogue,      story_catalogue,     books_catalogue,       compliance_catalogue,
-       channel_catalogue,  incoming_catalogue,  netting_catalogue,     merchant_catalogue,
-       recovery_catalogue, work_catalogue,      people_catalogue,      setup_catalogue,
-       setting_catalogue});
+       sheet_catalogue,    approval_catalogue,  concern_catalogue,     job_catalogue,
+       story_catalogue,    books_catalogue,     compliance_catalogue,  channel_catalogue,
+       incoming_catalogue, netting_catalogue,   merchant_catalogue,    recovery_catalogue,
+       work_catalogue,     people_catalogue,    setup_catalogue,       setting_catalogue});
   return all;
 }
 

@@ -7,7 +7,6 @@
 #include "formats/pieces.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/house/compliance.hpp"
-#include "text/catalogue/levels.hpp"
 #include "text/catalogue/titles.hpp"
 #include "text/encoding/encodings.hpp"
 #include "text/words.hpp"
@@ -58,20 +57,12 @@ ScreenedName name_in_line(std::string_view line) {
 int screen_names(const Context& context, const ScreenFlags& o) {
   PieceStream lines(text_pieces(open_input(o.names)));
   const auto lists = lists_in_files(o.lists, choices_of(o.reading, list_form()));
-  ScreeningLists legacy = lists;
-  legacy.near = false;
   std::size_t count = 0, held = 0;
   for (std::string line; std::getline(lines, line); ++count) {
     const auto name = name_in_line(line);
     const auto hits = lists.hits(name);
     const bool holds = std::ranges::any_of(hits, &ListHit::holds);
     held += holds;
-    const auto of_legacy = holds ? legacy.hits(name) : std::vector<ListHit>();
-    const auto needs_strict = [&](const ListHit& hit) {
-      return hit.holds() && std::ranges::none_of(of_legacy, [&](const ListHit& one) {
-               return one.holds() && one.entry == hit.entry;
-             });
-    };
     json shown = json::array();
     for (const ListHit& hit : hits)
       if (context.json)
@@ -81,17 +72,11 @@ int screen_names(const Context& context, const ScreenFlags& o) {
              {"score", hit.score},
              {"reason", in_own(hit.reason)},
              {"holds", hit.holds()},
-             {"needs_strict_controls", needs_strict(hit)},
              {"entry",
               {{"reference", hit.entry->reference}, {"name", hit.entry->name}, {"born", hit.entry->born}}}});
       else if (hit.holds())
-        print_line(needs_strict(hit) ? say_level("match_needs_strict", hit.sentence) : hit.sentence);
-    if (context.json)
-      print(verbatim(
-          dumped({{"name", name.text},
-                  {"held", holds},
-                  {"needs_strict_controls", holds && std::ranges::none_of(of_legacy, &ListHit::holds)},
-                  {"hits", shown}})));
+        print_line(hit.sentence);
+    if (context.json) print(verbatim(dumped({{"name", name.text}, {"held", holds}, {"hits", shown}})));
   }
   if (!context.json) print(say_compliance("ctl_screened", held, count));
   return exit_ok;

@@ -3,9 +3,9 @@
 #include "apps/settlectl/operating/signatures.hpp"
 #include "apps/settlectl/terminal.hpp"
 #include "domain/bank.hpp"
+#include "text/catalogue/controls.hpp"
 #include "text/catalogue/house/setup.hpp"
 #include "text/catalogue/install.hpp"
-#include "text/catalogue/levels.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -101,9 +101,9 @@ void examine_windows(ApiClient& client, const std::vector<json>& nostros, Checku
 void examine_controls(ApiClient& client, Checkup& found) {
   constexpr std::string_view check = "controls";
   const auto controls = ask_if_there(client, "/api/v1/controls");
-  if (!controls.is_object()) return found.warn(check, say_level("controls_unchecked"));
+  if (!controls.is_object()) return found.warn(check, say_control("controls_unchecked"));
   if (text(controls, "environment") == "development") return;
-  if (controls.at("level") == 2) found.ok(check, say_level("level_is_highest"));
+  if (controls.at("findings").empty()) found.ok(check, say_control("controls_hold"));
   for (const json& one : controls.at("findings")) found.warn(check, verbatim(text(one, "detail")));
 }
 

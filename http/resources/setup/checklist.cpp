@@ -3,7 +3,6 @@
 
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
-#include "domain/access/identity.hpp"
 #include "domain/books/own_account.hpp"
 #include "domain/merchants/merchant_plan.hpp"
 #include "domain/records/json_fields.hpp"
@@ -151,8 +150,7 @@ class ChecklistReading : public std::enable_shared_from_this<ChecklistReading> {
   }
 
   void answer() {
-    facts_.has_two_people = context_.self->state.keys->has_two_people(
-        facts_.records, {true, gate_.environment == "production"}, facts_.now);
+    facts_.has_two_people = context_.self->state.keys->has_two_people(facts_.now);
     answer_with(*asker_, 200, checklist_shape, setup_checklist(facts_), gate_, asker_->lang);
   }
 
@@ -165,8 +163,7 @@ class ChecklistReading : public std::enable_shared_from_this<ChecklistReading> {
 Task show_checklist(Call& call) {
   query_of(call);
   return [gate = call.gate, now = call.now](FrontContext context, const PendingPtr& asker) {
-    static constexpr std::array kinds{&key_type, &identity_type, &own_account_type, &merchant_plan_type,
-                                      &setup_step_type};
+    static constexpr std::array kinds{&own_account_type, &merchant_plan_type, &setup_step_type};
     std::make_shared<ChecklistReading>(context, asker, gate, now)->read_records(kinds);
   };
 }
