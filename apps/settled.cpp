@@ -4,6 +4,7 @@
 #include "config/places.hpp"
 #include "connectors/registry.hpp"
 #include "http/openapi/openapi.hpp"
+#include "runtime/process/fit_database.hpp"
 #include "runtime/process/service_manager.hpp"
 #include "runtime/system.hpp"
 #include "storage/migrations.hpp"
@@ -64,7 +65,7 @@ void say_ready(const settled::Config& config, const std::string& url, bool first
 }  // namespace
 
 int main(int argc, char** argv) {
-  const auto loaded = settled::load_config(argc, argv, environ, settled::connector_schemas());
+  auto loaded = settled::load_config(argc, argv, environ, settled::connector_schemas());
   if (loaded.command == settled::Command::failpoints) {
     print_failpoints();
     return 0;
@@ -74,6 +75,10 @@ int main(int argc, char** argv) {
     return 0;
   }
   if (loaded.command == settled::Command::init) return settled::init_installation(loaded.init);
+  // A start that is refused names all of its causes.
+  if (loaded.command == settled::Command::run && loaded.has_all_values &&
+      !(loaded.problems.empty() && loaded.risks.empty()))
+    loaded.risks.append_range(settled::objections_to_database_of(loaded.config));
   if (const int code = settled::answer_command(loaded, std::cout, std::cerr);
       code != 0 || loaded.command != settled::Command::run)
     return code;

@@ -4,6 +4,7 @@
 #include "config/load.hpp"
 #include "config/schema.hpp"
 #include "config/sign_in.hpp"
+#include "config/sources/collector.hpp"
 #include "security/tls.hpp"
 #include "telemetry/failpoint.hpp"
 #include "text/encoding/hex.hpp"
@@ -43,10 +44,6 @@ void print_table(const std::vector<ConfigEntry>& entries, std::ostream& out) {
       out << row[i] << std::string(width[i] - shown_width(row[i]) + 2, ' ');
     out << row.back() << '\n';
   }
-}
-
-void print_warnings(const LoadedConfig& loaded, std::ostream& err) {
-  for (const auto& warning : loaded.warnings) err << "Warning: " << warning << '\n';
 }
 
 /// 32 hexadecimal digits are 128 random bits.
@@ -141,6 +138,10 @@ std::vector<std::string> problems_of_port(const ServerConfig& server) {
     if (!is_network(proxy))
       out.push_back("server.trusted_proxies has \"" + proxy +
                     "\". Write an IP address, or a network such as \"10.1.0.0/16\".");
+  for (const std::string& written : server.cors_allowed_origins)
+    if (origin_from(written).empty())
+      out.push_back("server.cors_allowed_origins (CORS_ALLOWED_ORIGINS) has \"" + written +
+                    "\", which is no origin. Write scheme, host and port, such as http://localhost:3000.");
   const TlsFiles& tls = server.tls;
   if (tls.certificate.empty() && tls.key.empty() && tls.client_ca.empty()) return out;
   if (tls.certificate.empty() || tls.key.empty()) {
@@ -225,6 +226,8 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
   check_authorities("oidc.ca_file", config.oidc.ca_file, out);
   for (auto& wrong : problems_of_tokens(config)) out.push_back(std::move(wrong));
   for (auto& wrong : problems_of_hub(config.hub, config.environment)) out.push_back(std::move(wrong));
+  if (auto wrong = problem_of_collector(config.telemetry, config.environment); !wrong.empty())
+    out.push_back(std::move(wrong));
   if (auto wrong = failpoint_problem(config.failpoint); !wrong.empty()) out.push_back(std::move(wrong));
   if (has_production_rules(config.environment)) {
     const auto refuse = [&](const char* why) { out.push_back(refused_in(config.environment, why)); };
@@ -244,6 +247,8 @@ std::vector<std::string> problems(const Config& config, const std::vector<Connec
 
 int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& err) {
   const int refused = loaded.vault_away ? exit_unavailable : exit_config;
+  auto causes = loaded.problems;
+  causes.append_range(loaded.risks);
   switch (loaded.command) {
     case Command::help:
     case Command::version:
@@ -258,16 +263,15 @@ int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& 
     case Command::config_check:
       print_table(loaded.entries, out);
       for (const auto& note : loaded.notes) err << note << '\n';
-      print_warnings(loaded, err);
-      for (const auto& problem : loaded.problems) err << problem << '\n';
-      if (loaded.problems.empty()) return 0;
-      err << loaded.problems.size() << (loaded.problems.size() == 1 ? " problem" : " problems")
-          << ": settled would not start (" << refused << ").\n";
+      for (const auto& cause : causes) err << cause << '\n';
+      if (causes.empty()) return 0;
+      err << causes.size() << (causes.size() == 1 ? " problem" : " problems") << ": settled would not start ("
+          << refused << ").\n";
       return refused;
     case Command::run:
-      print_warnings(loaded, err);
-      for (const auto& problem : loaded.problems) err << problem << " Not started (" << refused << ").\n";
-      return loaded.problems.empty() ? 0 : refused;
+      if (causes.empty()) return 0;
+      err << setting::joined(causes, "\n") << " Not started (" << refused << ").\n";
+      return refused;
   }
   return exit_usage;
 }

@@ -19,8 +19,12 @@ bool is_for_money(std::string_view name) {
                                 "hub.",        "security.",           "jwt.",
                                 "oidc.issuer", "oidc.audience",       "sandbox.enabled",
                                 "sandbox.url", "cluster.replication", "storage.encrypt_files"};
-  constexpr std::array own{"settlement.lift_quarantine", "settlement.shutdown_grace_s", "settlement.max_",
-                           "hub.token", "hub.ca_file"};
+  constexpr std::array own{"settlement.lift_quarantine",
+                           "settlement.shutdown_grace_s",
+                           "settlement.max_",
+                           "hub.token",
+                           "hub.ca_file",
+                           "security.controls"};
   return std::ranges::any_of(sections, begins) && std::ranges::none_of(own, begins);
 }
 
@@ -76,20 +80,13 @@ std::vector<std::string> problems_of_cluster(const Config& config) {
     return out;
   }
   try {
-    peer_identity(cluster.tls);
+    if (const auto why = why_peers_refuse(peer_identity(cluster.tls)); !why.empty())
+      out.push_back("other nodes would refuse cluster.certificate: " + why +
+                    ". Name the authority that has signed it in cluster.ca_file, or renew it.");
   } catch (const WrongTlsFile& wrong) {
     out.push_back(std::string("TLS between the nodes: ") + wrong.what());
   }
   return out;
-}
-
-std::string warning_of_cluster(const ClusterConfig& cluster) try {
-  const auto why = cluster.enabled() ? why_peers_refuse(peer_identity(cluster.tls)) : "";
-  if (why.empty()) return {};
-  return "other nodes will refuse cluster.certificate: " + why +
-         ". Name the authority that has signed it in cluster.ca_file, or renew it.";
-} catch (const WrongTlsFile&) {
-  return {};  // that is a problem
 }
 
 bool needs_synchronous_standby(const Config& config) {

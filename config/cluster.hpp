@@ -5,8 +5,6 @@
 namespace settled {
 
 std::vector<std::string> problems_of_cluster(const Config& config);
-/// Empty if its own authorities accept the node.
-std::string warning_of_cluster(const ClusterConfig& cluster);
 
 /// The parts of cluster.address. Port 0: it has none.
 std::pair<std::string, std::uint16_t> host_and_port_of(const ClusterConfig& cluster);

@@ -6,7 +6,6 @@
 #include "config/mail.hpp"
 #include "config/nats.hpp"
 #include "config/sources/environment.hpp"
-#include "domain/access/strict_controls.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "domain/rules/funding.hpp"
 #include "domain/rules/limits.hpp"
@@ -73,12 +72,13 @@ struct DatabaseConfig {
   /// Empty: a private PostgreSQL in the data folder. May hold a password: telemetry/database_url.hpp.
   std::string url;
   Secret source;  // where `url` was read, if the setting is a reference
+  /// Without this, production refuses a server whose fsync or full_page_writes is off.
+  bool accept_no_sync = false;
 };
 
 /// What the operator expects of the database's second copy.
 enum class Replication : std::uint8_t {
-  by_environment,  // In production, a cluster requires a standby, and a single server has an alert without
-                   // one.
+  by_environment,  // Production requires a standby, unless `settled-standby` has let the primary run alone.
   synchronous,     // No commit counts without a synchronous standby.
   provider,        // A managed service keeps a synchronous copy that SQL cannot see.
   accept_loss,     // One copy is enough, for good.
@@ -314,10 +314,9 @@ struct SecurityConfig {
   Secret secret_key;
   /// The one before it. Webhooks are signed with both, until each has been rotated.
   Secret former_secret_key;
-  /// Controls that would stop a program of an earlier release hold from level 2 on. `init` writes the
-  /// highest.
-  int controls = 1;
-  /// At level 2 in production, a reference that is new in a connector's record begins with one of these.
+  /// 2: the operator has prepared a ledger of an earlier release for the upgrade. 0: nothing is said.
+  int controls = 0;
+  /// In production, a reference that is new in a connector's record begins with one of these.
   std::vector<std::string> connector_secrets{"env:CONNECTOR_", "file:/etc/settled/connectors/"};
 };
 
@@ -337,7 +336,7 @@ struct OidcConfig {
   std::string audience = "settled";
   /// The console as a client of the provider, and its address for browsers. Empty: people sign in with keys.
   std::string client_id, redirect_uri;
-  /// At level 2 in production, only their tokens stand for a person.
+  /// In production, only their tokens stand for a person.
   std::vector<std::string> applications;
   /// Empty: a public client.
   Secret client_secret;
@@ -357,8 +356,8 @@ struct SupervisionConfig {
 
 struct Config {
   Environment environment = Environment::development;
-  /// A warning about the configuration prevents the start (config/warnings.hpp).
-  bool strict = false;
+  /// It has no effect. Configurations that `init` has written have it.
+  bool strict = true;
   /// The environment variable FAILPOINT, for tests (telemetry/failpoint.hpp). It cannot be set in a file, so
   /// that it is not left there.
   std::string failpoint;
@@ -389,13 +388,11 @@ struct Config {
   VaultSettings vault;
   HsmSettings hsm;
 
+  /// The start has found a ledger that `restore --rehearsal` has made. Nothing is sent or archived for it.
+  bool is_rehearsal = false;
   /// What references are read with, also those that come later in records.
   std::shared_ptr<SecretCache> secrets;
   std::map<std::string, std::string> variables;
 };
-
-inline bool is_strict(const Config& config, StrictControlName control) {
-  return control.row.applies(config.security.controls, has_production_rules(config.environment));
-}
 
 }  // namespace settled

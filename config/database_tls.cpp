@@ -74,15 +74,18 @@ std::string problem_of_database_tls(const std::string& url, const Variables& env
     const auto found = environment.find(variable);
     return options[option].empty() && found != environment.end() ? found->second : options[option];
   };
-  // asyncpg calls it `ssl`.
-  if (!value_of("sslmode", "PGSSLMODE").empty() || !options["ssl"].empty()) return {};
+  auto mode = options["ssl"];  // as asyncpg calls it
+  if (mode.empty() || !options["sslmode"].empty()) mode = value_of("sslmode", "PGSSLMODE");
+  if (mode == "verify-full" || mode == "disable") return {};
   auto hosts = value_of("hostaddr", "PGHOSTADDR");
   if (hosts.empty()) hosts = value_of("host", "PGHOST");
   for (std::string_view rest = hosts; !rest.empty();)
     if (const auto host = take_until(rest, ','); !is_local_database(host))
-      return "database.url leads to " + std::string(host) +
-             " without sslmode: its certificate is not checked, and the connection may be plain text. Add "
-             "sslmode=verify-full and sslrootcert=FILE, or another sslmode if you protect it in another way.";
+      return " leads to " + std::string(host) +
+             (mode.empty() ? " without sslmode" : " with sslmode=" + mode) +
+             ", so nothing proves that it is your database. Add sslmode=verify-full and sslrootcert=FILE. If "
+             "you "
+             "protect the way by other means, write sslmode=disable.";
   return {};
 }
 }  // namespace settled

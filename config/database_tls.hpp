@@ -7,8 +7,9 @@
 
 namespace settled {
 
-/// A sentence if the URL leads to another machine and leaves TLS to chance. Empty: it stays on this machine,
-/// or it names its `sslmode`. libpq takes what the URL leaves out from `environment`.
+/// Returns the rest of a sentence that begins with the setting's name, if the URL leads to another machine
+/// and does not verify it. Empty: it stays on this machine, or its `sslmode` is `verify-full` or `disable`.
+/// libpq takes what the URL leaves out from `environment`.
 std::string problem_of_database_tls(const std::string& url, const Variables& environment);
 
 }  // namespace settled

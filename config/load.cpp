@@ -2,11 +2,11 @@
 
 #include "config/address.hpp"
 #include "config/places.hpp"
+#include "config/risks.hpp"
 #include "config/schema.hpp"
 #include "config/sources/collector.hpp"
 #include "config/sources/dot_env.hpp"
 #include "config/sources/flags.hpp"
-#include "config/warnings.hpp"
 #include "security/secrets/secret_cache.hpp"
 #include "text/closest_name.hpp"
 
@@ -217,15 +217,9 @@ class Loader {
           "GRPC_PORT (server.grpc_port) is set but not used: server.grpc_enabled is false.");
     // A wrong value leaves the default in its place, and checks of that default would mislead.
     if (!out_.problems.empty()) return;
+    out_.has_all_values = true;
     out_.problems = problems(config, types_);
-    auto all = warnings(config, types_, process_environment_);
-    for (auto& warning : all)
-      if (config.strict)
-        problem("strict = true refuses: " + warning);
-      else
-        out_.warnings.push_back(std::move(warning));
-    if (!problem_of_collector(config.telemetry, config.environment).empty())
-      config.telemetry.otlp_endpoint.clear();
+    out_.risks = risks(config, process_environment_);
   }
 
  private:
@@ -326,7 +320,7 @@ class Loader {
   }
   static std::vector<std::string> top_names() {
     auto out = sections();
-    out.insert(out.begin(), {"environment", "strict"});
+    out.insert(out.begin(), "environment");
     out.emplace_back("connector");
     return out;
   }

@@ -43,10 +43,11 @@ struct LoadedConfig {
   InitOptions init;  // of the command init
   std::vector<ConfigEntry> entries;
   std::vector<std::string> problems;  // if there is one, the program must not start
-  std::vector<std::string> warnings;  // with `strict`, they are problems instead
+  std::vector<std::string> risks;     // these also prevent the start, but no command of settlectl
   std::vector<std::string> notes;     // for the log
   std::string text;                   // of help, version and wrong_usage
-  bool vault_away = false;            // that is among the problems
+  bool has_all_values = false;  // each value was read, so `problems` are only about how they fit together
+  bool vault_away = false;      // that is among the problems
 };
 
 /// With `no`, each secret in Vault is a problem, and the other settings are read all the same.
@@ -61,7 +62,7 @@ LoadedConfig load_config(int argc, const char* const* argv, const char* const* e
 std::vector<std::string> problems(const Config& config, const std::vector<ConnectorSchema>& types);
 
 /// Prints the answer of the command (help, version, the table of `config check`) and returns the exit code.
-/// For `run`, it prints the warnings and the problems. It returns 78, or 0 if there is no problem and the
+/// For `run`, it prints the problems and the risks. It returns 78, or 0 if there are none and the
 /// program can start.
 int answer_command(const LoadedConfig& loaded, std::ostream& out, std::ostream& err);
 

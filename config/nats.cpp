@@ -40,7 +40,8 @@ std::vector<std::string> problems_of(const NatsConfig& nats) {
 
 bool is_far_without_tls(const NatsConfig& nats) {
   const auto is_far = [](const std::string& server) {
-    return !is_near(host_in("nats://" + server.substr(server.find_last_of("@/", server.size() - 2) + 1)));
+    return !is_this_machine(
+        host_in("nats://" + server.substr(server.find_last_of("@/", server.size() - 2) + 1)));
   };
   return !nats.has_tls() && std::ranges::any_of(nats.servers(), is_far);
 }

@@ -21,6 +21,8 @@ struct NatsConfig {
   std::string credentials_file;
   /// Who signs its certificate. Empty: those that the machine trusts.
   std::string ca_file;
+  /// Without this, production reaches another machine only with TLS.
+  bool plain_text = false;
 
   std::vector<std::string> servers() const;
   bool has_tls() const;

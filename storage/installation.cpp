@@ -149,9 +149,15 @@ bool note_quarantine(const std::string& database_url, const Installation& before
 void note_environment(const std::string& database_url, std::string_view name, Micros now) {
   const auto db = pg_connect(database_url);
   pqxx::nontransaction(*db).exec_params0(R"(
+      with first_start as (update installation set made_in = $1 where not exists (select from environments)
+                             and not exists (select from ledger_writers where last_seq > 0))
       insert into environments select greatest(to_timestamp($2::bigint / 1e6), max(since) + interval '1 microsecond'), $1
       from environments having $1 is distinct from (select name from environments order by since desc limit 1))",
                                          std::string(name), now);
+}
+
+void note_rehearsal(const std::string& database_url) {
+  pqxx::nontransaction(*pg_connect(database_url)).exec0("update installation set is_rehearsal = true");
 }
 
 void note_restore(const std::string& database_url) {

@@ -55,11 +55,14 @@ void note_timeline(PgConnection& db, const std::string& timeline);
 bool has_event(const std::string& database_url, std::int64_t number, const Digest& hash);
 /// Writes its quarantine and its era. Returns false if another node has changed them since `before` was read.
 bool note_quarantine(const std::string& database_url, const Installation& before, const Installation& after);
-/// Does nothing if the ledger has last run in the same one.
+/// Does nothing if the ledger has last run in the same one. Call it before the first event, because a ledger
+/// without events also records that it was made there.
 void note_environment(const std::string& database_url, std::string_view name, Micros now);
 /// Marks a database that has gone back in time. The next settled on it begins a quarantine, whatever its data
 /// folder has seen.
 void note_restore(const std::string& database_url);
+/// Marks a restored copy, for good, as one for which nothing is sent.
+void note_rehearsal(const std::string& database_url);
 /// 0: no node has noted one.
 Micros last_believed_time(const std::string& database_url);
 /// So that a backup which cannot read the configuration is not written plain.

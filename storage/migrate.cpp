@@ -171,8 +171,6 @@ int migrate_in(PgConnection& db, Views views) {
 }
 }  // namespace
 
-void check_server(const std::string& database_url) { check_server_of(*pg_connect_plainly(database_url)); }
-
 int migrate(const std::string& database_url) {
   const auto db = pg_connect_plainly(database_url);
   check_server_of(*db);

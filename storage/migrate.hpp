@@ -29,8 +29,7 @@ int migrate_as_owner(const DatabaseUrl& database_url, const std::function<bool()
 void check_server_version(int version);
 /// The same if the database's encoding is not UTF8.
 void check_server_encoding(const std::string& encoding);
-/// Both, for this database.
-void check_server(const std::string& database_url);
 class PgConnection;
+/// Both, for this database.
 void check_server_of(PgConnection& db);
 }  // namespace settled

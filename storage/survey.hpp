@@ -1,4 +1,4 @@
-// What a database is like, before anything is done with it. For init, doctor, backup and restore.
+// What a database is like, before anything is done with it. For the start, init, doctor, backup and restore.
 #pragma once
 #include "storage/copies.hpp"
 #include "text/time.hpp"
@@ -14,8 +14,12 @@ struct DatabaseSurvey {
   bool has_tables = false;  // of any program
   bool in_use = false;      // it has an account or a client of ours
   /// Settings that are off, and without which a power failure can lose an acknowledged order.
-  std::vector<std::string> unsafe;
+  std::vector<std::string> unsafe = {};
   Copies copies = Copies::one;
+  bool runs_alone = false;  // `settled-standby` has let this primary go on with one copy
+  bool has_run_in_production = false;
+  std::string made_in = {};  // the environment of its first start; empty: it has not recorded that
+  bool is_rehearsal = false;
   Micros clock_lead = 0;  // of this machine against the server, at least
 };
 

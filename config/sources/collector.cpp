@@ -40,12 +40,11 @@ std::string problem_of_collector(const TelemetryConfig& telemetry, Environment e
   if (host.empty() ||
       !(url.starts_with("https://") || (url.starts_with("http://") && may_get_plain_http(host, environment))))
     return "telemetry.otlp_endpoint = \"" + url +
-           "\" is neither https:// nor http:// to this machine, so no traces are sent. Write https://…, or "
-           "run a "
-           "collector here and write http://127.0.0.1:4318.";
+           "\" is neither https:// nor http:// to this machine. Write https://…, or run a collector here and "
+           "write http://127.0.0.1:4318.";
   if (!collector_headers_from(telemetry.otlp_headers.reveal()))
     return "telemetry.otlp_headers (" + telemetry.otlp_headers.reference() +
-           ") cannot be read, so no traces are sent. Write name=value,name=value in ASCII, with %2C for a "
+           ") cannot be read. Write name=value,name=value in ASCII, with %2C for a "
            "comma "
            "and %25 for %.";
   return {};

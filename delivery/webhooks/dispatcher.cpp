@@ -156,6 +156,7 @@ LogReaders::Place WebhookDispatcher::slowest() const {
 }
 
 std::chrono::milliseconds WebhookDispatcher::round() {
+  if (links_.is_rehearsal) return std::chrono::hours(1);
   using namespace std::chrono_literals;
   try {
     if (loaded_with_ != links_.records()) load();

@@ -23,6 +23,7 @@ struct EventAudience {
 struct DispatcherLinks {
   Clock clock, steady;
   bool only_public = true;
+  bool is_rehearsal = false;        // Then no receiver is called.
   std::string own_key, former_key;  // of which secrets are made; the second may be empty
   std::function<std::shared_ptr<const Records>()> records;  // they have the participants
   /// Nothing: there is no such participant, and its events wait.

@@ -49,7 +49,7 @@ std::jthread Follower::keep_following(const char* what, std::unique_ptr<PgFollow
 void Follower::follow_primary() {
   const bool fresh = !primary_;
   if (fresh) {
-    process_.expect_own_ledger();
+    process_.expect_fit_database();
     primary_ = std::make_unique<PgFollower>(process_.database_url);
   }
   const Micros began = steady_();

@@ -41,14 +41,6 @@ LeaseWatch::~LeaseWatch() {
 }
 
 void LeaseWatch::start() {
-  try {
-    check_server(process_.database_url.text());
-    if (process_.database_url.needs_standby &&
-        !PgRoster(process_.database_url, process_.id, config_.address, settings_).is_synchronous())
-      throw StartFailure(exit_config, say_cluster("node_asynchronous").in(Lang::en) + '.');
-  } catch (const pqxx::failure&) {
-    // A node waits for its database.
-  }
   thread_ = repeat(150ms, [this] { step(); });
 }
 
@@ -83,7 +75,7 @@ void LeaseWatch::step() {
 }
 
 void LeaseWatch::connect() {
-  process_.expect_own_ledger();
+  process_.expect_fit_database();
   roster_ = std::make_unique<PgRoster>(process_.database_url, process_.id, config_.address, settings_);
   // A new database, or one of a single process. Its owner is the one that gets the ledger writer's lock.
   if (!roster_->has_tables())

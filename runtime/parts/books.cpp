@@ -1,14 +1,12 @@
 #include "actors/figures.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/identity.hpp"
-#include "domain/merchants/merchant_plan.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "ledger/recovery/seen_payments.hpp"
 #include "runtime/money_figures.hpp"
 #include "runtime/parts/connectors.hpp"
 #include "runtime/parts/own_books.hpp"
 #include "runtime/policy.hpp"
-#include "storage/books/pg_netting_runs.hpp"
 #include "storage/copies.hpp"
 #include "storage/installation.hpp"
 #include "storage/migrate.hpp"
@@ -19,7 +17,6 @@
 #include "storage/write/pg_ledger_store.hpp"
 #include "telemetry/log.hpp"
 #include "text/catalogue/concerns.hpp"
-#include "text/catalogue/house/merchants.hpp"
 
 #include <caf/scoped_actor.hpp>
 #include <caf/send.hpp>
@@ -53,14 +50,6 @@ void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const Re
                                            " was revoked after this backup, and cannot be revoked again.");
 }
 
-/// So the configuration of a house that may lose their payments sets the holds, whichever backup it restores.
-void keep_level_of_plans_and_settlement_banks(const PartContext& context) {
-  if (!has_production_rules(context.config.environment) || is_strict(context.config, "restore")) return;
-  if (!context.records.get()->names(merchant_plan_type.name).empty() ||
-      has_run_at_a_bank(context.database_url.text()))
-    throw StartFailure(EX_CONFIG, say_merchant("needs_hold_after_restore").in(Lang::en));
-}
-
 /// Without its standby, a start waits at its first commit. The port is not open yet, so only the log can say
 /// why.
 void name_a_missing_standby(const DatabaseUrl& url) {
@@ -75,6 +64,7 @@ void migrate_books(PartContext& context) {
   context.database_url.owner = context.owner;
   log_info("schema",
            {{"number", migrate_as_owner(context.database_url, [&context] { return context.goes_on(); })}});
+  note_environment(context.database_url.text(), to_string(context.config.environment), context.clock());
   context.books.look_for_older_books(context.database_url.text());
 }
 
@@ -121,7 +111,6 @@ void start_ledger(PartContext& context) {
                .operator_share_percent = context.config.limits.operator_share_percent,
                .funding_needs_reference = production,
                .two_people = production,
-               .controls = context.config.security.controls,
                .quarantined = [&context] { return context.books.quarantined(); },
                .wallet_rails = [&context] { return context.connectors.health.now(); },
                .connector_for =
@@ -198,7 +187,6 @@ void wait_for_the_books(PartContext& context) {
       .receive([](const InFlight&) {},
                [&](const caf::error& e) { why = context.supervision.system().render(e); });
   if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the books cannot be opened: " + why + '.');
-  keep_level_of_plans_and_settlement_banks(context);
   context.database_url.fenced = true;  // for all actors that start from now on
   outlast_former_owners(context.database_url);
   context.books.keep(read_last_transfers(context.database_url.text()));
@@ -215,11 +203,10 @@ void wait_for_the_books(PartContext& context) {
   if (const auto lost = context.books.records_seen().lost_for_the_list(); !lost.empty())
     note_lost_payments(context.database_url.text(),
                        [&lost](const auto& take) { std::ranges::for_each(lost, take); });
-  for (const auto& hold : context.books.holds_after_restore(
-           *context.records.get(), context.database_url.text(), is_strict(context.config, "restore")))
+  for (const auto& hold :
+       context.books.holds_after_restore(*context.records.get(), context.database_url.text()))
     if (!has_recorded(context.supervision.system(), context.actors.ledger, hold))
       throw StartFailure(EX_UNAVAILABLE, "the " + hold.kind + " cannot be set after this restore.");
-  note_environment(context.database_url.text(), to_string(context.config.environment), context.clock());
   note_whether_backups_are_encrypted(context.database_url.text(),
                                      !context.config.storage.encrypt_for.empty());
   // Before the rails start, so that nothing leaves on an older list.

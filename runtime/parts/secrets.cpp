@@ -60,7 +60,7 @@ void start_secret_watch(PartContext& context) {
                           .refresh = context.config.vault.refresh,
                           .databases = {{context.process.database_url, context.config.database},
                                         {context.process.replica_url, context.config.cluster.replica}},
-                          .current_url = std::bind_front(&Process::current_url_of, &context.process),
+                          .current_url = std::bind_back(current_url_of, std::cref(context.config)),
                           .on_trouble = [&context](const std::string& why) {
                             context.metrics.set(Gauge::secrets_readable, why.empty());
                             if (why == context.process.secrets_trouble.get()) return;

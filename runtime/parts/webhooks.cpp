@@ -27,6 +27,7 @@ void start_webhooks(PartContext& context) {
       .clock = context.clock,
       .steady = context.steady,
       .only_public = only_public,
+      .is_rehearsal = context.config.is_rehearsal,
       .own_key = context.process.secret_key,
       .former_key = context.config.security.former_secret_key.reveal(),
       .records = [&context] { return context.records.get(); },

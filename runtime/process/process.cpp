@@ -5,6 +5,7 @@
 #include "config/sources/collector.hpp"
 #include "runtime/oidc_provider.hpp"
 #include "runtime/process/endpoint.hpp"
+#include "runtime/process/fit_database.hpp"
 #include "runtime/process/sandbox_connectors.hpp"
 #include "runtime/system.hpp"
 #include "security/hmac.hpp"
@@ -129,7 +130,7 @@ void Process::start_traces() {
 
 void Process::start_database() {
   if (!config.database.url.empty()) {
-    database_url = current_url_of(config.database);
+    database_url = current_url_of(config.database, config);
   } else {
     if (!own_ledger(config).empty() && !cluster_version(cluster_paths(config.storage.data_dir)))
       refuse_database(config, "");
@@ -145,22 +146,27 @@ void Process::start_database() {
   }
   database_url.needs_standby = needs_synchronous_standby(config);
   try {
-    expect_own_ledger();
+    expect_fit_database();
   } catch (const pqxx::failure&) {
     if (!config.cluster.enabled()) throw;  // A node waits for its database, and checks each new session.
   }
   if (config.cluster.replica.url.empty()) return;
-  replica_url = current_url_of(config.cluster.replica);
+  replica_url = current_url_of(config.cluster.replica, config);
   replica_url.replica = true;
 }
 
-void Process::expect_own_ledger() const {
-  const auto own = own_ledger(config);
-  if (own.empty()) return;
-  if (const auto found = ledger_id_in(database_url.text()); found != own) refuse_database(config, found);
+void Process::expect_fit_database() {
+  if (const auto own = own_ledger(config); !own.empty())
+    if (const auto found = ledger_id_in(database_url.text()); found != own) refuse_database(config, found);
+  if (was_fit_) return;
+  const auto survey = survey_database(database_url.text());
+  if (const auto causes = objections_to(survey, config); !causes.empty())
+    throw UnsuitableDatabase(setting::joined(causes, "\n") + " Nothing was changed.");
+  if (survey.is_rehearsal) keep_rehearsal_inside(config);  // only a single server, before its actors
+  was_fit_ = true;
 }
 
-std::string Process::current_url_of(const DatabaseConfig& database) const {
+std::string current_url_of(const DatabaseConfig& database, const Config& config) {
   const Secret latest = database.source.latest();
   const auto& url = latest.reveal() == database.source.reveal() ? database.url : latest.reveal();
   const auto login = config.secrets->has_store() ? config.secrets->store().database_login() : std::nullopt;

@@ -25,6 +25,9 @@
 
 namespace settled {
 
+/// With the newest login. Blocks, and throws SecurityError.
+std::string current_url_of(const DatabaseConfig& database, const Config& config);
+
 struct Process {
   Process(Config c, std::string dir) : config(std::move(c)), program_dir(std::move(dir)) {}
 
@@ -36,12 +39,11 @@ struct Process {
   void stop();
   /// As SIGTERM does, but with this exit code.
   void end_process(int code);
-  /// With the newest login. Blocks, and throws SecurityError.
-  std::string current_url_of(const DatabaseConfig& database) const;
   SealKey seal_key() const;
-  /// In production, throws UnsuitableDatabase if the data folder has seen a ledger that the database does not
-  /// have. Call it before anything is written to a database. Also throws what libpqxx throws.
-  void expect_own_ledger() const;
+  /// Throws UnsuitableDatabase if, in production, the data folder has seen a ledger that the database does
+  /// not have. Until it has passed once, also if this configuration may not start on the database
+  /// (fit_database.hpp). Call it before anything is written to a database. Also throws what libpqxx throws.
+  void expect_fit_database();
 
   Config config;
   const std::string program_dir;
@@ -81,5 +83,7 @@ struct Process {
   void guard_seals();
   bool try_pin(const std::string& pin, const std::function<bool()>& log_in) const;
   std::string sandbox_url() const { return sandbox ? sandbox->url() : config.sandbox.url; }
+
+  std::atomic<bool> was_fit_{false};
 };
 }  // namespace settled

@@ -7,6 +7,7 @@
 #include "security/tls.hpp"
 #include "text/catalogue/banks/channels.hpp"
 #include "text/catalogue/banks/connectors.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/json/json_value.hpp"
 
 #include <fstream>
@@ -174,6 +175,8 @@ MadeRail completed(const ConnectorFactory& factory, MadeRail made) {
   if (!type.make) return made;
 
   rail.capability.not_found_final_after = c.not_found_final_after;
+  if (factory.config.is_rehearsal)
+    made.problems.push_back({Errc::forbidden, "/settings/url", say_concern("concern_rehearsal")});
   if (made.problems.empty()) rail.http = client_for(c, factory.http);
   try {
     if (rail.http)

@@ -25,7 +25,6 @@ bool PgRoster::outdated() const { return db_->outdated(); }
 bool PgRoster::has_tables() {
   return !run_alone(*db_, "select to_regclass('cluster_lease')")[0][0].is_null();
 }
-bool PgRoster::is_synchronous() { return run_alone(*db_, "show synchronous_standby_names")[0][0].size() > 0; }
 
 // A setting that only one of two versions has is not compared.
 LeaseSight PgRoster::look() {

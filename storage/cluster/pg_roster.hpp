@@ -32,7 +32,6 @@ class PgRoster {
 
   bool outdated() const;
   bool has_tables();
-  bool is_synchronous();
 
   LeaseSight look();
   /// Nothing if the lease has changed since that sight.

@@ -62,16 +62,24 @@ std::string only_problem(const LoadedConfig& loaded) {
   return loaded.problems.front();
 }
 
-std::string only_warning(const LoadedConfig& loaded) {
+std::string only_risk(const LoadedConfig& loaded) {
   BOOST_TEST(loaded.problems.empty());
-  BOOST_REQUIRE_EQUAL(loaded.warnings.size(), 1U);
-  return loaded.warnings.front();
+  BOOST_REQUIRE_EQUAL(loaded.risks.size(), 1U);
+  return loaded.risks.front();
+}
+
+bool starts(const LoadedConfig& loaded) { return loaded.problems.empty() && loaded.risks.empty(); }
+
+LoadedConfig in_bare_production(std::vector<std::string> environment) {
+  environment.insert(environment.end(),
+                     {"ENVIRONMENT=production", "API_KEY=" + std::string(40, 'a'), secret_key});
+  return load({}, environment);
 }
 
 LoadedConfig in_production(std::vector<std::string> environment) {
   environment.insert(environment.end(),
-                     {"ENVIRONMENT=production", "API_KEY=" + std::string(40, 'a'), secret_key});
-  return load({}, environment);
+                     {"SETTLED_CLUSTER_REPLICATION=accept_loss", "SETTLED_STORAGE_ACCEPT_PLAIN_COPIES=true"});
+  return in_bare_production(environment);
 }
 
 ConfigEntry entry(const LoadedConfig& loaded, const std::string& key) {
@@ -123,19 +131,18 @@ BOOST_AUTO_TEST_CASE(our_own_variable_beats_the_short_name_and_empty_is_not_set)
   BOOST_TEST(loaded.config.database.url.empty());
 }
 
-BOOST_AUTO_TEST_CASE(traces_go_far_only_encrypted_and_another_address_does_not_prevent_the_start) {
+BOOST_AUTO_TEST_CASE(traces_go_far_only_encrypted) {
   const std::string variable = "OTEL_EXPORTER_OTLP_ENDPOINT=";
   for (const std::string good : {"", "https://otel.example:4318", "http://127.0.0.1:4318", "http://localhost",
                                  "http://otel-collector:4318"}) {
     const auto loaded = load({}, {variable + good});
-    BOOST_TEST((loaded.problems.empty() && loaded.warnings.empty()), good);
+    BOOST_TEST(starts(loaded), good);
     BOOST_TEST(loaded.config.telemetry.otlp_endpoint == good);
   }
   for (const auto& loaded :
        {load({}, {variable + "http://otel.example:4318"}), load({}, {variable + "http://localhost.example"}),
         load({}, {variable + "127.0.0.1:4317"}), in_production({variable + "http://otel-collector:4318"})}) {
-    BOOST_TEST(contains(only_warning(loaded), "run a collector here"));
-    BOOST_TEST(loaded.config.telemetry.otlp_endpoint == "");
+    BOOST_TEST(contains(only_problem(loaded), "run a collector here"));
   }
 }
 
@@ -147,13 +154,12 @@ BOOST_AUTO_TEST_CASE(the_headers_for_a_collector_are_read_as_opentelemetry_write
   BOOST_TEST(collector_headers_from(loaded.config.telemetry.otlp_headers.reveal()).value() == lines);
   BOOST_TEST(entry(loaded, "telemetry.otlp_headers").value == "*** (env:OTEL_EXPORTER_OTLP_HEADERS)");
   for (const char* bad : {"hunter2", "=hunter2", "a=hunter2%0D%0Ab", "a=hunter2%2", "a b=hunter2"}) {
-    const auto warning = only_warning(load({}, {endpoint, variable + bad}));
-    BOOST_TEST((contains(warning, "no traces are sent") && !contains(warning, "hunter2")), warning);
+    const auto why = only_problem(load({}, {endpoint, variable + bad}));
+    BOOST_TEST((contains(why, "cannot be read") && !contains(why, "hunter2")), why);
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_warning_is_printed_at_the_start_and_in_the_check_and_refuses_only_if_strict) {
-  const std::string database = "DATABASE_URL=postgresql://settled@db.example/settled";
+BOOST_AUTO_TEST_CASE(the_start_and_the_check_refuse_with_all_risks_and_problems_at_once) {
   for (const auto command : {Command::run, Command::config_check}) {
     const auto answer = [command](LoadedConfig loaded) {
       loaded.command = command;
@@ -161,25 +167,47 @@ BOOST_AUTO_TEST_CASE(a_warning_is_printed_at_the_start_and_in_the_check_and_refu
       const int code = answer_command(loaded, out, err);
       return std::pair(code, err.str());
     };
-    write("settled.toml", "");
-    const auto [lenient, warned] = answer(in_production({database}));
-    BOOST_TEST(lenient == 0);
-    BOOST_TEST(contains(warned, "Warning: database.url leads to db.example"), warned);
-    write("settled.toml", "strict = true\n");
-    const auto [strict, refused] = answer(in_production({database}));
-    BOOST_TEST(strict == exit_config);
-    BOOST_TEST(contains(refused, "strict = true refuses: database.url leads to db.example"), refused);
+    const auto [code, said] = answer(in_bare_production(
+        {"SETTLED_SERVER_HTTP_HOST=0.0.0.0", "NATS_URL=nats://events:4222", "SETTLED_SANDBOX_ENABLED=true"}));
+    BOOST_TEST(code == exit_config);
+    for (const char* remedy : {"server.trusted_proxies", "nats.plain_text", "accept_loss",
+                               "storage.accept_plain_copies", "sandbox.enabled"})
+      BOOST_TEST(contains(said, remedy), said);
     BOOST_TEST(answer(in_production({})).first == 0);
   }
 }
 
+BOOST_AUTO_TEST_CASE(what_init_has_written_about_strictness_is_accepted_and_the_first_level_is_not) {
+  write("settled.toml", "strict = true\n[security]\ncontrols = 2\n");
+  BOOST_TEST(starts(in_production({})));
+  write("settled.toml", "strict = false\n");
+  BOOST_TEST(!starts(in_production({"SETTLED_SERVER_HTTP_HOST=0.0.0.0"})));
+  write("settled.toml", "[security]\ncontrols = 1\n");
+  BOOST_TEST(contains(only_problem(load({})), "security.controls"));
+}
+
+BOOST_AUTO_TEST_CASE(the_inbound_port_of_production_takes_one_private_address) {
+  const auto at = [](const std::string& host) {
+    return in_production({"SETTLED_SERVER_INBOUND_PORT=4001", "SETTLED_SERVER_INBOUND_HOST=" + host});
+  };
+  for (const char* host : {"127.0.0.1", "::1", "10.1.0.7", "fd00::7"}) BOOST_TEST(starts(at(host)), host);
+  for (const char* host : {"0.0.0.0", "::", "41.207.0.1"})
+    BOOST_TEST(contains(only_risk(at(host)), "server.inbound_host"), host);
+}
+
+BOOST_AUTO_TEST_CASE(events_leave_the_machine_as_plain_text_only_if_the_operator_says_so) {
+  BOOST_TEST(contains(only_risk(in_production({"NATS_URL=nats://events:4222"})), "tls://"));
+  BOOST_TEST(starts(in_production({"NATS_URL=nats://events:4222", "SETTLED_NATS_PLAIN_TEXT=true"})));
+  BOOST_TEST(starts(in_production({"NATS_URL=tls://events:4222"})));
+  BOOST_TEST(starts(in_production({"NATS_URL=nats://127.0.0.1:4222"})));
+}
+
 BOOST_AUTO_TEST_CASE(plain_http_beyond_loopback_needs_tls_or_a_trusted_proxy_in_production) {
   const std::string open = "SETTLED_SERVER_HTTP_HOST=0.0.0.0";
-  BOOST_TEST(contains(only_warning(in_production({open})), "server.trusted_proxies"));
-  BOOST_TEST(contains(only_problem(in_production({open, "SETTLED_STRICT=true"})), "without TLS"));
-  BOOST_TEST(load({}, {open}).warnings.empty());
+  BOOST_TEST(contains(only_risk(in_production({open})), "server.trusted_proxies"));
+  BOOST_TEST(starts(load({}, {open})));
   const auto proxied = in_production({open, "SETTLED_SERVER_TRUSTED_PROXIES=10.0.0.5, 10.1.0.0/16"});
-  BOOST_TEST((proxied.warnings.empty() && proxied.problems.empty()));
+  BOOST_TEST(starts(proxied));
   BOOST_TEST(proxied.config.server.trusted_proxies.size() == 2U);
   BOOST_TEST(contains(only_problem(load({}, {"SETTLED_SERVER_TRUSTED_PROXIES=proxy.example"})),
                       "Write an IP address"));
@@ -188,7 +216,7 @@ BOOST_AUTO_TEST_CASE(plain_http_beyond_loopback_needs_tls_or_a_trusted_proxy_in_
   write("own.pem", own.certificate + own.key);
   const auto secure =
       in_production({open, "SETTLED_SERVER_TLS_CERTIFICATE=own.pem", "SETTLED_SERVER_TLS_KEY=own.pem"});
-  BOOST_TEST((secure.warnings.empty() && secure.problems.empty()));
+  BOOST_TEST(starts(secure));
 }
 
 BOOST_AUTO_TEST_CASE(a_network_has_the_addresses_that_begin_with_its_bits) {
@@ -232,7 +260,7 @@ BOOST_AUTO_TEST_CASE(a_path_in_the_file_is_relative_to_the_file) {
   write("etc/key", "beside\n");
   write("etc/settled.toml", "[storage]\ndata_dir = \"data\"\n[security]\napi_key = \"file:key\"\n");
   const auto loaded = load({}, {"SETTLED_CONFIG=etc/settled.toml"});
-  BOOST_TEST((loaded.warnings.empty() && loaded.problems.empty()));
+  BOOST_TEST(starts(loaded));
   BOOST_TEST(loaded.config.storage.data_dir == "etc/data");
   BOOST_TEST(loaded.config.security.api_key.reveal() == "beside");
   BOOST_TEST(load({"--config", "etc/settled.toml", "--data-dir", "here"}).config.storage.data_dir == "here");
@@ -264,29 +292,32 @@ BOOST_AUTO_TEST_CASE(each_setting_of_the_commented_file_can_be_taken_as_it_stand
   BOOST_TEST(source(loaded, "log.to").starts_with("settled.toml:"));
 }
 
-BOOST_AUTO_TEST_CASE(production_wants_an_sslmode_for_a_database_on_another_machine) {
+BOOST_AUTO_TEST_CASE(production_verifies_a_database_on_another_machine) {
   const std::string variable = "DATABASE_URL=";
   for (const char* url :
        {"postgresql://u:hunter2@db.example:5432/s", "postgresql://db/s", "postgresql://localhost,10.0.0.7/s",
         "postgresql://[2001:db8::1]:5432/s", "postgresql:///s?host=db.example",
         "postgresql://localhost/s?hostaddr=10.0.0.7", "postgresql://127.example/s?sslrootcert=ca.pem",
         "host = db.example password='hunter2 sslmode=require'"}) {
-    const auto warning = only_warning(in_production({variable + url}));
-    BOOST_TEST((contains(warning, "sslmode=verify-full") && !contains(warning, "hunter2")), warning);
-    BOOST_TEST(load({}, {variable + url}).warnings.empty(), url);
-    BOOST_TEST(in_production({variable + url, "PGSSLMODE=verify-full"}).warnings.empty(), url);
+    const auto why = only_risk(in_production({variable + url}));
+    BOOST_TEST((contains(why, "sslmode=verify-full") && !contains(why, "hunter2")), why);
+    BOOST_TEST(starts(load({}, {variable + url})), url);
+    BOOST_TEST(starts(in_production({variable + url, "PGSSLMODE=verify-full"})), url);
   }
   for (const char* url :
        {"postgresql://db.example/s?sslmode=verify-full&sslrootcert=ca.pem",
-        "postgresql://db.example/s?sslmode=disable", "postgresql+asyncpg://db.example/s?ssl=require",
+        "postgresql://db.example/s?sslmode=disable", "postgresql+asyncpg://db.example/s?ssl=verify-full",
         "host=db.example sslmode='verify-full'", "postgresql://u@127.0.0.1:5432,[::1]/s",
         "postgresql://%2Frun%2Fpostgresql/s", "postgresql:///s", "host=/run/postgresql dbname=s"}) {
     const auto loaded = in_production({variable + url});
-    BOOST_TEST((loaded.problems.empty() && loaded.warnings.empty()), url);
+    BOOST_TEST(starts(loaded), url);
   }
+  for (const std::string mode : {"allow", "prefer", "require", "verify-ca"})
+    for (const char* url : {"postgresql://db.example/s?sslmode=", "postgresql://db.example/s?ssl="})
+      BOOST_TEST(contains(only_risk(in_production({variable + url + mode})), "with sslmode=" + mode));
   write(".env", "PGSSLMODE=verify-full\n");  // libpq does not read this file
-  BOOST_TEST(contains(only_warning(in_production({variable + "postgresql:///s", "PGHOST=db.example"})),
-                      "db.example"));
+  BOOST_TEST(
+      contains(only_risk(in_production({variable + "postgresql:///s", "PGHOST=db.example"})), "db.example"));
 }
 
 BOOST_AUTO_TEST_CASE(mtn_has_minutes_to_find_a_payment_and_production_wants_its_market) {
@@ -300,7 +331,7 @@ BOOST_AUTO_TEST_CASE(mtn_has_minutes_to_find_a_payment_and_production_wants_its_
   BOOST_TEST(left_out.config.connectors.at(0).not_found_final_after.value().count() == 300'000);
   BOOST_TEST(load({}, {"K=k"}).problems.empty());
   write("settled.toml", shop + "target_environment = \"mtnghana\"\nnot_found_final_after_ms = 60000\n");
-  const auto given = in_production({"K=k", "SETTLED_STRICT=true"});
+  const auto given = in_production({"K=k"});
   BOOST_TEST(given.problems.empty());
   BOOST_TEST(given.config.connectors.at(0).not_found_final_after.value().count() == 60'000);
 }
@@ -771,8 +802,7 @@ BOOST_AUTO_TEST_CASE(origins_are_read_as_people_write_them_and_a_wrong_one_is_na
   for (const char* wrong : {"shop.example", "https://shop.example/pay", "https://*.example", "null", ""})
     BOOST_TEST(origin_from(wrong).empty());
   const auto loaded = load({}, {"CORS_ALLOWED_ORIGINS=http://localhost:3000, localhost:8000"});
-  BOOST_REQUIRE(loaded.warnings.size() == 1U);
-  BOOST_TEST(contains(loaded.warnings.front(), "\"localhost:8000\""));
+  BOOST_TEST(contains(only_problem(loaded), "\"localhost:8000\""));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

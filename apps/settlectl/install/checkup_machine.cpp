@@ -20,8 +20,8 @@ void examine_configuration(const std::optional<LoadedConfig>& local, Checkup& fo
   constexpr std::string_view check = "configuration";
   if (!local) return found.warn(check, say_install("config_unknown"));
   for (const auto& problem : local->problems) found.fail(check, verbatim(problem));
-  for (const auto& warning : local->warnings) found.warn(check, verbatim(warning));
-  if (local->problems.empty() && local->warnings.empty())
+  for (const auto& risk : local->risks) found.fail(check, verbatim(risk));
+  if (local->problems.empty() && local->risks.empty())
     found.ok(check, local->file.empty() ? say_install("config_none") : verbatim(local->file));
 }
 
