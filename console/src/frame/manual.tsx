@@ -22,6 +22,7 @@ const pageOfView: Record<string, string> = {
   netting: "guides/netting",
   merchants: "guides/merchant-settlements",
   liquidity: "guides/treasury",
+  breaks: "guides/breaks",
   doubt: "operate/runbook",
   treasury: "guides/treasury",
   cover: "guides/treasury",
@@ -36,7 +37,7 @@ const pageOfView: Record<string, string> = {
   holidays: "guides/banks",
 };
 const inFrench =
-  /\/(concepts|set-up|payroll|payouts|reconciliation|treasury|accounting|compliance|merchant-settlements|hub|passkeys|runbook)$/;
+  /\/(concepts|set-up|payroll|payouts|reconciliation|treasury|accounting|compliance|merchant-settlements|hub|breaks|connect-a-bank|passkeys|runbook)$/;
 
 /** `page` is a path in the folder docs, without its ending. */
 function addressOf(page: string): string {
