@@ -49,7 +49,7 @@ test_in_production_an_address_that_was_live_is_not_certified() {
   run_bank dakar --tls
   with_status() {
     printf '%s\n' '[[connector]]' "name = '$1'" "status = '$1'" "url = '$(url_of dakar)'" 'key_id = "settled"' 'secret = "file:hmac"' \
-      'ca_file = "dakar/certificate.pem"' >settled.toml
+      'banks = ["DAKRSNDA"]' 'ca_file = "dakar/certificate.pem"' >settled.toml
     ENVIRONMENT=production API_KEY=$SETTLED_API_KEY SECRET_KEY=$(openssl rand -hex 32) start_development
   }
   SETTLED_API_KEY=$(openssl rand -hex 32)

@@ -142,14 +142,19 @@ test_not_found_at_a_new_address_proves_nothing() {
   eventually shows "settlements/$id" 'it["status"] == "COMPLETED" and it["attempts"] == 1'
 }
 
+bank_in_the_file() {
+  printf '%s\n' '[[connector]]' 'name = "dakar"' "url = '$(url_of dakar)'" 'key_id = "settled"' 'secret = "file:hmac"' \
+    'banks = ["DAKRSNDA"]' >settled.toml
+}
+
 test_a_record_takes_over_a_connector_of_the_file_and_waits_for_its_secret() {
   run_bank dakar
-  printf '[[connector]]\nname = "dakar"\nurl = "%s"\nkey_id = "settled"\nsecret = "file:hmac"\n' "$(url_of dakar)" >settled.toml
+  bank_in_the_file
   start_development
   open_accounts
   cp hmac copy
   agreed set dakar secret=file:copy
-  shows connectors/dakar 'it["source"] == "record" and it["settings"]["sends_beneficiary"] == False'
+  shows connectors/dakar 'it["source"] == "record" and it["settings"]["banks"] == ["DAKRSNDA"] and "not_found_final_after_ms" not in it["settings"]'
   rm copy
   kill_and_start
   order WAITS >said

@@ -269,7 +269,7 @@ test_one_pain_001_is_paid_once_through_both_doors() {
 
 connect_to() { # the bank's folder
   printf '%s\n' '[[connector]]' 'name = "dakar"' "url = \"$(url_of "$1")\"" 'key_id = "settled"' 'secret = "file:hmac"' \
-    'send_timeout_ms = 1000' 'not_found_final_after_ms = 500' 'inquiry_max_delay_ms = 1000' >settled.toml
+    'banks = ["DAKRSNDA"]' 'send_timeout_ms = 1000' 'not_found_final_after_ms = 500' 'inquiry_max_delay_ms = 1000' >settled.toml
 }
 was_asked() { (($(grep -c '"op":"INQUIRY"' "$1/bank.jsonl") >= $2)) || has_paid "$1" 1; } # bank, how often
 
