@@ -35,7 +35,9 @@ test_payments_of_all_kinds_leave_and_none_can_be_paid_again() {
   call 200 settlements/summary
   cmp said summary
   books_say 'count(*) = 0 from payees where settlement not in (select id from settlement_transactions)'
-  ends_with 0 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
+  blocks_of operate/retention.md '```sh archive' | sed "s#2026-11-#archive/#; s/KEY/$(settlectl evidence key)/; s/OB-4711/OLD-1/" >steps
+  ends_with 0 bash -e steps
+  said OLD-1
 
   for path in {settlements,payments}/"$old"{,/timeline} "payouts/out_${old#set_}" \
     "bulk/blk_${old#set_}"{,/rows,/result} 'find?text='{"$old",OLD-1}; do call 410 "$path"; done

@@ -33,6 +33,11 @@ test_xmlsec1_accepts_what_a_key_in_the_token_signs() {
     ends_with 0 xmlsec1 --verify --pubkey-pem "${pair%:*}.pub" signed.xml
     ends_with 0 settlectl connector xml verify signed.xml --certificate "${pair%:*}.pem"
   done
+  # The manual's commands, in which the bank sends our own file back.
+  blocks_of operate/secrets.md '```sh hsm' | sed -E 's/pain001/plain/; s/pain002/signed/; s/payments/rsa/; s/(ours|bank).pem/rsa.pem/' >steps
+  rm signed.xml
+  ends_with 0 bash -e steps
+  ends_with 0 xmlsec1 --verify --pubkey-pem rsa.pub signed.xml
   ends_with 65 settlectl connector xml sign plain.xml --key hsm:EC
   said 'none for RSA-SHA256'
   ends_with 65 settlectl connector xml sign plain.xml --key hsm:other

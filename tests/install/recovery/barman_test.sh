@@ -68,7 +68,8 @@ test_a_recovery_of_the_whole_log_has_the_newest_order_and_needs_only_the_operato
   start_with_barman
   pay NEWEST
   lose_and_recover "s|--target-time 'TIME' --target-action promote||"
-  ends_with 0 settlectl server nothing-lost
+  blocks_of operate/standby.md '```sh nothing-lost' | sed 's/^sudo //' >steps
+  ends_with 0 bash -e steps
   start_development
   [[ $(obligations) == NEWEST ]]
   eventually settlectl server ready

@@ -49,6 +49,20 @@ follow() { # machine, heading
   ends_with 0 on "$1" bash -c "$command"
 }
 
+# Runs a block of the manual, whose pay1 is a and whose pay2 is b. A line's comment may name its machine.
+run_block() { # page, the block's mark, the machine, a script for sed
+  local line machine lines
+  mapfile -t lines < <(blocks_of "operate/$1.md" "\`\`\`sh $2" | sed "${4:-}; s/pay1/a/g; s/pay2/b/g")
+  ((${#lines[@]} > 0))
+  for line in "${lines[@]}"; do
+    machine=${3:-}
+    [[ ! $line =~ '# on '([ab]) ]] || machine=${BASH_REMATCH[1]}
+    ends_with 0 eval "$line"
+  done
+}
+sudo() { on "$machine" env SETTLED_CONFIG=/etc/settled/settled.toml "$@"; }
+ssh() { machine=$1 "${@:2}"; }
+
 # The bank's log is outside both machines. Its process runs beside the settled that pays.
 start_paying() { # machine
   on "$1" settled-sandbox --tls --data-dir bank --key-id settled --key @bank.key --port 9100 >>bank.log 2>&1 &
@@ -167,7 +181,7 @@ test_a_former_primary_pays_nothing_and_can_only_become_the_standby() {
   install_both
   follow a 'here:'
   cut_power a
-  follow b 'if this machine is lost, on b:'
+  run_block standby standby-promote b
   start_paying b
   eventually send b FIRST
 
@@ -183,8 +197,7 @@ test_a_former_primary_pays_nothing_and_can_only_become_the_standby() {
   ends_with 1 grep 'settled ready' former.log
 
   on a bash -c "kill -9 $(<a/lib/settled/settled.lock)"
-  ends_with 0 on a settled-standby join b
-  ends_with 0 on b settled-standby together
+  run_block standby standby-rejoin
   [[ $(ledger a 'select obligation_id from settlement_transactions') == FIRST ]]
 }
 
@@ -192,7 +205,7 @@ test_a_primary_that_has_run_alone_neither_hands_over_nor_gives_up_its_ledger_una
   install_both
   follow a 'here:'
   on b pg_ctlcluster 15 main stop
-  follow a 'if b is away, here:'
+  run_block standby standby-alone a
   send a ONLY-ON-A >said
   ends_with 69 on a settled-standby hand-over
   said 'The standby may lack commits'
@@ -219,6 +232,15 @@ test_a_planned_hand_over_loses_nothing_also_if_the_promotion_is_interrupted() {
   ends_with 69 on b settled-standby promote --nothing-lost
 }
 
+test_the_manuals_planned_hand_over_lets_the_other_machine_pay() {
+  install_both
+  follow a 'here:'
+  run_block standby standby-hand-over
+  start_paying b
+  eventually send b FIRST
+  eventually all_are_paid_once b
+}
+
 test_a_backup_is_restored_into_a_prepared_database_and_a_standby_with_a_new_address_joins_it() {
   install_both
   follow a 'here:'
@@ -227,11 +249,9 @@ test_a_backup_is_restored_into_a_prepared_database_and_a_standby_with_a_new_addr
   eventually test ! -e a/lib/settled/endpoint.json
   ends_with 73 on a settled-standby prepare b
   eventually on a runuser -u postgres -- psql -c 'alter database settled rename to damaged'
-  ends_with 0 on a settled-standby prepare 10.0.0.9
-  ends_with 0 ctl a server restore books.dump
+  run_block recovery standby-restore a 's/pay2/10.0.0.9/; s/BACKUP/books.dump/'
   ends_with 69 on b settled-standby join a
   said 'settled-standby allow b'
   ends_with 0 on a settled-standby allow b
-  follow b 'on b:'
-  follow a 'here:'
+  run_block standby standby-set-up
 }
