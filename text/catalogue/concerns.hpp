@@ -146,8 +146,10 @@ inline constexpr auto concern_catalogue = std::to_array<Phrase>({
 
     {"last_statement", "{bank} {currency}: the last one is of {day}",
      "{bank} {currency} : le dernier est du {day}"},
-    {"no_connector_runs", "no connector runs, so no order can go to a bank. Add one",
-     "aucun connecteur ne tourne, donc aucun ordre ne peut partir. Ajoutez-en un"},
+    {"no_connector_runs",
+     "no connector is active, so no order can go to a bank. Add one, or set the status of one to active",
+     "aucun connecteur n'est actif, donc aucun ordre ne peut partir. Ajoutez-en un, ou donnez à l'un d'eux "
+     "le statut active"},
     {"never_a_statement", "{bank} {currency}: never", "{bank} {currency} : jamais"},
     {"job_overdue", "{job} has not finished within three times its interval",
      "{job} ne s'est pas terminée en trois fois son intervalle"},
