@@ -18,7 +18,7 @@ BUILD = re.compile(r"(.*/)?CMake\w+\.\w+|cmake/.*|dev|tests/main\.cpp")
 
 # What neither an include nor a name shows. The first line that has the path counts.
 BY_PLACE = {
-    r".*\.md|docs/.*": "tree_docs|tree_reference|install_manual|install_guides",
+    r".*\.md|docs/.*": "tree_docs|tree_reference|install_(manual|guides|operate)",
     r"storage/(migrations|views)/.*": "storage_.*",
     r"console/test/(\w+)\.test\.mjs": r"\1",
     r"console/test/.*": "|".join(path.name.removesuffix(".test.mjs") for path in ROOT.glob("console/test/*.test.mjs")),

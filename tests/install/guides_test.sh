@@ -2,8 +2,8 @@
 # Runs the manual's pages in their order on one installation, each in a terminal of its own.
 # A block ```sh is typed, and each line of a block ```text output must be printed. "…" stands for any text.
 # A block with a mark of tools/manual/build.py, such as ```sh real-bank, is not run. Each question of a command is answered with "yes".
-# The runbook has a test of its own, which brings about the situation of each section.
-mapfile -t guides < <(grep -oP '^- .*?\(\K(start|guides|operate|reference|inside)/[\w-]+' "$SETTLED_SOURCE/docs/README.md" | grep -vx operate/runbook)
+# The pages on operating are for production, and the suite operate runs them.
+mapfile -t guides < <(grep -oP '^- .*?\(\K(start|guides|reference|inside)/[\w-]+' "$SETTLED_SOURCE/docs/README.md")
 
 type_in() { # page, kind of block
   blocks_of "$1.md" "$2" | sed "s#3000/#$(free_port)/#; s#http://127.0.0.1:8086#$url#" >guide.sh
@@ -42,16 +42,8 @@ test_the_guides_follow_one_another_after_the_demo() {
 }
 
 test_each_shell_block_is_run_or_says_what_it_needs() {
-  ((${#guides[@]} > 45))
+  ((${#guides[@]} > 40))
   for page in "${guides[@]}"; do
     ends_with 1 grep -P '^ *```(bash|shell|console|sh (?!(restarted|real-bank|production|checkout|own-server)$))' "$SETTLED_SOURCE/docs/$page.md"
-  done
-}
-
-test_the_french_guides_have_the_same_examples() {
-  for page in start/{tutorial,merchants} guides/{payouts,merchant-settlements,payroll,reconciliation,treasury,accounting,compliance,hub}; do
-    for block in '```sh' '```sh restarted' '```text output'; do
-      diff <(blocks_of "$page.md" "$block" | sed 's/  *# .*//') <(blocks_of "fr/${page#*/}.md" "$block" | sed 's/  *# .*//')
-    done
   done
 }

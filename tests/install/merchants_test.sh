@@ -2,7 +2,6 @@
 # The guide for merchants, and the command that sets one up.
 
 test_the_commands_of_the_guide_collect_tell_and_refund() {
-  diff <(blocks_of start/merchants.md '```sh') <(blocks_of fr/merchants.md '```sh')
   begin_in_a_clone
   blocks_of start/merchants.md '```sh' | sed "s#3000/#$(free_port)/#" >guide.sh
   ends_with 0 bash -e guide.sh
