@@ -1125,6 +1125,24 @@ CREATE TABLE public.archived_accounts (
 
 COMMENT ON TABLE public.archived_accounts IS 'The version and balance of an account at the end of the archive.';
 
+CREATE TABLE public.archived_merchant_sums (
+    ended timestamp with time zone NOT NULL,
+    created timestamp with time zone NOT NULL,
+    bank text NOT NULL,
+    connector text NOT NULL,
+    kind public.settlement_kind NOT NULL,
+    flow public.settlement_flow NOT NULL,
+    status public.settlement_status NOT NULL,
+    outcome text NOT NULL,
+    currency character(3) NOT NULL,
+    count bigint NOT NULL,
+    amount numeric NOT NULL,
+    moved numeric NOT NULL,
+    fees numeric NOT NULL
+);
+
+COMMENT ON TABLE public.archived_merchant_sums IS 'The count and sum of the merchants'' settlements in archived months, by minute.';
+
 CREATE TABLE public.archived_obligations (
     id uuid NOT NULL,
     obligation_id text NOT NULL,
@@ -2608,6 +2626,9 @@ ALTER TABLE ONLY public.archive_files
 
 ALTER TABLE ONLY public.archived_accounts
     ADD CONSTRAINT archived_accounts_pkey PRIMARY KEY (account_id);
+
+ALTER TABLE ONLY public.archived_merchant_sums
+    ADD CONSTRAINT archived_merchant_sums_pkey PRIMARY KEY (created, ended, bank, connector, kind, flow, status, outcome, currency);
 
 ALTER TABLE ONLY public.archives
     ADD CONSTRAINT archives_pkey PRIMARY KEY (seal);

@@ -221,6 +221,7 @@ class MonthExport {
             std::cmp_equal(tx.exec0("delete" + from_leaving(leaving_tables[i])).affected_rows(), rows_[i]));
     // Nobody can book them late any more.
     keep_sums(tx, "select *" + from_leaving() + " and status = 'ROLLED_BACK'");
+    keep_merchant_sums(tx, "select *" + from_leaving());
     const std::string& manifest = written_.back().name;
     tx.exec_params(filled("insert into archives values ({seal}, $1, {ends}, {last_id}, $2, $3, $4)"),
                    manifest.substr(0, manifest.find('.')), rows_.front(), rfc3339(now_),

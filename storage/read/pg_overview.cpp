@@ -49,9 +49,13 @@ std::string less_settlements(pqxx::transaction_base& tx, const ListSettlements& 
     where {0} and {1} in ('', m.merchant) and {2}))",
                                  ids_around("m.payout", {time.from - one_week, time.to}),
                                  tx.quote(visible.only_owner), in_period("s.created_at", time));
+  auto sums = sums_by_minute(parts);
+  // Only the sums of the whole institution include archived payments.
+  if (visible.only_owner.empty())
+    sums += " union all select * from archived_merchant_sums where " + in_period("created", time);
   return " union all select ended, created, bank, connector, kind, flow, status, outcome, currency, -count, "
          "-amount, -moved, 0 from (" +
-         sums_by_minute(parts) + ") settlements";
+         sums + ") settlements";
 }
 
 /// No sums are kept for participants, so each payment is a row. One between two of them counts for both.

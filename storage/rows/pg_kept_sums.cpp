@@ -29,6 +29,14 @@ std::string sums_by_day(const std::string& sums) {
                      sums);
 }
 
+/// REQUIRES: the statement calls its table `k`.
+std::string or_add_to_sums() {
+  return fmt::format(R"(
+    on conflict ({}) do update set count = k.count + excluded.count, amount = k.amount + excluded.amount,
+                                   moved = k.moved + excluded.moved, fees = k.fees + excluded.fees)",
+                     sum_keys);
+}
+
 struct Stretch {
   Micros from = 0, to = 0;
 
@@ -156,14 +164,17 @@ std::string movements_by_minute(const std::string& spans) {
 }
 
 void keep_sums(pqxx::transaction_base& tx, const std::string& settlements) {
-  const auto or_add = fmt::format(
-      R"(on conflict ({}) do update set count = k.count + excluded.count, amount = k.amount + excluded.amount,
-                                                                    moved = k.moved + excluded.moved, fees = k.fees + excluded.fees)",
-      sum_keys);
   tx.exec0(
       fmt::format("with added as ({0}), minutes as (insert into seal_sums as k table added {1}) insert into "
                   "seal_day_sums as k {2} {1}",
-                  sums_by_minute('(' + settlements + ')'), or_add, sums_by_day("added")));
+                  sums_by_minute('(' + settlements + ')'), or_add_to_sums(), sums_by_day("added")));
+}
+
+void keep_merchant_sums(pqxx::transaction_base& tx, const std::string& settlements) {
+  const auto of_merchants = "(select * from (" + settlements +
+                            ") leaving where payout in (select payout from merchant_settlements))";
+  tx.exec0(fmt::format("insert into archived_merchant_sums as k {} {}", sums_by_minute(of_merchants),
+                       or_add_to_sums()));
 }
 
 void keep_sums_of_period(pqxx::transaction_base& tx, int number, const std::string& ended) {

@@ -23,6 +23,9 @@ std::string movements_by_minute(const std::string& spans);
 
 /// `settlements` selects some whose state will never change.
 void keep_sums(pqxx::transaction_base& tx, const std::string& settlements);
+/// Keeps the sums of the merchants' settlements among `settlements`, which leave for the archive. Reports
+/// take them out of the volume.
+void keep_merchant_sums(pqxx::transaction_base& tx, const std::string& settlements);
 /// `ended` selects the settlements that became COMPLETED or FAILED in it. Empty: its events say which.
 void keep_sums_of_period(pqxx::transaction_base& tx, int number, const std::string& ended);
 
