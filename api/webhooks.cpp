@@ -44,6 +44,7 @@ void note_webhook(const FrontContext& context, const Caller& caller, const char*
 void change_webhook(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,
                     const char* kind, ChangeWebhook change,
                     const std::function<void(const WebhookPage&)>& then) {
+  change.client = caller.client;
   change.key = caller.key;
   context.ask<WebhookPage>(&FrontActors::webhooks, std::move(change), requester,
                            [=](Requester& asker, const WebhookPage& changed) {

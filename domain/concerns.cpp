@@ -1,5 +1,6 @@
 #include "domain/concerns.hpp"
 
+#include "text/catalogue/access.hpp"
 #include "text/catalogue/concerns.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/house/merchants.hpp"
@@ -61,6 +62,8 @@ std::span<const ConcernRow> concern_rows() {
        say_netting("remedy_restore_hold")},
       {K::lost_transfers, "lost_transfers", attention, "backup", say_recovery("concern_lost_transfers"),
        say_recovery("remedy_lost_transfers")},
+      {K::webhook_paused, "webhook_paused", attention, "nats", say_access("concern_webhook_paused"),
+       say_access("remedy_webhook_paused")},
       {K::netting, "netting", attention, "netting", say_netting("concern_netting"),
        say_netting("remedy_netting")},
       {K::merchant_overdue, "merchant_overdue", attention, "merchants",

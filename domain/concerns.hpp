@@ -42,6 +42,7 @@ enum class ConcernKind : std::uint8_t {
   screening,
   restore_hold,
   lost_transfers,
+  webhook_paused,
   netting,
   merchant_overdue,
   hub,

@@ -50,8 +50,12 @@ LedgerBook::LedgerBook(LedgerSnapshot snapshot, LedgerBookSettings settings)
 
 RecordsFound LedgerBook::change_record(const ChangeRecord& request, LedgerBatch& batch) {
   if (request.kind == new_merchant_type.name) return enrolments.propose_merchant(request, batch);
-  return is_of_compliance(request.kind) ? compliance.change_record(request, batch)
-                                        : rule_operations.change_record(request, batch);
+  if (is_of_compliance(request.kind)) return compliance.change_record(request, batch);
+  auto changed = request.kind == client_type.name && request.value.empty()
+                     ? departures.remove_client(request, batch)
+                     : rule_operations.change_record(request, batch);
+  if (can_take_rights(request.kind) && changed.refusals.empty()) departures.withdraw_requests(batch);
+  return changed;
 }
 
 void LedgerBook::change_record_alone(const ChangeRecord& request, LedgerBatch& batch) {
@@ -80,7 +84,9 @@ RecordsFound LedgerBook::decide_record(const DecideRecord& request, LedgerBatch&
     if (request.kind == break_closing_type.name)
       return break_operations.approve_closing(request, proposal, std::move(known), batch);
   }
-  return rule_operations.decide_record(request, batch);
+  auto decided = rule_operations.decide_record(request, batch);
+  if (open && can_take_rights(request.kind) && decided.refusals.empty()) departures.withdraw_requests(batch);
+  return decided;
 }
 
 IncidentFound LedgerBook::report_connector(const ReportConnector& report, LedgerBatch& batch) {

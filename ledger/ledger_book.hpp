@@ -16,6 +16,7 @@
 #include "ledger/books/journal_operations.hpp"
 #include "ledger/compliance/compliance_operations.hpp"
 #include "ledger/operations/account_operations.hpp"
+#include "ledger/operations/departures.hpp"
 #include "ledger/operations/enrolments.hpp"
 #include "ledger/operations/fact_operations.hpp"
 #include "ledger/operations/netting_operations.hpp"
@@ -88,7 +89,9 @@ class LedgerBook {
   RuleOperations rule_operations{settings_, core_, records_, rules_,   participants_,
                                  risk_,     ways,  open_,    actions_, steps};
   Enrolments enrolments{settings_, core_, records_, rule_operations, accounts};
+  Departures departures{settings_, core_, records_, open_, actions_, steps};
 
+  /// A client that loses a right by this change, or by a decision, loses the requests that rest on it.
   RecordsFound change_record(const ChangeRecord& request, LedgerBatch& batch);
   /// A change that the ledger makes by itself. It ends a proposal about the same record.
   void change_record_alone(const ChangeRecord& request, LedgerBatch& batch);

@@ -29,6 +29,8 @@ struct ChangeRecord {
   std::string reason;
   std::optional<int> based_on = {};  // the newest version that the client has seen; 0: it knows of none
   bool two_people = false;           // a proposal, also where one person would do
+  /// For the removal of a client: the keys that stay valid although that client has seen them.
+  std::vector<std::string> keep_keys = {};
 };
 
 /// A second person approves or rejects a proposal. `digest` is the digest of the text that this person has

@@ -31,7 +31,7 @@ struct OwnWebhook {
 /// Without an id it makes a new one. What is not given stays.
 struct ChangeWebhook {
   OwnWebhook which = {};
-  std::string participant = {}, client = {};  // of a new one
+  std::string participant = {}, client = {};  // of the request
   std::optional<std::string> url = {}, description = {};
   std::optional<WebhookState> state = {};
   std::optional<std::vector<std::string>> types = {};
@@ -49,6 +49,7 @@ struct ListWebhooks {
   OwnWebhook which;
   Uuid before = {};
   int limit = 1;
+  std::string shaped_by = {};  // only those that this client has made or changed, and all of them
 };
 struct WebhookPage : Page<Webhook> {
   std::string secret = {};  // if it is new

@@ -301,6 +301,8 @@ BulkSupervisorWithTimers::behavior_type bulk_supervisor(BulkSupervisorSelf self,
       },
       [=](const KeepFollowers&) {
         std::erase_if(self->state.followers, [](const FollowBulk& one) { return !one.tell(nullptr); });
+        if (const auto now = self->state.settings.records(); std::exchange(self->state.records, now) != now)
+          take_up(self, {});
         self->delayed_send(self, keep_followers_every, KeepFollowers{});
       },
   };

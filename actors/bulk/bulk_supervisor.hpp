@@ -15,6 +15,7 @@
 #include "actors/bulk/bulk_reader.hpp"
 #include "actors/bulk/bulk_recorder.hpp"
 #include "actors/bulk/bulk_stop.hpp"
+#include "domain/records/record.hpp"
 #include "messages/supervision.hpp"
 
 #include <chrono>
@@ -42,6 +43,8 @@ struct BulkSupervisorSettings {
   std::function<bool()> quarantined = [] { return false; };
   /// Drafts that were uploaded before this time are stopped.
   Clock drafts_before = [] { return Micros{0}; };
+  /// When they have changed, the files whose uploader or signer has left are stopped.
+  std::function<std::shared_ptr<const Records>()> records = [] { return nullptr; };
   /// Files that are read at the same time.
   std::size_t files_max = 4;
   RestartPolicy restarts = default_policy(ActorKind::bulk_job);
@@ -67,6 +70,7 @@ struct BulkSupervisorState {
   std::unordered_map<BulkId, BulkReaderActor> readers;  // files that are being read
   bool files_wait = false;                              // for a reader, because there are `files_max`
   std::vector<FollowBulk> followers;
+  std::shared_ptr<const Records> records;  // as they were at the last look
   static inline const char* name = "bulk_desk";
 };
 
@@ -75,7 +79,8 @@ struct TakeUpBulks {
   bool at_start = false;
   bool hourly = false;  // for the end of drafts
 };
-/// Supervisor to itself: tell the followers that it is still there.
+/// Supervisor to itself: tell the followers that it is still there, and look whether the records have
+/// changed.
 struct KeepFollowers {};
 
 using BulkSupervisorWithTimers =

@@ -108,7 +108,7 @@ std::vector<KeyRing::KeyOfClient> KeyRing::keys_in(const Records& records) const
     if (const auto at = clients.find(one.client);
         at != clients.end() && (one.of_two_people || in_development_) &&
         (one.issuer == shared_secret_issuer ? !at->second.person : one.issuer == issuer_))
-      keys.push_back({.id = "identity:" + one.name + ':' + std::to_string(one.version),
+      keys.push_back({.id = key_id_of_token(one.name, one.version),
                       .client = one.client,
                       .digest = of_identity(one.issuer, one.subject)});
 

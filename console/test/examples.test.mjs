@@ -150,6 +150,10 @@ const values = {
   BREAK: () => idOf(firstOf("breaks")),
   INVITATION: () => idOf(firstOf("invitations")),
   LINK_TOKEN: async () => (await post("invitations", { name: "Kofi Mensah", role: "viewer" })).link.split("#")[1],
+  CLIENT: async () => {
+    await door.ask(door.first, "PUT", "records/client/leaver", { value: { participant: "house", role: "viewer" } });
+    return "leaver";
+  },
   KEY_ID: () => idOf(post("keys", { client: "default" })),
   WEBHOOK: () => idOf(post("webhooks", { url: values.RECEIVER(), types: ["bulk.paused"] })),
   FILE: payroll,

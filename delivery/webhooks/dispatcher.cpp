@@ -15,7 +15,7 @@ void WebhookDispatcher::load() {
   std::set<WebhookId> enabled;
   for (Webhook& webhook : store_->enabled_webhooks()) {
     auto audience = links_.audience_of(*records, webhook.participant);
-    if (!audience) continue;
+    if (!audience || with_pause(webhook, *records).state == WebhookState::paused) continue;
     enabled.insert(webhook.id);
     Lane& lane = lanes_.try_emplace(webhook.id, line_).first->second;
     lane.choice = {webhook.types, audience->parties};

@@ -25,7 +25,7 @@ struct DispatcherLinks {
   bool only_public = true;
   bool is_rehearsal = false;        // Then no receiver is called.
   std::string own_key, former_key;  // of which secrets are made; the second may be empty
-  std::function<std::shared_ptr<const Records>()> records;  // they have the participants
+  std::function<std::shared_ptr<const Records>()> records;  // they have participants and clients
   /// Nothing: there is no such participant, and its events wait.
   std::function<std::optional<EventAudience>(const Records&, const std::string& participant)> audience_of;
   std::function<void(const WebhookDelivery&)> on_tried;

@@ -144,6 +144,10 @@ void check_mail_fields(JsonFields& fields) {
 
 void check_client(const RecordCheck& check) {
   check_id(check, text_of(check.value, "participant"));
+  if (check.name == runtime_client)
+    check.problems.push_back({Errc::invalid_value, "path:name",
+                              say_decision("record_name_built_in", excerpt(check.name)),
+                              say_decision("another_name")});
   JsonFields fields(check.value, "", names_of(record_fields::client), check.problems);
   fields.text("name", false);
   check_mail_fields(fields);
@@ -314,6 +318,8 @@ std::string participant_of_client(const Records& records, std::string_view clien
   return first == versions.end() ? std::string(house) : text_of(value_in(&*first), "participant");
 }
 
+Scopes scopes_of_client(const Record& client) { return scopes_in(value_in(&client)); }
+
 bool is_person(const Record& client) {
   return text_of(json_value_from(client.value).value_or(JsonValue{}), "person") == "true";
 }
@@ -338,7 +344,7 @@ std::optional<Client> client_from(const Records& records, std::string_view id, M
   const Record* record = records.in_force(client_type.name, id, now);
   const auto value = record ? json_value_from(record->value) : std::nullopt;
   const auto role = value ? role_from(text_of(*value, "role")) : std::nullopt;
-  if (!role) return std::nullopt;
+  if (!role || id == runtime_client) return std::nullopt;
   auto client = reader_of(records, text_of(*value, "participant"), now);
   if (!client) return std::nullopt;
   client->id = id;

@@ -48,6 +48,8 @@ struct Participant {
 std::vector<Participant> participants_from(const Records& records);
 /// REQUIRES: the record is a client's.
 bool is_person(const Record& client);
+/// REQUIRES: the same. A removal has only `Scope::open`.
+Scopes scopes_of_client(const Record& client);
 bool was_ever_a_person(const Records& records, std::string_view client);
 /// It never changes, and is known after the client is removed. The house, if there never was such a client.
 std::string participant_of_client(const Records& records, std::string_view client);
@@ -80,7 +82,8 @@ constexpr std::string_view counted_as(std::string_view client) { return client.s
 
 /// A client of the house with all scopes.
 Client house_admin(std::string_view id, bool person);
-/// The client as the records say; nothing if it or its participant is not there.
+/// The client as the records say; nothing if it or its participant is not there. A stored client that has the
+/// name `runtime_client` is never there, because it would act as the server.
 std::optional<Client> client_from(const Records& records, std::string_view id, Micros now);
 
 extern const RecordType participant_type, client_type;

@@ -1,6 +1,7 @@
 #include "domain/access/access_key.hpp"
 
 #include "domain/access/access.hpp"
+#include "domain/access/departure.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -145,8 +146,10 @@ Refusal key_is_revoked() { return {Errc::unauthorized, "", say_request("api_key_
 
 std::optional<Refusal> revoked_meanwhile(const Records& records, const Caller& caller) {
   const auto versions = records.history(key_type.name, caller.key);
-  if (versions.empty() || !versions.back().removed()) return std::nullopt;
-  return key_is_revoked();
+  const bool is_revoked = !versions.empty() && versions.back().removed();
+  const bool has_left =
+      !caller.key.empty() && lost_right_at(records, caller.client, {Scope::open}, from_now_on) != 0;
+  return is_revoked || has_left ? std::optional(key_is_revoked()) : std::nullopt;
 }
 
 KeyFault fault_of(const AccessKey& key, const Records& records, bool in_production) {

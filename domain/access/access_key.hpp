@@ -72,8 +72,8 @@ Micros ended_with_client(const Records& records, std::string_view client, Micros
 extern const RecordType key_type;
 
 Refusal key_is_revoked();
-/// Refuses a request that was on its way while its key was revoked. So nothing comes after the list of what a
-/// stolen key has made.
+/// Refuses a request that was on its way while its key was revoked, or its client removed. So nothing comes
+/// after the list of what a stolen key has made.
 std::optional<Refusal> revoked_meanwhile(const Records& records, const Caller& caller);
 
 }  // namespace settled

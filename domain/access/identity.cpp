@@ -55,4 +55,17 @@ std::vector<TokenIdentity> token_identities(const Records& records) {
   }
   return all;
 }
+
+std::string key_id_of_token(std::string_view identity, std::int64_t version) {
+  return "identity:" + std::string(identity) + ':' + std::to_string(version);
+}
+
+std::string client_of_token(const Records& records, std::string_view key_id) {
+  const auto first = key_id.find(':') + 1;
+  const auto name = key_id.substr(first, key_id.rfind(':') - first);
+  for (const Record& version : records.history(identity_type.name, name))
+    if (key_id == key_id_of_token(name, version.version))
+      return text_of(json_value_from(version.value).value_or(JsonValue{}), "client");
+  return {};
+}
 }  // namespace settled

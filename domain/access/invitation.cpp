@@ -1,5 +1,6 @@
 #include "domain/access/invitation.hpp"
 
+#include "domain/access/departure.hpp"
 #include "domain/access/team.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/house/people.hpp"
@@ -17,6 +18,8 @@ bool is_outdated(const Invitation& invitation, const Records& records) {
   const auto inviter = client_from(records, invitation.invited_by, now);
   const auto inviters_key = access_key_from(records, invitation.made_with);
   if (!is_built_in(invitation.invited_by) && !(inviter && inviter->scopes.has(Scope::clients_write)))
+    return true;
+  if (lost_right_at(records, invitation.invited_by, {Scope::clients_write}, invitation.invited_at) != 0)
     return true;
   if (inviters_key && inviters_key->revoked_at != 0) return true;
   if (!invitation.new_client.empty())

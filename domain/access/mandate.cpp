@@ -117,6 +117,7 @@ const RecordType notice_type{
     .name = "hub_notice",
     .purpose = "a notice to the hub that the institution sends in a participant's name",
     .check = [](const RecordCheck&) {},
+    .changed_with = Scope::settlements_write,
     .two_people = true,
     .at_once = true,
     .changed_at = "POST /external-settlement/{settlementId}"};

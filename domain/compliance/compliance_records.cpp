@@ -91,6 +91,7 @@ const RecordType freeze_type{.name = "freeze",
 const RecordType customer_terms_type{.name = "customer_terms",
                                      .purpose = "a change of a customer that needs dual approval",
                                      .check = made_by_its_route,
+                                     .changed_with = Scope::compliance_write,
                                      .two_people = true,
                                      .own_routes = true};
 

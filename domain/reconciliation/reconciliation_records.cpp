@@ -117,6 +117,7 @@ std::vector<SheetMapping> statement_mappings(const Records& records, std::string
 const RecordType statement_acceptance_type{.name = "statement_acceptance",
                                            .purpose = "a file of statements that counts as the bank's word",
                                            .check = [](const RecordCheck&) {},
+                                           .changed_with = Scope::reconciliation_write,
                                            .two_people = true,
                                            .at_once = true,
                                            .changed_at = "POST /api/v1/bank-statements/{id}/accept"};
@@ -124,6 +125,7 @@ const RecordType statement_acceptance_type{.name = "statement_acceptance",
 const RecordType statement_retraction_type{.name = "statement_retraction",
                                            .purpose = "a file of statements that is taken back",
                                            .check = [](const RecordCheck&) {},
+                                           .changed_with = Scope::reconciliation_write,
                                            .two_people = true,
                                            .at_once = true,
                                            .changed_at = "POST /api/v1/bank-statements/{id}/retract"};

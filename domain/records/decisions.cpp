@@ -11,6 +11,7 @@ namespace settled {
 const RecordType account_terms_type{.name = "account_terms",
                                     .purpose = "a credit line, a tier or the bank's number of an account",
                                     .check = [](const RecordCheck&) {},
+                                    .changed_with = Scope::accounts_write,
                                     .two_people = true,
                                     .at_once = true,
                                     .changed_at = "PATCH /api/v1/accounts/{id}"};
@@ -43,6 +44,7 @@ const RecordType break_closing_type{
     .name = "break_closing",
     .purpose = "the end of a break about money, and where its difference is booked",
     .check = [](const RecordCheck&) {},
+    .changed_with = Scope::reconciliation_write,
     .two_people = true,
     .at_once = true,
     .changed_at = "POST /api/v1/breaks/{id}/close"};

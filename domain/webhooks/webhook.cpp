@@ -1,11 +1,48 @@
 #include "domain/webhooks/webhook.hpp"
 
-#include "domain/access/access.hpp"
+#include "domain/access/departure.hpp"
+#include "domain/access/identity.hpp"
 #include "text/catalogue/webhooks.hpp"
 
 #include <algorithm>
 
 namespace settled {
+namespace {
+/// Returns each client that has made or changed the webhook, with the time when it did.
+std::vector<std::pair<std::string, Micros>> shapers_of(const Webhook& webhook, const Records& records) {
+  std::vector<std::pair<std::string, Micros>> shapers{{webhook.created_by, webhook.created_at}};
+  for (const auto& [id, at] : webhook.changed_with) {
+    const auto key = access_key_from(records, id);
+    shapers.emplace_back(key ? key->client : client_of_token(records, id), at);
+  }
+  return shapers;
+}
+}  // namespace
+
+bool was_shaped_by(const Webhook& webhook, const std::string& client, const Records& records) {
+  return std::ranges::any_of(shapers_of(webhook, records),
+                             [&](const auto& one) { return one.first == client; });
+}
+
+WebhookDeparture last_departure(const Webhook& webhook, const Records& records) {
+  WebhookDeparture last;
+  for (const auto& [client, since] : shapers_of(webhook, records)) {
+    const Right right = participant_of_client(records, client) == house
+                            ? Right{Scope::clients_write}
+                            : Right{Scope::settlements_write, Scope::transfers_write};
+    if (const Micros at = lost_right_at(records, client, right, since); at > last.at) last = {client, at};
+  }
+  return last;
+}
+
+Webhook with_pause(Webhook webhook, const Records& records) {
+  if (webhook.state != WebhookState::enabled) return webhook;
+  if (auto left = last_departure(webhook, records); left.at > webhook.resumed_after) {
+    webhook.state = WebhookState::paused;
+    webhook.paused_by = std::move(left.client);
+  }
+  return webhook;
+}
 
 std::optional<Refusal> no_further_webhook(const std::string& participant, int has) {
   const int most = participant == house ? 128 : 16;

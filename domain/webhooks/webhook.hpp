@@ -1,10 +1,12 @@
 // A participant's address for events, and each event on its way there.
 #pragma once
+#include "domain/records/record.hpp"
 #include "domain/refusal.hpp"
 #include "domain/webhooks/client_event.hpp"
 #include "text/words.hpp"
 
 #include <array>
+#include <map>
 #include <optional>
 
 namespace settled {
@@ -15,10 +17,10 @@ struct WebhookTag {
 using WebhookId = Id<WebhookTag>;
 
 /// A client disables or removes it. It is gone by its own answer 410, and has failed after
-/// `webhook_patience`.
-enum class WebhookState : std::uint8_t { enabled, disabled, removed, gone, failed };
+/// `webhook_patience`. `paused` is never stored: see `with_pause`.
+enum class WebhookState : std::uint8_t { enabled, disabled, removed, gone, failed, paused };
 inline constexpr auto webhook_states =
-    std::to_array<std::string_view>({"enabled", "disabled", "removed", "gone", "failed"});
+    std::to_array<std::string_view>({"enabled", "disabled", "removed", "gone", "failed", "paused"});
 constexpr std::string_view to_string(WebhookState state) {
   return webhook_states.at(static_cast<std::size_t>(state));
 }
@@ -41,7 +43,22 @@ struct Webhook {
   Micros failing_since = 0;
   std::string created_by = {};
   Micros created_at = 0;
+  std::map<std::string, Micros> changed_with = {};  // by the id of a key: its last change
+  Micros resumed_after = 0;    // the last departure after which a client has switched it on
+  std::string paused_by = {};  // the client whose departure has paused it
 };
+
+/// Returns true if this client has made or changed the webhook, and so may have chosen its address.
+bool was_shaped_by(const Webhook& webhook, const std::string& client, const Records& records);
+struct WebhookDeparture {
+  std::string client = {};
+  Micros at = 0;  // 0: no such client has left
+};
+/// Returns the last of the clients that have made or changed it to be removed, or to lose the right to do so.
+WebhookDeparture last_departure(const Webhook& webhook, const Records& records);
+/// Returns a stored webhook as it is now. An enabled one is paused from such a departure until it is switched
+/// on again. That follows from the records, so the commit that removes a client also pauses its webhooks.
+Webhook with_pause(Webhook webhook, const Records& records);
 
 /// For a participant that has so many already.
 std::optional<Refusal> no_further_webhook(const std::string& participant, int has);

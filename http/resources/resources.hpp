@@ -42,6 +42,7 @@ Resource preview_resource();
 Resource record_resource();
 Resource key_resource();
 Resource key_revocation_resource();
+Resource client_removal_resource();
 Resource control_resource();
 Resource own_approval_resource();
 Resource event_resource();
@@ -121,6 +122,7 @@ inline constexpr std::array resource_files{order_resource,
                                            record_resource,
                                            key_resource,
                                            key_revocation_resource,
+                                           client_removal_resource,
                                            control_resource,
                                            own_approval_resource,
                                            event_resource,

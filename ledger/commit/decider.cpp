@@ -101,8 +101,7 @@ std::optional<ActionAnswered> Decider::cancel(const CancelSettlement& request) {
 }
 
 std::optional<KeyRevoked> Decider::revoke_stolen_key(const RevokeStolenKey& request) {
-  // A settlement that this batch has opened or moved cannot end in it, too.
-  if (!batch_.rows.opened.empty() || !batch_.rows.changed.empty()) return std::nullopt;
+  if (has_moved_settlements()) return std::nullopt;
   const auto further = recorded(request.further_orders);
   if (!further) return std::nullopt;
   return book_.rule_operations.revoke_stolen_key(request, *further, batch_.rows);
@@ -152,6 +151,10 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
   if (book_.recovery.known.was_restored) store_.bring_up_to_date(book_.recovery.known);
   if (!request.caller.participant.empty()) {
     if (!may_step(request.settlement)) return std::nullopt;
+    if (const auto* own = book_.open_orders().find(request.settlement);
+        own && request.declined_because.empty())
+      if (auto refusal = book_.departures.cannot_approve(**own, request.caller.participant))
+        return ActionAnswered{.refusal = std::move(*refusal)};
     return book_.people.decide_own({new_id_()}, request, batch_.rows);
   }
   if (!request.cleared_match.empty()) {
@@ -165,6 +168,8 @@ std::optional<ActionAnswered> Decider::approve(const ApproveAction& request) {
                                       say_decision("nothing_to_approve", name),
                                       say_decision("a_pending_action")}};
   }
+  if (auto refusal = book_.departures.cannot_approve(*action))
+    return ActionAnswered{.refusal = std::move(*refusal)};
   if (!action->settlements.empty()) {
     const auto rows = recorded(action->settlements);
     if (!rows) return std::nullopt;
@@ -338,15 +343,22 @@ std::optional<AccountChanged> Decider::fund(const FundAccount& request) {
   return answer;
 }
 
+std::optional<RecordsFound> Decider::change_record(const ChangeRecord& request) {
+  if (can_take_rights(request.kind) && has_moved_settlements()) return std::nullopt;
+  return book_.change_record(request, batch_.rows);
+}
+
 std::optional<RecordsFound> Decider::decide_record(const DecideRecord& request) {
+  if (auto refusal = book_.departures.cannot_approve(request))
+    return RecordsFound{.records = {}, .refusals = {std::move(*refusal)}};
   const Record* open =
       request.approve ? book_.records().records().proposed(request.kind, request.name) : nullptr;
   if (open && request.kind == netting_decision_type.name)
     return RunDecider(*this, *this).approve(request, *open);
   ensure(!open || !is_decided_by_recovery(request.kind), "a recovery is approved by DecideRecovery");
-  // A new plan may end settlements, and one that this batch has opened or moved cannot end in it too.
-  if (open && request.kind == merchant_plan_type.name &&
-      (!batch_.rows.opened.empty() || !batch_.rows.changed.empty()))
+  // A new plan may end settlements, and so may a new role.
+  if (open && (request.kind == merchant_plan_type.name || can_take_rights(request.kind)) &&
+      has_moved_settlements())
     return std::nullopt;
   if (open && is_of_own_books(*open)) return approve_in_own_books(request, *open);
   if (const auto funding = book_.accounts.funding_to_approve(request))

@@ -44,6 +44,7 @@ class Decider : BatchView {
   std::optional<Count> reverse_sales(const ReverseSales& request);
   std::optional<AccountChanged> open_account(const OpenAccount& request);
   std::optional<AccountChanged> fund(const FundAccount& request);
+  std::optional<RecordsFound> change_record(const ChangeRecord& request);
   std::optional<RecordsFound> decide_record(const DecideRecord& request);
   std::optional<RecoveryDecided> decide_recovery(const DecideRecovery& request);
   std::optional<NettingBooked> book_netting(const BookNetting& request);
@@ -62,6 +63,8 @@ class Decider : BatchView {
 
  private:
   ActionAnswered dismiss(const CancelSettlement& request);
+  /// A settlement that this batch has opened or moved cannot end in it, too.
+  bool has_moved_settlements() const { return !batch_.rows.opened.empty() || !batch_.rows.changed.empty(); }
 
   /// What the closing of this break needs from the database. Nothing: not in this batch.
   std::optional<BreakFacts> facts_of(BreakId id);

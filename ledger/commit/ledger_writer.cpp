@@ -406,7 +406,7 @@ LedgerWriterActor::behavior_type ledger_writer(Self self, LedgerWriterSettings s
       operation(self, &Decider::fund),
       operation(self, &LedgerBook::accounts, &AccountOperations::change_account),
       operation(self, &LedgerBook::rule_operations, &RuleOperations::change_rules),
-      operation(self, &LedgerBook::change_record),
+      operation(self, &Decider::change_record),
       operation(self, &LedgerBook::enrolments, &Enrolments::accept_invitation),
       operation(self, &Decider::revoke_stolen_key),
       operation(self, &LedgerBook::compliance, &ComplianceOperations::screen_again),

@@ -1,5 +1,6 @@
 #include "actors/figures.hpp"
 #include "domain/access/access_key.hpp"
+#include "domain/access/departure.hpp"
 #include "domain/access/identity.hpp"
 #include "ledger/commit/ledger_writer.hpp"
 #include "ledger/recovery/seen_payments.hpp"
@@ -36,15 +37,16 @@ bool has_recorded(caf::actor_system& actors, const LedgerActor& ledger, const Ch
   return done;
 }
 
-/// A restored backup brings back the keys and identities that were revoked after it. They end again before
-/// the port opens.
+/// A restored backup brings back the keys, identities and clients that were ended after it. They end again
+/// before the port opens.
 void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const RecordType& type,
-                  const std::string& name) {
-  const ChangeRecord revocation{.caller = "settled",
+                  const std::string& name, std::vector<std::string> keep_keys = {}) {
+  const ChangeRecord revocation{.caller = std::string(runtime_client),
                                 .kind = std::string(type.name),
                                 .name = name,
                                 .value = "",
-                                .reason = "restored backup: it was revoked before"};
+                                .reason = "restored backup: it was revoked before",
+                                .keep_keys = std::move(keep_keys)};
   if (!has_recorded(actors, ledger, revocation))
     throw StartFailure(EX_UNAVAILABLE, "the " + revocation.kind + ' ' + name +
                                            " was revoked after this backup, and cannot be revoked again.");
@@ -200,6 +202,13 @@ void wait_for_the_books(PartContext& context) {
     revoke_again(context.supervision.system(), context.actors.ledger, key_type, key);
   for (const auto& name : context.books.records_seen().identities_that_came_back(*context.records.get()))
     revoke_again(context.supervision.system(), context.actors.ledger, identity_type, name);
+  for (const auto& name : context.books.records_seen().clients_that_came_back(*context.records.get())) {
+    // The keys that its removal had revoked are revoked again by now. So the others were kept.
+    std::vector<std::string> kept;
+    for (const AccessKey& key : keys_made_by(*context.records.get(), name, context.clock()))
+      kept.push_back(key.id);
+    revoke_again(context.supervision.system(), context.actors.ledger, client_type, name, std::move(kept));
+  }
   if (const auto lost = context.books.records_seen().lost_for_the_list(); !lost.empty())
     note_lost_payments(context.database_url.text(),
                        [&lost](const auto& take) { std::ranges::for_each(lost, take); });

@@ -120,6 +120,7 @@ void start_bulk(PartContext& context) {
       .quarantined = [&context] { return context.books.quarantined(); },
       .drafts_before =
           [&context] { return context.believed.now() - micros(context.config.jobs.keep_drafts); },
+      .records = [&context] { return context.records.get(); },
       .restarts = context.config.supervision.of(ActorKind::bulk_job),
       .on_failure =
           [&context](BulkId job, const std::string& why, bool given_up) {

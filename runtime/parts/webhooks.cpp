@@ -6,8 +6,10 @@
 #include "http/resources/webhooks/webhook_json.hpp"
 #include "runtime/clock.hpp"
 #include "runtime/parts/parts.hpp"
+#include "runtime/recovery/webhooks_ended.hpp"
 #include "storage/webhooks/pg_delivery_store.hpp"
 #include "storage/webhooks/pg_webhook_store.hpp"
+#include "telemetry/log.hpp"
 
 namespace settled {
 namespace {
@@ -22,6 +24,11 @@ std::optional<EventAudience> audience_of(const Records& records, const std::stri
 }  // namespace
 
 void start_webhooks(PartContext& context) {
+  const std::filesystem::path data_dir = context.config.storage.data_dir;
+  for (const Webhook& one : end_webhooks_again(context.database_url, read_webhooks_ended(data_dir)))
+    log_warning(
+        "webhook_ended_again",
+        {{"webhook", one.id.text()}, {"participant", one.participant}, {"state", to_string(one.state)}});
   const bool only_public = has_production_rules(context.config.environment);
   const DispatcherLinks links{
       .clock = context.clock,
@@ -51,7 +58,9 @@ void start_webhooks(PartContext& context) {
       .hub_policy = context.config.hub.policy,
       .ids = context.ids,
       .check_url = [only_public](const std::string& url) { return check_receiver_url(url, only_public); },
-      .sender = sender};
+      .sender = sender,
+      .records = links.records,
+      .on_ended = std::bind_front(keep_webhooks_ended, data_dir)};
   context.actors.webhooks = context.supervision.start_with(
       {ActorKind::webhooks, "webhook_desk"},
       [settings](caf::actor_system& in) { return spawn_webhook_store(in, settings); });

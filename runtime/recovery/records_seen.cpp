@@ -2,6 +2,7 @@
 
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
+#include "domain/access/departure.hpp"
 #include "domain/access/identity.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/recovery/restored_nettings.hpp"
@@ -44,10 +45,13 @@ bool RecordsSeen::Change::is_in(const Records& records) const {
                      [this](const Record& one) { return one.version == version && one.at == at; });
 }
 
+bool RecordsSeen::Change::removes_a_client() const { return kind == client_type.name && verb == "removed"; }
+
 std::string RecordsSeen::Change::sentence() const {
   const auto what = kind + ' ' + name +
                     (client.empty() ? "" : (kind == freeze_type.name ? " of " : " of client ") + client);
   if (verb == key_was_revoked) return what + " was revoked after the backup; settled has revoked it again";
+  if (removes_a_client()) return what + " was removed after the backup; settled has removed it again";
   return what + " was " + verb + " by " + by + " at " + rfc3339(at) +
          (verb == decided_at_a_bank ? "; a settlement bank may have executed it"
                                     : "; this must be done again");
@@ -128,7 +132,7 @@ std::vector<SeenPayment> RecordsSeen::lost_for_the_list() const {
   std::vector<SeenPayment> rows;
   for (const Change& one : lost_) {
     const bool is_freeze = one.kind == freeze_type.name;
-    if (one.verb == key_was_revoked || one.verb == "rejected" ||
+    if (one.verb == key_was_revoked || one.removes_a_client() || one.verb == "rejected" ||
         (is_freeze && one.client.empty() && one.name.starts_with(restore_freeze_prefix)))
       continue;
     // The proposal of a list may follow a version that held at once. That of a freeze is one to lift it.
@@ -163,6 +167,17 @@ std::vector<std::string> RecordsSeen::keys_that_came_back(const Records& records
   return ids;
 }
 
+std::vector<std::string> RecordsSeen::clients_that_came_back(const Records& records) const {
+  const std::lock_guard lock(mutex_);
+  std::vector<std::string> names;
+  for (const Change& one : lost_)
+    if (const Record* client =
+            one.removes_a_client() ? records.in_force(one.kind, one.name, one.at) : nullptr;
+        client && client == records.in_force(one.kind, one.name, from_now_on))
+      names.push_back(one.name);
+  return names;
+}
+
 std::vector<std::string> RecordsSeen::identities_that_came_back(const Records& records) const {
   const std::lock_guard lock(mutex_);
   std::vector<std::string> names;
@@ -171,9 +186,8 @@ std::vector<std::string> RecordsSeen::identities_that_came_back(const Records& r
         records.history(identity_type.name, identity.name)[static_cast<std::size_t>(identity.version - 1)].at;
     const auto has_ended_it = [&](const Change& one) {
       return one.at > made_at &&
-             (one.kind == identity_type.name
-                  ? one.name == identity.name
-                  : one.kind == client_type.name && one.name == identity.client && one.verb == "removed");
+             (one.kind == identity_type.name ? one.name == identity.name
+                                             : one.removes_a_client() && one.name == identity.client);
     };
     if (std::ranges::any_of(lost_, has_ended_it)) names.push_back(identity.name);
   }

@@ -23,13 +23,16 @@ class RecordsSeen {
   void saw(const Records& records);
   /// A sentence for each change that the restore has lost. Keys and clients come first.
   std::vector<std::string> lost() const;
-  /// The same as rows for the list of the recovery. Revocations are left out: the start repeats them.
+  /// The same as rows for the list of the recovery. The start repeats revocations and removals of clients, so
+  /// they are left out.
   std::vector<SeenPayment> lost_for_the_list() const;
   bool has_lost(std::string_view kind) const;
   /// To a settlement bank.
   bool may_have_lost_an_instruction() const;
   /// The ids of the keys that were revoked, and that are valid in these records.
   std::vector<std::string> keys_that_came_back(const Records& records) const;
+  /// The clients that were removed, and that these records have as they were before.
+  std::vector<std::string> clients_that_came_back(const Records& records) const;
   /// The names of the identities that hold in these records, and that were changed or removed later, or whose
   /// client was removed.
   std::vector<std::string> identities_that_came_back(const Records& records) const;
@@ -45,6 +48,7 @@ class RecordsSeen {
 
     bool operator==(const Change&) const = default;
     bool is_in(const Records& records) const;
+    bool removes_a_client() const;
     std::string sentence() const;
   };
   static std::vector<Change> newest_of(const Records& records);

@@ -1,5 +1,6 @@
 #include "storage/bulk/pg_bulk.hpp"
 
+#include "domain/access/departure.hpp"
 #include "storage/bulk/pg_bulk_check.hpp"
 #include "storage/bulk/pg_bulk_decisions.hpp"
 #include "storage/bulk/pg_bulk_events.hpp"
@@ -37,13 +38,14 @@ BulkPage answer(pqxx::work& tx, const ReadRunningBulks& q) {
       answer(tx, DropBulk{job.id});
     tx.exec_params0("delete from bulk_portions where process_start <> $1", q.process_start);
   }
-  for (const BulkJob& draft : read_bulk_jobs(
-           tx, "state in ('DRAFT','CHECKED') and uploaded_at < " + tx.quote(rfc3339(q.drafts_before))))
-    if (draft.choices.pay_at < q.drafts_before)
+  const Records people = read_people_of_drafts(tx);
+  for (const BulkJob& draft : read_bulk_jobs(tx, "state in ('DRAFT','CHECKED') order by id"))
+    if (const auto left = requester_has_left(people, draft);
+        left || std::max(draft.uploaded_at, draft.choices.pay_at) < q.drafts_before)
       answer(tx, ChangeBulk{.job = draft.id,
                             .step = BulkStep::stop,
                             .caller = std::string(runtime_client),
-                            .note = say_bulk("bulk_never_approved")});
+                            .note = left ? left->detail : say_bulk("bulk_never_approved")});
   // Any row may have been paid after the backup was made, also by a re-run that the backup has lost.
   if (q.restored)
     tx.exec0(R"(

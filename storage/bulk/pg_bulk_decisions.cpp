@@ -1,6 +1,7 @@
 #include "storage/bulk/pg_bulk_decisions.hpp"
 
 #include "domain/access/access_key.hpp"
+#include "domain/access/departure.hpp"
 #include "domain/access/mandate.hpp"
 #include "domain/access/team.hpp"
 #include "ledger/state/record_book.hpp"
@@ -86,6 +87,7 @@ std::optional<Refusal> refuse_approval(pqxx::transaction_base& tx, const BulkJob
   const auto needed = job.needed();
   const auto shown = [&](std::int64_t minor) { return format_for_people(minor, job.currency); };
   if (auto refusal = refuse_revoked_key(tx, q.caller)) return refusal;
+  if (auto refusal = requester_has_left(read_people_of_drafts(tx), job)) return refusal;
   if (!same_digest(job.digest, q.digest))
     return Refusal{Errc::digest_mismatch, "/digest", say_bulk("bulk_digest", job.id.text()),
                    say_bulk("bulk_shown_digest", job.id.text())};
@@ -219,6 +221,12 @@ std::vector<BulkView::Signature> further_signatures(pqxx::transaction_base& tx, 
        tx.exec_params("select client, at from bulk_checks where job = $1::uuid", to_string(job.uuid)))
     all.push_back({row[0].c_str(), micros_from(row[1].c_str())});
   return all;
+}
+
+Records read_people_of_drafts(pqxx::transaction_base& tx) {
+  return read_records(tx, R"((kind, name) in (
+      select k, n from bulk_jobs, lateral (values ('client', uploaded_by), ('client', first_person), ('participant', uploaded_for)) v(k, n)
+      where bulk_jobs.state in ('DRAFT','CHECKED')))");
 }
 
 std::optional<Refusal> refuse_revoked_key(pqxx::transaction_base& tx, const Caller& caller) {

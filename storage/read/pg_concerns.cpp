@@ -8,6 +8,8 @@
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"
+#include "storage/webhooks/pg_webhook_rows.hpp"
+#include "text/catalogue/access.hpp"
 #include "text/catalogue/concerns.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/json/json_text.hpp"
@@ -190,6 +192,17 @@ std::vector<Concern> concerning_history(pqxx::transaction_base& tx, const Concer
   return all;
 }
 
+std::vector<Concern> concerning_webhooks(pqxx::transaction_base& tx, const ConcernLimits& limits) {
+  const auto records = limits.cover.records();
+  std::vector<Concern> all;
+  for (Webhook& stored : webhooks_from(tx.exec("select * from webhooks where state = 'enabled' order by id")))
+    if (const Webhook one = with_pause(std::move(stored), *records); one.state == WebhookState::paused)
+      all.push_back({ConcernKind::webhook_paused, one.id.text(),
+                     say_access("webhook_of_leaver", one.paused_by, one.id.text(), one.participant),
+                     last_departure(one, *records).at});
+  return all;
+}
+
 std::vector<Concern> concerning_copies(pqxx::transaction_base& tx, const ConcernLimits& limits) {
   const Copies copies = read_copies(tx);
   if (copies == Copies::standby_missing && !limits.in_cluster) return {{ConcernKind::no_replica}};
@@ -225,8 +238,9 @@ class ConcernReader {
         slow_ones_due_ = began + std::min<Steady::duration>(500 * took, std::chrono::minutes(10));
     }
     StoredConcerns found{slow_ones_};
-    for (const ReadSome some : {concerning_breaks, concerning_work, concerning_merchants, concerning_suspense,
-                                concerning_statements, concerning_history, concerning_copies})
+    for (const ReadSome some :
+         {concerning_breaks, concerning_work, concerning_merchants, concerning_suspense,
+          concerning_statements, concerning_history, concerning_webhooks, concerning_copies})
       std::ranges::move(some(tx, limits_), std::back_inserter(found.all));
     return found;
   }

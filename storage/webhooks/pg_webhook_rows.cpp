@@ -2,15 +2,24 @@
 
 #include "storage/pg/pg_columns.hpp"
 #include "storage/pg/pg_results.hpp"
+#include "text/json/json_value.hpp"
+#include "text/whole_number.hpp"
 
 namespace settled {
 namespace {
 Micros time_or_zero(const pqxx::field& field) { return field.is_null() ? 0 : micros_from(field.c_str()); }
+
+void read_changes(Webhook& webhook, const pqxx::field& changed_with) {
+  const JsonValue changes = json_value_from(changed_with.c_str()).value();
+  for (const JsonValue& one : changes.below)
+    (one.name == resumed_after_member ? webhook.resumed_after : webhook.changed_with[one.name]) =
+        whole_number_in<Micros>(one.text).value();
+}
 }  // namespace
 
 std::vector<Webhook> webhooks_from(const pqxx::result& rows) {
   std::vector<Webhook> all;
-  for (const auto& row : rows)
+  for (const auto& row : rows) {
     all.push_back({.id = {uuid_in(row["id"])},
                    .participant = row["participant"].c_str(),
                    .url = row["url"].c_str(),
@@ -25,6 +34,8 @@ std::vector<Webhook> webhooks_from(const pqxx::result& rows) {
                    .failing_since = time_or_zero(row["failing_since"]),
                    .created_by = row["created_by"].c_str(),
                    .created_at = time_or_zero(row["created_at"])});
+    read_changes(all.back(), row["changed_with"]);
+  }
   return all;
 }
 

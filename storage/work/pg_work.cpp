@@ -1,5 +1,6 @@
 #include "storage/work/pg_work.hpp"
 
+#include "domain/access/departure.hpp"
 #include "domain/access/team.hpp"
 #include "domain/reconciliation/reconciliation.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
@@ -101,9 +102,12 @@ class WorkReading {
   void add_payrolls(const std::string& which) {
     const auto own = participant_.empty() ? "" : " and uploaded_for = " + tx_.quote(participant_);
     for (const BulkJob& job :
-         read_bulk_jobs(tx_, fmt::format("{}{} order by id limit {}", which, own, read_max)))
+         read_bulk_jobs(tx_, fmt::format("{}{} order by id limit {}", which, own, read_max))) {
+      // The supervisor of payrolls stops such a file within seconds.
+      if (job.awaits_people() && requester_has_left(*records_, job)) continue;
       if (auto item = item_of_payroll(job, *records_, participant_, sources_.alone_max(job.currency)))
         found_.items.push_back(std::move(*item));
+    }
   }
 
   /// Adds up the payments of a decision about a list, and notes that they have a request.

@@ -136,6 +136,51 @@ inline constexpr auto access_catalogue = std::to_array<Phrase>({
      "vous avez renouvelé {count} clés en un jour"},
     {"tomorrow_or_house", "the same request tomorrow, or a key from the institution",
      "la même requête demain, ou une clé fournie par l'établissement"},
+
+    // A client that leaves.
+    {"requester_has_left",
+     "{client} was removed or has lost the right to this request, so the request is void",
+     "{client} a été supprimé ou a perdu le droit de faire cette demande, qui est donc caduque"},
+    {"a_colleagues_request", "a new request by a colleague", "une nouvelle demande, faite par un collègue"},
+    {"leaver_keeps_no_key", "you cannot keep a key that you have seen when you remove yourself",
+     "vous ne pouvez pas conserver une clé que vous avez vue en vous supprimant vous-même"},
+    {"removal_by_a_colleague", "the same request by another admin",
+     "la même requête, faite par un autre administrateur"},
+    {"not_a_key_of_leaver", "\"{key}\" is not the id of a valid key that {client} has made",
+     "« {key} » n'est pas l'identifiant d'une clé valide créée par {client}"},
+    {"keys_of_dry_run", "the ids that a dry run of the removal lists",
+     "les identifiants que donne un essai à blanc de la suppression"},
+    {"leaver_requests", "Removing {client} withdraws its open requests, and ends its own keys.",
+     "La suppression de {client} retire ses demandes en attente, et met fin à ses propres clés."},
+    {"leaver_key_revoked", "  The key {key} of {holder} is revoked, because {client} has seen it.",
+     "  La clé {key} de {holder} est révoquée, car {client} l'a vue."},
+    {"leaver_key_kept",
+     "  The key {key} of {holder} is kept, although {client} has seen it. Replace it soon.",
+     "  La clé {key} de {holder} est conservée, bien que {client} l'ait vue. Remplacez-la bientôt."},
+    {"leaver_key_in_halves",
+     "  The key {key} of {holder} stays valid, because {client} has not seen all of it.",
+     "  La clé {key} de {holder} reste valide, car {client} ne l'a pas vue en entier."},
+    {"leaver_webhook",
+     "  The webhook to {origin} pauses, and its events wait. To resume it: settlectl webhook set {webhook} "
+     "--enabled true",
+     "  Le webhook vers {origin} est mis en pause, et ses événements attendent. Pour le reprendre : "
+     "settlectl "
+     "webhook set {webhook} --enabled true"},
+    {"leaver_confirm", "Remove the client, and revoke these keys? --keep-key ID keeps one.",
+     "Supprimer le client, et révoquer ces clés ? --keep-key ID en conserve une."},
+    {"concern_webhook_paused", "A webhook is paused", "Un webhook est en pause"},
+    {"remedy_webhook_paused",
+     "Check its address. Then resume it with settlectl webhook set ID --enabled true, or remove it. Its "
+     "events "
+     "wait until their month is archived.",
+     "Vérifiez son adresse. Puis reprenez-le avec settlectl webhook set ID --enabled true, ou supprimez-le. "
+     "Ses "
+     "événements attendent jusqu'à l'archivage de leur mois."},
+    {"webhook_of_leaver",
+     "{client} has made or changed the webhook {webhook} of {participant}, and was removed or has lost that "
+     "right",
+     "{client} a créé ou modifié le webhook {webhook} de {participant}, puis a été supprimé ou a perdu ce "
+     "droit"},
 });
 
 /// say_access("id", values…)

@@ -3,6 +3,7 @@
 #include "apps/settlectl/client/lists.hpp"
 #include "apps/settlectl/command_line.hpp"
 #include "apps/settlectl/terminal.hpp"
+#include "text/catalogue/access.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/ctl.hpp"
 #include "text/catalogue/titles.hpp"
@@ -10,12 +11,14 @@
 #include <CLI/CLI.hpp>
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <cstdio>
 #include <fstream>
 #include <iostream>
 #include <iterator>
 #include <memory>
 #include <string>
+#include <unistd.h>
 #include <vector>
 
 namespace settled::ctl {
@@ -23,8 +26,8 @@ namespace {
 struct RecordFlags {
   std::string kind, name, title, bic, dfsp, participant, role, file, from, reason, digest;
   std::string participant_kind = "bank";
-  std::vector<std::string> scopes;
-  bool person = false;
+  std::vector<std::string> scopes, keep_keys;
+  bool person = false, dry_run = false, yes = false;
 };
 
 std::string path_of(const std::string& kind, const std::string& name) {
@@ -123,6 +126,46 @@ int set_client(const Context& context, const RecordFlags& o) {
   return put(context, o, "client", value);
 }
 
+void print_removal(const json& removal) {
+  const auto client = text(removal, "client");
+  print_err(say_access("leaver_requests", client));
+  for (const json& key : removal.at("keys")) {
+    const auto id = text(key, "id"), holder = text(key, "client");
+    if (key.value("revoked", false))
+      print_err(say_access("leaver_key_revoked", id, holder, client));
+    else if (key.value("seen_whole", false))
+      print_err(say_access("leaver_key_kept", id, holder, client));
+    else
+      print_err(say_access("leaver_key_in_halves", id, holder, client));
+  }
+  for (const json& one : removal.at("webhooks"))
+    print_err(say_access("leaver_webhook", text(one, "origin"), text(one, "id")));
+}
+
+/// A script is never asked, because a removal that waits for an answer would leave the rights in place.
+int remove_client(const Context& context, const RecordFlags& o) {
+  ApiClient api(context);
+  const auto ask = [&](bool dry_run) {
+    return parsed(api.post("/api/v1/clients/" + percent_encoded(o.name) + "/remove",
+                           dumped({{"keep_keys", o.keep_keys}, {"dry_run", dry_run}})),
+                  api.url());
+  };
+  if (!o.dry_run && !o.yes && isatty(STDIN_FILENO) != 0)
+    if (const json plan = ask(true);
+        std::ranges::any_of(plan.at("keys"), [](const json& key) { return key.value("revoked", false); })) {
+      print_removal(plan);
+      if (!confirmed(say_access("leaver_confirm"), say_control("theft_give_yes"))) return exit_failed;
+    }
+  const json removal = ask(o.dry_run);
+  if (context.json) {
+    std::puts(dumped(removal).c_str());
+    return exit_ok;
+  }
+  print_removal(removal);
+  if (!o.dry_run) print(say_ctl("ctl_record_removed", "client", o.name));
+  return exit_ok;
+}
+
 int set_record(const Context& context, const RecordFlags& o) {
   std::ifstream file(o.file, std::ios::binary);
   if (o.file != "-" && !file) throw Stop(exit_data, say_ctl("ctl_setting_unreadable", o.file));
@@ -211,12 +254,19 @@ void add_client(CLI::App& app, Line& line) {
   run_with(set, line, o, set_client);
   run_with(command(*group, "list", "List the clients", "  settlectl client list\n"), line, o,
            [](const Context& context, const RecordFlags&) { return list_clients(context); });
-  auto* drop = command(*group, "remove", "Remove a client; its keys stop working at once",
-                       "  settlectl client remove abidjan-erp\n");
+  auto* drop =
+      command(*group, "remove",
+              "Remove a client with its open requests and the keys that it has seen; its webhooks pause",
+              "  settlectl client remove abidjan-erp\n"
+              "  settlectl client remove awa --dry-run\n"
+              "  settlectl client remove awa --keep-key a1b2c3d4\n");
   drop->add_option("NAME", o->name, "The client's name")->required();
-  run_with(drop, line, o, [](const Context& context, const RecordFlags& given) {
-    return remove(context, "client", given.name);
-  });
+  drop->add_option("--keep-key", o->keep_keys,
+                   "Keep this key valid, although the client has seen it; once for each")
+      ->allow_extra_args(false);
+  drop->add_flag("--dry-run", o->dry_run, "Only list the keys and webhooks that the client has made");
+  drop->add_flag("--yes", o->yes, "Do not ask before other clients' keys are revoked");
+  run_with(drop, line, o, remove_client);
 }
 
 void add_record(CLI::App& app, Line& line) {

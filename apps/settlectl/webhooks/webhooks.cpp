@@ -37,6 +37,7 @@ void print_webhooks(const Context& context, const std::vector<json>& all) {
                                           fmt::join(one.at("types").get<std::vector<std::string>>(), ","));
                      }},
                     {heading("col_state"), "state"},
+                    {heading("col_by"), "created_by"},
                     {say_webhook("col_failing_since"), "failing_since", moment}});
   if (all.front().contains("secret"))
     print_line(say_webhook("ctl_webhook_secret", text(all.front(), "secret")));

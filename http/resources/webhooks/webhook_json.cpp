@@ -60,8 +60,12 @@ void webhook_shape(Shape out, const Webhook& webhook, const std::string& secret)
   out.json("types", json_strings(webhook.types), {.as = "EventTypes"});
   out.text_or_null("description", webhook.description);
   out.text("state", to_string(webhook.state),
-           {.says = "gone: it has answered 410. failed: it has taken nothing for three days.",
-            .one_of = "enabled|disabled|gone|failed"});
+           {.says = "gone: it has answered 410. failed: it has taken nothing for three days. paused: a "
+                    "client that has made or changed it has left. Check its address, and then switch it on.",
+            .one_of = "enabled|disabled|gone|failed|paused"});
+  out.only_if(!webhook.paused_by.empty())
+      .text("paused_by", webhook.paused_by,
+            {"The client that was removed, or has lost the right to change it."});
   out.time("failing_since", webhook.failing_since);
   out.time("former_secret_ends_at", webhook.former_ends_at);
   out.text("created_by", webhook.created_by);

@@ -54,7 +54,8 @@ ChangeWebhook webhook_body(Body& in) {
   ChangeWebhook change{.url = in.line("url", is_new, 1, 2'000, {.like = "https://shop.example/events"}),
                        .types = read_event_types(in)};
   change.description = in.line("description", false, 0, 140);
-  if (const auto enabled = in.boolean("enabled", {"While it is off, its events wait."}))
+  if (const auto enabled =
+          in.boolean("enabled", {"While it is off, its events wait. True also resumes a paused webhook."}))
     change.state = *enabled ? WebhookState::enabled : WebhookState::disabled;
   return change;
 }
@@ -65,7 +66,6 @@ ChangeWebhook read_webhook(Call& call, const OwnWebhook& which) {
   if (is_new) change.mark = call.mark();
   change.which = which;
   change.participant = call.client().participant;
-  change.client = call.caller();
   return change;
 }
 
