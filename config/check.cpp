@@ -169,8 +169,6 @@ void check_authorities(const std::string& setting, const std::string& file, std:
 std::vector<std::string> problems(const Config& config, const std::vector<ConnectorSchema>& types) {
   auto out = problems_of_port(config.server);
   if (config.storage.data_dir.empty()) out.emplace_back("storage.data_dir is empty. Name a folder.");
-  if (config.history.anchor_in_archive && !config.archive.is_set_up())
-    out.emplace_back("history.anchor_in_archive needs an archive. Set archive.s3_url or archive.folder.");
   if (config.server.http_host.empty())
     out.emplace_back("server.http_host is empty. Write \"127.0.0.1\", or the address to be reached at.");
   else if (!is_address(config.server.http_host))

@@ -116,6 +116,8 @@ struct StorageConfig {
   bool encrypt_files = false;
   /// The file of an OpenPGP public key, for backups and the archive's details. Empty: they are plain.
   std::string encrypt_for;
+  /// Without this, production needs `encrypt_for`.
+  bool accept_plain_copies = false;
 };
 
 /// [log]
@@ -247,8 +249,8 @@ struct HistoryConfig {
   std::chrono::seconds seal_every{3'600};
   /// The public keys of earlier SECRET_KEYs, with commas between them.
   std::string former_keys;
-  /// The newest seal also goes to the archive's bucket or folder, where a node with a new disk finds it.
-  bool anchor_in_archive = false;
+  /// It has no effect, because an archive always gets the anchor. Configurations of 0.5.0 may have it.
+  bool anchor_in_archive = true;
   /// A person confirms the date, after the ledger has rested for long.
   std::string today_is;
 };

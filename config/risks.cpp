@@ -2,6 +2,8 @@
 
 #include "config/address.hpp"
 #include "config/database_tls.hpp"
+#include "security/backups/unconfirmed_key.hpp"
+#include "security/pgp_recipient.hpp"
 
 namespace settled {
 namespace {
@@ -30,6 +32,28 @@ void add_plain_text(const Config& config, const Variables& environment, std::vec
     if (auto unverified = problem_of_database_tls(url, environment); !unverified.empty())
       out.push_back(name + unverified);
 }
+
+void add_plain_copies(const StorageConfig& storage, std::vector<std::string>& out) {
+  if (storage.encrypt_for.empty()) {
+    if (!storage.accept_plain_copies)
+      out.emplace_back(
+          "backups and the archive would have names and account numbers as plain text. Make a key with "
+          "`settlectl server backup-key make FILE`, and follow what it prints. If their disks are encrypted, "
+          "or "
+          "another program makes the backups, set storage.accept_plain_copies = true.");
+    return;
+  }
+  try {
+    const PgpRecipient usable(storage.encrypt_for);
+  } catch (const SecurityError& unusable) {
+    out.push_back(
+        UnconfirmedKey::waiting_for(storage.encrypt_for)
+            ? "the key for backups is not confirmed yet. Move its secret half off this machine, and "
+              "run `settlectl server backup-key confirm COPY`. If you have no copy, make another key "
+              "with `settlectl server backup-key make FILE`."
+            : std::string("storage.encrypt_for: ") + unusable.what() + '.');
+  }
+}
 }  // namespace
 
 bool is_open_without_tls(const ServerConfig& server) {
@@ -46,6 +70,7 @@ std::vector<std::string> risks(const Config& config, const Variables& environmen
   std::vector<std::string> out;
   if (!has_production_rules(config.environment)) return out;
   add_plain_text(config, environment, out);
+  if (config.environment == Environment::production) add_plain_copies(config.storage, out);
   // Only the database itself can say whether one of the operator's own has a standby.
   if (refuses_one_copy(config) && config.database.url.empty()) out.emplace_back(one_copy_refused);
   for (std::string& one : out) one = refused_in(config.environment, one);

@@ -218,6 +218,7 @@ std::vector<Setting<Config>> make_config_settings() {
       on_off<Config>("storage.encrypt_files", AT(storage.encrypt_files)),
       path<Config>("storage.encrypt_for", AT(storage.encrypt_for),
                    "the file of an OpenPGP public key | empty"),
+      on_off<Config>("storage.accept_plain_copies", AT(storage.accept_plain_copies)),
       also(choice<Config>("log.format", AT(log.format), std::array{F::text, F::json}), {}, "--log-format"),
       choice<Config>("log.level", AT(log.level), std::array{L::debug, L::info, L::warning, L::error}),
       choice<Config>("log.to", AT(log.to), std::array{LogStream::err, LogStream::out}),

@@ -11,11 +11,14 @@
 #include "postgres/postgres_cluster.hpp"
 #include "runtime/process/port_holder.hpp"
 #include "runtime/system.hpp"
+#include "security/backups/pgp_secret_key.hpp"
+#include "security/backups/unconfirmed_key.hpp"
 #include "security/hmac.hpp"
 #include "security/tls.hpp"
 #include "storage/migrate.hpp"
 #include "storage/survey.hpp"
 #include "telemetry/version.hpp"
+#include "text/catalogue/history.hpp"
 
 #include <array>
 #include <cerrno>
@@ -107,17 +110,20 @@ class Installer {
 
   void run() {
     check_that_nothing_is_there();
+    check_environment();
     made_.folder(folder_, 0755);
     made_.folder(folder_ / "secrets", 0700, user_);
     made_.folder(folder_ / "connectors", 0700, user_);
     made_.folder(data_dir_, 0700, user_);
     made_.folder(keys_folder_, 0700, caller());
     auto values = settings_without_port();
-    const auto for_enrolment = config_text(values);
+    const auto for_enrolment = config_text(before_operators_steps(values));
     add_port(values);
+    const auto to_check = config_text(before_operators_steps(values));
+    if (is_production()) add_backup_key(values);
     const auto text = config_text(values);
     fs::current_path("/");  // as the service: neither a file .env nor the files of this folder count
-    const auto config = checked(text);
+    const auto config = checked(to_check);
     for (const auto& file : {config.server.tls.certificate, config.server.tls.key})
       check_that_the_service_reads(file);
     check_port(config.server);
@@ -145,11 +151,25 @@ class Installer {
     const auto given = wish_.flags.find(name);
     return given == wish_.flags.end() ? otherwise : given->second;
   }
+  std::string environment() const { return flag("--environment", "production"); }
+  bool is_production() const { return environment() == "production"; }
+  fs::path backup_secret_file() const { return keys_folder_ / "backup-key.asc"; }
   fs::path draft_file() const { return config_file_.string() + ".new"; }
   fs::path key_file(const FirstPerson& person) const { return keys_folder_ / (person.name + ".key"); }
   /// Who has called sudo.
   static NewFiles::Owner caller() {
     return ::geteuid() == 0 ? unix_user(variable("SUDO_USER")) : std::nullopt;
+  }
+
+  void check_environment() const {
+    if (environment() == "development")
+      throw StartFailure(EX_USAGE,
+                         "development needs no init: run `settled`. Or write --environment staging.");
+    if (is_production() && wish_.standby.empty() && wish_.replication.empty())
+      throw StartFailure(EX_USAGE,
+                         "production needs a second copy of the ledger. Write --standby HOST for a second "
+                         "machine, or --replication provider if a managed database keeps the copy. With "
+                         "--replication accept_loss, a lost disk loses all orders since the last backup.");
   }
 
   void check_that_nothing_is_there() const {
@@ -173,11 +193,7 @@ class Installer {
   }
 
   TomlValues settings_without_port() {
-    const auto environment = flag("--environment", "production");
-    if (environment == "development")
-      throw StartFailure(EX_USAGE,
-                         "development needs no init: run `settled`. Or write --environment staging.");
-    TomlValues values{{"environment", toml_text(environment)},
+    TomlValues values{{"environment", toml_text(environment())},
                       {"archive.retain_days", "3653"},
                       {"statements.s3_retain_days", "3653"},
                       {"security.connector_secrets",
@@ -194,6 +210,22 @@ class Installer {
       values["limits.funding_alone_max"] = values["limits.on_behalf_max"] =
           values["limits.own_transfer_max"] = toml_list(wish_.daily_max);
     return values;
+  }
+
+  /// The standby joins, and the key for backups is confirmed, only after init. Its own run takes no order,
+  /// and makes no backup.
+  TomlValues before_operators_steps(TomlValues values) const {
+    values["storage.accept_plain_copies"] = "true";
+    if (!wish_.standby.empty()) values["cluster.replication"] = toml_text("accept_loss");
+    return values;
+  }
+
+  void add_backup_key(TomlValues& values) {
+    const auto key = PgpSecretKey::generate();
+    made_.file(backup_secret_file(), key.secret_half(), 0600, caller());
+    made_.file(UnconfirmedKey::note_for(folder_ / backup_key_file),
+               UnconfirmedKey{key.fingerprint(), backup_secret_file()}.note(), 0644);
+    values["storage.encrypt_for"] = toml_text(backup_key_file);
   }
 
   std::string database_url() const {
@@ -239,7 +271,9 @@ class Installer {
     const auto file = draft_file().string();
     const std::array<const char*, 3> arguments{"settled", "--config", file.c_str()};
     const auto loaded = load_config(arguments.size(), arguments.data(), nullptr, connector_schemas());
-    if (!loaded.problems.empty()) throw StartFailure(EX_CONFIG, setting::joined(loaded.problems, "\n"));
+    auto causes = loaded.problems;
+    causes.insert(causes.end(), loaded.risks.begin(), loaded.risks.end());
+    if (!causes.empty()) throw StartFailure(EX_CONFIG, setting::joined(causes, "\n"));
     return loaded.config;
   }
 
@@ -265,6 +299,9 @@ class Installer {
     for (const auto& person : people_)
       std::cout << "  key            " << key_file(person).string() << " (give it to " << person.title
                 << " only, and delete it here)\n";
+    if (is_production())
+      std::cout << '\n'
+                << say_history("key_to_confirm", backup_secret_file().string()).in(Lang::en) << "\n\n";
     std::cout << "Add your banks to the configuration. Then start it: "
               << (of_system_ ? "systemctl enable --now settled" : "settled --config " + config_file_.string())
               << '\n';

@@ -98,9 +98,8 @@ void Process::guard_seals() {
     write_whole_file(folder / SealAnchor::file_name, anchor.text());
     if (!anchor.seal.empty()) log_info("sealed", {{"seal", anchor.seal}});
   };
-  seals = std::make_shared<SealGuard>(
-      SealAnchor::in(folder), seal_key(), keep,
-      config.history.anchor_in_archive ? archive_store_of(config.archive) : nullptr);
+  seals =
+      std::make_shared<SealGuard>(SealAnchor::in(folder), seal_key(), keep, archive_store_of(config.archive));
 }
 
 void start_scheduler(PartContext& context) {
@@ -114,7 +113,7 @@ void start_scheduler(PartContext& context) {
   settings.books_checker = context.supervision.start<caf::detached>(
       ActorKind::books_checker, pg_books_checker, PgBooksCheckerSettings{sealing});
   settings.historian = start_archivist(context, "history");
-  settings.history_at_start = context.config.history.anchor_in_archive;
+  settings.history_at_start = context.config.archive.is_set_up();
   settings.archivist = start_archivist(context, "archive");
   settings.reconciler = context.actors.reconciler;
   settings.settler = context.actors.settler;

@@ -12,6 +12,21 @@
 
 namespace settled {
 
+std::vector<ListedFile> files_of_archive_folder(const std::string& database_url) {
+  const auto db = pg_connect(database_url, PgServer::any);
+  pqxx::nontransaction session(*db);
+  if (session.exec1("select to_regclass('archive_files')")[0].is_null()) return {};
+  std::vector<ListedFile> files;
+  // Only a bucket gives a file a version.
+  for (const auto& row : session.exec(R"(
+         select content, name, size, sha256 from archive_files f
+         where archive is not null and version = '' and purged_at is null and name !~ '/'
+           and to_jsonb(f) ->> 'found_for_purge' is distinct from 'true'
+         order by name)"))
+    files.push_back({row[0].c_str(), row[1].c_str(), row[2].as<std::size_t>(), row[3].c_str()});
+  return files;
+}
+
 ArchiveFiles::ArchiveFiles(const DatabaseUrl& url, ArchiveRules rules, Micros now)
     : db_(pg_connect(url)), rules_(std::move(rules)), now_(now) {
   if (!rules_.encrypt_for.empty()) recipient_.emplace(rules_.encrypt_for);

@@ -20,6 +20,14 @@ struct ArchiveRules {
   std::string secret = {};       // so that no row of the database passes one file off as another
 };
 
+/// An empty mount point looks like an archive without files. So the folder gets this entry when it is first
+/// seen.
+inline constexpr const char* mark_of_archive_folder = ".settled";
+
+/// Returns the files that the ledger expects in the archive's folder. It works with every schema, and on a
+/// standby.
+std::vector<ListedFile> files_of_archive_folder(const std::string& database_url);
+
 /// It has a session of its own, so that a file is recorded while rows are being read. Throws
 /// std::runtime_error.
 class ArchiveFiles {

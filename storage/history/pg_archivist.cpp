@@ -19,10 +19,9 @@ void watch_seals(pqxx::transaction_base& tx, const ArchivistSettings& settings) 
     throw std::runtime_error(fault.in(Lang::en));
 }
 
-/// An empty mount point looks like an archive without files. So the folder gets a mark when it is first seen.
 void expect_mounted(PgConnection& db, const std::filesystem::path& folder) {
   pqxx::nontransaction session(db);
-  const auto mark = folder / ".settled";
+  const auto mark = folder / mark_of_archive_folder;
   if (!session.exec_params("select from installation where archive_folder <> $1", folder.string()).empty()) {
     std::filesystem::create_directory(mark);
     session.exec_params0("update installation set archive_folder = $1", folder.string());
@@ -35,8 +34,6 @@ void expect_mounted(PgConnection& db, const std::filesystem::path& folder) {
 /// Otherwise a wrong setting would show only with the first export, a year later.
 void try_archive(PgConnection& db, const ArchivistSettings& settings) {
   const ArchiveRules& archive = settings.archive;
-  if (!archive.encrypt_for.empty()) [[maybe_unused]]
-    const PgpRecipient usable(archive.encrypt_for);
   if (!archive.store) return;
   archive.store->probe();
   const auto newest = pqxx::nontransaction(db).exec(
@@ -48,6 +45,17 @@ void try_archive(PgConnection& db, const ArchivistSettings& settings) {
   if (!settings.folder.empty()) expect_mounted(db, settings.folder);
 }
 
+/// Throws if the key cannot be used, so that a night's backup is not the first to find out. A key that has
+/// expired is still used, but its holder may believe that the secret half is no longer needed.
+void expect_key_to_last(const std::string& key_file, Micros now) {
+  if (key_file.empty()) return;
+  if (const auto ends = PgpRecipient(key_file).expires_at(); ends && *ends < now + 30 * one_day)
+    throw std::runtime_error(fmt::format(
+        "the key in {} is valid only until {}. Backups are still encrypted for it, so keep its secret half. "
+        "Make a key that does not expire: settlectl server backup-key make FILE",
+        key_file, rfc3339(*ends).substr(0, 10)));
+}
+
 Text look_after(const ArchivistSettings& settings, Micros now) {
   const auto db = connect_for_history(settings.database_url);
   const auto watch = cancel_unless(*db, settings.archive.keep_going);
@@ -57,6 +65,11 @@ Text look_after(const ArchivistSettings& settings, Micros now) {
       rfc3339(now));
   make_partitions_for(*db, now, settings.archive.store != nullptr);
   analyse_grown_tables(*db);
+  // The anchor is neither read from an empty mount point nor written to one.
+  if (!settings.folder.empty()) {
+    settings.archive.store->probe();
+    expect_mounted(*db, settings.folder);
+  }
   pqxx::work tx(*db);
   watch_seals(tx, settings);
   const int seals = tx.exec1("select max(number) from seals where sealed_at is not null")[0].as<int>(0);
@@ -68,6 +81,7 @@ Text look_after(const ArchivistSettings& settings, Micros now) {
   tx.commit();
   if (settings.statements) settings.statements->probe();
   try_archive(*db, settings);
+  expect_key_to_last(settings.archive.encrypt_for, now);
   return say_job("job_seals", seals, partitions);
 }
 

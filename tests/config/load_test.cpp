@@ -6,6 +6,8 @@
 #include "config/sources/collector.hpp"
 #include "connectors/registry.hpp"
 #include "connectors/rest_bank/rest_bank.hpp"
+#include "security/backups/pgp_secret_key.hpp"
+#include "security/backups/unconfirmed_key.hpp"
 #include "security/tls.hpp"
 #include "telemetry/database_url.hpp"
 
@@ -175,6 +177,28 @@ BOOST_AUTO_TEST_CASE(the_start_and_the_check_refuse_with_all_risks_and_problems_
       BOOST_TEST(contains(said, remedy), said);
     BOOST_TEST(answer(in_production({})).first == 0);
   }
+}
+
+BOOST_AUTO_TEST_CASE(only_production_needs_a_key_for_backups_and_a_named_key_must_be_usable) {
+  const std::string one_copy = "SETTLED_CLUSTER_REPLICATION=accept_loss",
+                    named = "SETTLED_STORAGE_ENCRYPT_FOR=backup.pub";
+  BOOST_TEST(contains(only_risk(in_bare_production({one_copy})), "backup-key make"));
+  BOOST_TEST(
+      starts(load({"--environment", "staging"}, {"API_KEY=" + std::string(40, 'a'), secret_key, one_copy})));
+
+  BOOST_TEST(contains(only_risk(in_production({named})), "cannot be read"));
+  const auto key = PgpSecretKey::generate();
+  write(UnconfirmedKey::note_for("backup.pub"), UnconfirmedKey{key.fingerprint(), "backup-key.asc"}.note());
+  BOOST_TEST(contains(only_risk(in_bare_production({one_copy, named})), "backup-key confirm"));
+  write("backup.pub", key.public_half());
+  BOOST_TEST(starts(in_bare_production({one_copy, named})));
+  fs::remove(UnconfirmedKey::note_for("backup.pub"));
+  write("backup.pub", key.secret_half());
+  BOOST_TEST(contains(only_risk(in_bare_production({one_copy, named})), "has a secret key"));
+}
+
+BOOST_AUTO_TEST_CASE(the_setting_for_the_anchor_in_the_archive_is_accepted) {
+  BOOST_TEST(starts(in_production({"SETTLED_HISTORY_ANCHOR_IN_ARCHIVE=true"})));
 }
 
 BOOST_AUTO_TEST_CASE(what_init_has_written_about_strictness_is_accepted_and_the_first_level_is_not) {

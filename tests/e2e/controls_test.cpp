@@ -28,6 +28,7 @@ struct House {
     std::ofstream(folder.path() / "second") << second;
     const auto in_folder = "\"file:" + folder.path().string();
     std::ofstream(folder.path() / "settled.toml")
+        << "[storage]\naccept_plain_copies = true\n[cluster]\nreplication = \"accept_loss\"\n"
         << "[security]\napi_key = " << in_folder << "/first\"\nsecret_key = " << in_folder
         << "/first\"\napprover_key = " << in_folder
         << "/second\"\n[limits]\nfunding_alone_max = [\"GHS=1000\"]\non_behalf_max = [\"GHS=100\"]\n";

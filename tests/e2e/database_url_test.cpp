@@ -86,6 +86,7 @@ BOOST_AUTO_TEST_CASE(in_production_the_databases_password_is_in_no_file_and_the_
   const TempDir folder;
   std::ofstream(folder.path() / "key") << std::string(32, 'k') << '\n';
   std::ofstream(folder.path() / "settled.toml")
+      << "[storage]\naccept_plain_copies = true\n[cluster]\nreplication = \"accept_loss\"\n"
       << "[security]\napi_key = \"file:" << (folder.path() / "key").string()
       << "\"\nsecret_key = \"file:" << (folder.path() / "key").string() << "\"\n";
   for (const std::string environment : {"production", "development"}) {

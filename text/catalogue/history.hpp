@@ -1,4 +1,5 @@
-// Texts about the archive and about evidence. text/catalogue/general.hpp says how one is written.
+// Texts about the archive, evidence and the key for backups. text/catalogue/general.hpp says how one is
+// written.
 #pragma once
 #include "text/say.hpp"
 
@@ -54,10 +55,24 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "The files with names and numbers are encrypted, and are those that the manifest has signed.",
      "Les fichiers des noms et des numéros sont chiffrés, et sont ceux que le manifeste a signés."},
     {"pgp_unusable",
-     "nothing can be encrypted for {file}: {why}. Give one public key that can encrypt and has not expired, "
-     "as gpg --export writes it",
-     "rien ne peut être chiffré pour {file} : {why}. Donnez une seule clé publique de chiffrement non "
-     "expirée, telle que gpg --export l'écrit"},
+     "nothing can be encrypted for {file}: {why}. Give one public key that can encrypt, or make one with "
+     "`settlectl server backup-key make`",
+     "rien ne peut être chiffré pour {file} : {why}. Donnez une seule clé publique de chiffrement, ou "
+     "créez-en une avec `settlectl server backup-key make`"},
+    {"pgp_unreadable", "the file cannot be read", "le fichier est illisible"},
+    {"pgp_revoked", "the key is revoked", "la clé est révoquée"},
+    {"pgp_no_secret_key",
+     "{file} cannot be read, or has no secret OpenPGP key. Name an intact copy of the key's secret half.",
+     "{file} est illisible, ou ne contient pas de clé secrète OpenPGP. Indiquez une copie intacte de la "
+     "moitié secrète de la clé."},
+    {"pgp_other_key",
+     "{file} is not encrypted for the key {key}. Name the key that was in use when the file was made.",
+     "{file} n'est pas chiffré pour la clé {key}. Indiquez la clé qui servait quand le fichier a été créé."},
+    {"pgp_has_passphrase",
+     "The secret key has a passphrase. Open {file} with gpg --decrypt, and restore the result.",
+     "La clé secrète a une phrase de passe. Ouvrez {file} avec gpg --decrypt, et restaurez le résultat."},
+    {"pgp_damaged", "{file} is cut or damaged ({why}). Copy it again, or take an earlier backup.",
+     "{file} est tronqué ou abîmé ({why}). Recopiez-le, ou prenez une sauvegarde plus ancienne."},
     {"pgp_keys", "it has {count} keys", "il contient {count} clés"},
     {"pgp_key_is_secret", "{file} has a secret key. Keep that offline, and give what gpg --export writes",
      "{file} contient une clé secrète. Gardez-la hors ligne, et donnez ce que gpg --export écrit"},
@@ -71,11 +86,79 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "again.",
      "Ce rôle ne peut pas créer les publications de la sauvegarde : elles sont omises. Faites-les recréer "
      "par un superutilisateur."},
-    {"backup_encrypted", "Then it was encrypted for the key {key}.",
-     "Il a ensuite été chiffré pour la clé {key}."},
-    {"decrypt_backup_first",
-     "{file} is encrypted. Restore what this writes: gpg --output books.dump --decrypt {file}",
-     "{file} est chiffré. Restaurez ce que ceci écrit : gpg --output books.dump --decrypt {file}"},
+    {"backup_encrypted", "It is encrypted for the key {key}.", "Il est chiffré pour la clé {key}."},
+    {"backup_would_be_plain",
+     "Production makes no unencrypted backup. Make a key with `settlectl server backup-key make FILE`, or "
+     "take the risk with storage.accept_plain_copies = true.",
+     "La production ne fait pas de sauvegarde non chiffrée. Créez une clé avec `settlectl server backup-key "
+     "make FICHIER`, ou acceptez le risque avec storage.accept_plain_copies = true."},
+    {"backup_needs_secret_key",
+     "{file} is encrypted. Name the secret half of its key with --secret-key FILE.",
+     "{file} est chiffré. Indiquez la moitié secrète de sa clé avec --secret-key FICHIER."},
+    {"key_to_confirm",
+     "{file} is the secret half of the key for backups. No backup can be opened without it.\nMove it off "
+     "this machine, and keep two copies in safe places. Then show that a copy works, for example one on a "
+     "USB drive:\n  settlectl server backup-key confirm COPY\nThe key is used only after that.",
+     "{file} est la moitié secrète de la clé des sauvegardes. Sans elle, aucune sauvegarde ne peut être "
+     "ouverte.\nDéplacez-la hors de cette machine, et gardez-en deux copies en lieu sûr. Montrez ensuite "
+     "qu'une copie fonctionne, par exemple sur une clé USB :\n  settlectl server backup-key confirm "
+     "COPIE\nLa clé ne sert qu'après cela."},
+    {"key_not_written",
+     "{file} cannot be written: {why}. Name a new file, and use sudo if the configuration belongs to root.",
+     "Impossible d'écrire {file} : {why}. Indiquez un nouveau fichier, et utilisez sudo si la configuration "
+     "appartient à root."},
+    {"no_key_waits",
+     "No new key waits to be written to {file}. Name the installation with --config, or make a key with "
+     "`settlectl server backup-key make FILE`.",
+     "Aucune nouvelle clé n'attend d'être écrite dans {file}. Indiquez l'installation avec --config, ou "
+     "créez une clé avec `settlectl server backup-key make FICHIER`."},
+    {"secret_half_still_here",
+     "The secret half is still in {file}. Copy it off this machine, delete it here, and then confirm the "
+     "copy.",
+     "La moitié secrète est toujours dans {file}. Copiez-la hors de cette machine, supprimez-la ici, puis "
+     "confirmez la copie."},
+    {"copy_of_other_key",
+     "{file} has the key {found}, but the new key is {expected}. Name a copy of the new one.",
+     "{file} contient la clé {found}, mais la nouvelle clé est {expected}. Indiquez une copie de la "
+     "nouvelle."},
+    {"test_file_differs", "{file} has not opened the test file. Name another copy, or make a new key.",
+     "{file} n'a pas ouvert le fichier d'essai. Indiquez une autre copie, ou créez une nouvelle clé."},
+    {"key_confirmed",
+     "The copy has opened a test file. The public half is now in {file}. Each other node, and a standby "
+     "machine, needs that file too.\nKeep the copy off this machine. If all copies are lost, so are all "
+     "backups.",
+     "La copie a ouvert un fichier d'essai. La moitié publique est maintenant dans {file}. Chaque autre "
+     "nœud, et une machine de secours, ont aussi besoin de ce fichier.\nGardez la copie hors de cette "
+     "machine. Si toutes les copies sont perdues, toutes les sauvegardes le sont aussi."},
+    {"key_replaced",
+     "Keep the secret half of the former key too. Earlier backups and archived months need it.",
+     "Gardez aussi la moitié secrète de l'ancienne clé. Les sauvegardes et les mois archivés antérieurs en "
+     "ont besoin."},
+    {"key_to_name",
+     "Add this line to the section [storage] of the configuration, on each node:\n  encrypt_for = \"{file}\"",
+     "Ajoutez cette ligne à la section [storage] de la configuration, sur chaque nœud :\n  encrypt_for = "
+     "\"{file}\""},
+    {"archive_copied", "{file} has the archive's folder.", "{file} contient le dossier des archives."},
+    {"archive_not_known",
+     "The backup lacks the archive's folder, because archive.folder was not found here. Make backups on the "
+     "server, with --config.",
+     "La sauvegarde ne contient pas le dossier des archives, car archive.folder est introuvable ici. Faites "
+     "les sauvegardes sur le serveur, avec --config."},
+    {"archive_not_copied", "The database is backed up, but the whole archive is not. {why}",
+     "La base est sauvegardée, mais pas la totalité des archives. {why}"},
+    {"archive_lacks_files",
+     "Files are missing or changed in {folder}: {count}, such as {file}. Mount the archive's disk, or bring "
+     "them back from a backup that has them: settlectl server restore FILE --archive-only",
+     "Des fichiers manquent ou sont modifiés dans {folder} : {count}, dont {file}. Montez le disque des "
+     "archives, ou récupérez-les d'une sauvegarde qui les contient : settlectl server restore FICHIER "
+     "--archive-only"},
+    {"archive_needs_folder",
+     "The archive's files are not restored. Create their folder, name it in archive.folder, and run: "
+     "settlectl server restore {file} --archive-only",
+     "Les fichiers d'archive ne sont pas restaurés. Créez leur dossier, indiquez-le dans archive.folder, et "
+     "lancez : settlectl server restore {file} --archive-only"},
+    {"archive_restored", "Files brought back into the archive's folder: {count}.",
+     "Fichiers remis dans le dossier des archives : {count}."},
     {"evidence_refused", "{file} is NOT VALID: {why}.", "{file} n'est PAS VALABLE : {why}."},
     {"no_evidence", "it is no file of evidence, or an editor has saved it. Of an archive, name the manifest",
      "ce n'est pas un fichier de preuve, ou un éditeur l'a enregistré. Pour une archive, indiquez le "
