@@ -75,9 +75,10 @@ int main(int argc, char** argv) {
     return 0;
   }
   if (loaded.command == settled::Command::init) return settled::init_installation(loaded.init);
-  // A start that is refused names all of its causes.
-  if (loaded.command == settled::Command::run && loaded.has_all_values &&
-      !(loaded.problems.empty() && loaded.risks.empty()))
+  // A start that goes on examines its database itself.
+  if (const bool goes_on =
+          loaded.command == settled::Command::run && loaded.problems.empty() && loaded.risks.empty();
+      loaded.has_all_values && settled::has_production_rules(loaded.config.environment) && !goes_on)
     loaded.risks.append_range(settled::objections_to_database_of(loaded.config));
   if (const int code = settled::answer_command(loaded, std::cout, std::cerr);
       code != 0 || loaded.command != settled::Command::run)

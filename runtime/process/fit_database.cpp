@@ -6,6 +6,8 @@
 #include "runtime/process/process.hpp"
 #include "text/catalogue/cluster.hpp"
 
+#include <pqxx/except>
+
 namespace settled {
 namespace {
 constexpr int first_schema_with_one_set_of_rules = 89;
@@ -13,7 +15,7 @@ constexpr int first_schema_with_one_set_of_rules = 89;
 constexpr const char* steps_of_the_upgrade =
     "this ledger is of a release before 0.6.0, and may have run with legacy controls. This release has only "
     "the rules of security.controls = 2, under which a key that one person has made only reads. To upgrade:\n"
-    "  1. Start the former release again, and run `settlectl doctor`. A release before 0.4.0 lacks the steps "
+    "  1. With the former release running, run `settlectl doctor`. A release before 0.4.0 lacks the steps "
     "1 to 3; take them right after the upgrade.\n"
     "  2. Replace each key that it names with `settlectl key rotate KEY --two-people`, and have a second "
     "admin approve it.\n"
@@ -66,8 +68,13 @@ std::vector<std::string> objections_to_database_of(const Config& config) try {
     return objections_to(survey_database(current_url_of(config.database, config)), config);
   const std::string& folder = config.storage.data_dir;
   if (!cluster_version(cluster_paths(folder))) return {};
-  const DataFolder locked(folder);
   PrivatePostgres postgres(folder, PrivatePostgresSettings{}, [](bool, const std::string&) {});
+  if (std::filesystem::exists(std::filesystem::path(folder) / "endpoint.json")) try {
+      return objections_to(survey_database(postgres.database_url()), config);
+    } catch (const pqxx::broken_connection&) {
+      // The server that wrote the file was killed.
+    }
+  const DataFolder locked(folder);
   postgres.start();
   return objections_to(survey_database(postgres.database_url()), config);
 } catch (const std::exception&) {

@@ -7,7 +7,6 @@ data:
   HTTP_PORT: "8086"
   GRPC_PORT: "50056"
   TRANSACTION_TIMEOUT_SECONDS: "300"
-  SETTLED_STRICT: "true"
   SETTLED_SERVER_TLS_CERTIFICATE: /run/settled/port-tls/tls.crt
   SETTLED_SERVER_TLS_KEY: /run/settled/port-tls/tls.key
   SETTLED_CLUSTER_CERTIFICATE: /run/settled/node-tls/tls.crt
