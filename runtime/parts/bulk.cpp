@@ -54,7 +54,7 @@ BulkFacts bulk_facts(PartContext& context, Currency currency, const std::string&
   facts.plans = number_plans(all);
   const auto known = operators(all, now);
   for (const WalletRail& rail : context.connectors.health.now()) {
-    if (!rail.pays) continue;
+    if (!rail.pays || rail.drains) continue;
     for (const auto& code : rail.operators)
       if (const auto one = std::ranges::find(known, code, &Operator::code); one != known.end())
         facts.operators.push_back(
