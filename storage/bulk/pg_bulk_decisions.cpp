@@ -199,7 +199,7 @@ BulkFound change_bulk_job(pqxx::transaction_base& tx, const ChangeBulk& q) {
   }
   if (auto refusal = refuse_step(tx, *job, q, paid)) return bulk_refused(std::move(*refusal));
   if (q.step == BulkStep::approve && !sign(*job, q)) {
-    record_change(tx, *job, "bulk.signed", q.caller, q.checked_unpaid);
+    record_change(tx, *job, "bulk.signed", q.caller);
     return shown();
   }
   if (q.step == BulkStep::resume) job->failures_seen = view_bulk_job(tx, *job).counts.failed;
