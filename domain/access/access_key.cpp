@@ -1,7 +1,6 @@
 #include "domain/access/access_key.hpp"
 
 #include "domain/access/access.hpp"
-#include "domain/access/departure.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/access.hpp"
 #include "text/catalogue/decisions.hpp"
@@ -147,8 +146,10 @@ Refusal key_is_revoked() { return {Errc::unauthorized, "", say_request("api_key_
 std::optional<Refusal> revoked_meanwhile(const Records& records, const Caller& caller) {
   const auto versions = records.history(key_type.name, caller.key);
   const bool is_revoked = !versions.empty() && versions.back().removed();
-  const bool has_left =
-      !caller.key.empty() && lost_right_at(records, caller.client, {Scope::open}, from_now_on) != 0;
+  // Each order comes here, so no value is parsed.
+  const auto client = std::ranges::find_last(records.history(client_type.name, caller.client),
+                                             RecordState::in_force, &Record::state);
+  const bool has_left = !caller.key.empty() && !client.empty() && client.front().removed();
   return is_revoked || has_left ? std::optional(key_is_revoked()) : std::nullopt;
 }
 
