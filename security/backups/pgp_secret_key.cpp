@@ -5,6 +5,7 @@
 #include "text/catalogue/history.hpp"
 
 #include <fstream>
+#include <iostream>
 #include <rnp/rnp_err.h>
 #include <sstream>
 
@@ -53,7 +54,10 @@ PgpSecretKey PgpSecretKey::generate() {
 PgpSecretKey PgpSecretKey::in_file(const std::string& file) {
   const auto no_key = [&file] { return SecurityError(say_history("pgp_no_secret_key", file)); };
   std::ostringstream content;
-  content << std::ifstream(file, std::ios::binary).rdbuf();
+  if (file == "-")
+    content << std::cin.rdbuf();
+  else
+    content << std::ifstream(file, std::ios::binary).rdbuf();
   const auto bytes = content.view();
   PgpSecretKey key;
   RnpInput in;

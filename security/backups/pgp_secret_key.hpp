@@ -18,7 +18,7 @@ class PgpSecretKey {
 
   /// Makes a key that does not expire. It has no passphrase, because a forgotten one would cost each backup.
   static PgpSecretKey generate();
-  /// Reads the file once, so it may be a pipe.
+  /// "-" is the standard input. Unlike /dev/stdin, it also works for another user than the one who opened it.
   static PgpSecretKey in_file(const std::string& file);
 
   std::string fingerprint() const;

@@ -152,7 +152,7 @@ void add_backup_key(CLI::App& app, Line& line) {
               "  settlectl server backup-key confirm /media/usb/backup-key.asc\n\n"
               "It writes the public half to storage.encrypt_for, or else to backup.pub beside the "
               "configuration.\n");
-  confirm->add_option("COPY", *file, "A copy of the secret half, or /dev/stdin")->required();
+  confirm->add_option("COPY", *file, "A copy of the secret half, or - for the standard input")->required();
   run_with(confirm, line, file, confirm_backup_key);
 }
 }  // namespace settled::ctl

@@ -187,8 +187,9 @@ void add_restore(CLI::App& app, Line& line) {
           restore);
   restoring->add_option("FILE", o->file, "A file that settlectl server backup or pg_dump -Fc has written")
       ->required();
-  restoring->add_option("--secret-key", o->secret_key,
-                        "For an encrypted backup: the file with the secret half of its key");
+  restoring->add_option(
+      "--secret-key", o->secret_key,
+      "For an encrypted backup: the file with the secret half of its key, or - for the standard input");
   auto* nothing_lost =
       restoring->add_flag("--nothing-lost", o->nothing_lost,
                           "No quarantine: settled was stopped before this backup, and has not run since");
