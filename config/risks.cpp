@@ -39,8 +39,7 @@ void add_plain_copies(const StorageConfig& storage, std::vector<std::string>& ou
       out.emplace_back(
           "backups and the archive would have names and account numbers as plain text. Make a key with "
           "`settlectl server backup-key make FILE`, and follow what it prints. If their disks are encrypted, "
-          "or "
-          "another program makes the backups, set storage.accept_plain_copies = true.");
+          "or another program makes the backups, set storage.accept_plain_copies = true.");
     return;
   }
   try {

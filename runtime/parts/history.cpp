@@ -62,9 +62,33 @@ class ArchiveFolder final : public ArchiveStore {
   const std::filesystem::path folder_;
 };
 
-std::shared_ptr<ArchiveStore> archive_store_of(const ArchiveConfig& archive) {
-  if (!archive.s3_url.empty()) return make_s3_archive(s3_settings_of(archive));
-  return archive.folder.empty() ? nullptr : std::make_shared<ArchiveFolder>(archive.folder);
+/// A rehearsal may have production's archive in its configuration.
+class ReadOnlyArchive final : public ArchiveStore {
+ public:
+  explicit ReadOnlyArchive(std::shared_ptr<ArchiveStore> store) : store_(std::move(store)) {}
+
+  std::string put(const std::string&, const std::string&, Micros) override { refuse(); }
+  void remove(const std::string&, const std::string&) override { refuse(); }
+  std::string get(const std::string& name, const std::string& version, std::size_t size) override {
+    return store_->get(name, version, size);
+  }
+  std::string newest(const std::string& name) override { return store_->newest(name); }
+  void probe() override { store_->probe(); }
+  std::vector<std::string> names() override { return store_->names(); }
+
+ private:
+  [[noreturn]] static void refuse() { throw std::runtime_error("a rehearsal does not change the archive"); }
+
+  const std::shared_ptr<ArchiveStore> store_;
+};
+
+std::shared_ptr<ArchiveStore> archive_store_of(const Config& config) {
+  const ArchiveConfig& archive = config.archive;
+  if (!archive.is_set_up()) return nullptr;
+  const std::shared_ptr<ArchiveStore> store = archive.s3_url.empty()
+                                                  ? std::make_shared<ArchiveFolder>(archive.folder)
+                                                  : make_s3_archive(s3_settings_of(archive));
+  return config.is_rehearsal ? std::make_shared<ReadOnlyArchive>(store) : store;
 }
 
 ArchivistActor start_archivist(PartContext& context, const char* name) {
@@ -72,9 +96,9 @@ ArchivistActor start_archivist(PartContext& context, const char* name) {
   const ArchivistSettings settings{
       .database_url = context.database_url,
       .key = context.process.seal_key(),
-      .archive = {archive_store_of(archive), archive.after, std::min(archive.anonymous_after, archive.retain),
-                  archive.retain, [&context] { return context.goes_on(); },
-                  context.config.storage.encrypt_for,
+      .archive = {archive_store_of(context.config), archive.after,
+                  std::min(archive.anonymous_after, archive.retain), archive.retain,
+                  [&context] { return context.goes_on(); }, context.config.storage.encrypt_for,
                   hmac_sha256_hex(context.process.secret_key, "archive files")},
       .folder = archive.folder,
       .statements = context.config.statements.s3_url.empty()
@@ -98,8 +122,9 @@ void Process::guard_seals() {
     write_whole_file(folder / SealAnchor::file_name, anchor.text());
     if (!anchor.seal.empty()) log_info("sealed", {{"seal", anchor.seal}});
   };
-  seals =
-      std::make_shared<SealGuard>(SealAnchor::in(folder), seal_key(), keep, archive_store_of(config.archive));
+  // The archive's anchor is production's, and is newer than any rehearsal.
+  seals = std::make_shared<SealGuard>(SealAnchor::in(folder), seal_key(), keep,
+                                      config.is_rehearsal ? nullptr : archive_store_of(config));
 }
 
 void start_scheduler(PartContext& context) {

@@ -12,8 +12,8 @@ namespace settled {
 /// Returns a sentence for each cause that prevents the start, with its remedy.
 std::vector<std::string> objections_to(const DatabaseSurvey& database, const Config& config);
 
-/// Returns those of the configured database, for a start that its configuration prevents already. There are
-/// none if the database cannot be reached, or is not made yet.
+/// Returns those of the configured database, for `config check`, and for a start that its configuration
+/// prevents already. There are none if the database cannot be reached, or is not made yet.
 std::vector<std::string> objections_to_database_of(const Config& config);
 
 /// Sets `is_rehearsal`, which stops connectors, webhooks and the archive's writes. Removes each other way to

@@ -12,6 +12,7 @@
 #include "storage/migrate.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "telemetry/version.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/history.hpp"
 #include "text/catalogue/install.hpp"
 
@@ -25,7 +26,7 @@ namespace {
 
 struct RestoreFlags {
   std::string file, database_url, secret_key;
-  bool nothing_lost = false, archive_only = false;
+  bool nothing_lost = false, archive_only = false, rehearsal = false;
 };
 
 constexpr int first_schema_with_mark = 38;  // of note_restore
@@ -117,6 +118,7 @@ int restore(const Context& context, const RestoreFlags& o) {
   else
     note_restore(database.url());
   migrate(database.url());
+  if (o.rehearsal) note_rehearsal(database.url());
   const Verdict books = verify({.database_url = database.url()});
   const auto last = read_installation(database.url());
   const bool quarantine = last.restored || last.quarantine;
@@ -134,8 +136,9 @@ int restore(const Context& context, const RestoreFlags& o) {
     print_line(
         books.ok() ? say_install("restored_right") : say_install("restored_wrong", grouped(books.wrong)), 0);
     print_line(quarantine ? say_install("quarantine_follows") : say_install("no_quarantine_follows"), 0);
+    if (o.rehearsal) print_line(say_concern("concern_rehearsal"), 0);
   }
-  restore_archive_too(context, database, o, key);
+  if (!o.rehearsal) restore_archive_too(context, database, o, key);
   return books.ok() ? exit_ok : exit_failed;
 }
 
@@ -180,6 +183,7 @@ void add_restore(CLI::App& app, Line& line) {
       add(command(app, "server restore", "Fill an empty database from a backup, and check its books",
                   "  settlectl server restore books.dump\n"
                   "  settlectl server restore books.dump.gpg --secret-key /media/usb/backup-key.asc\n"
+                  "  settlectl server restore books.dump --rehearsal\n"
                   "  settlectl server restore books.dump --nothing-lost\n\n"
                   "All of it is restored, or nothing. A database that has tables is refused.\n"
                   "Files that the archive's folder lacks come back from FILE.archive.\n"
@@ -193,10 +197,13 @@ void add_restore(CLI::App& app, Line& line) {
   auto* nothing_lost =
       restoring->add_flag("--nothing-lost", o->nothing_lost,
                           "No quarantine: settled was stopped before this backup, and has not run since");
+  auto* rehearsal =
+      restoring->add_flag("--rehearsal", o->rehearsal,
+                          "Mark the copy, for good, as one for practice: settled sends nothing for it");
   restoring
       ->add_flag("--archive-only", o->archive_only,
                  "Leave the database as it is, and bring back only the files of the archive's folder")
-      ->excludes(nothing_lost);
+      ->excludes(nothing_lost, rehearsal);
   add(command(app, "server quarantine",
               "Mark a database that has gone back in time, so that settled sends nothing",
               "  settlectl server quarantine\n"
