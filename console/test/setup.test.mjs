@@ -69,6 +69,15 @@ test("an admin is warned before removing the only other admin", async () => {
   await awa.getByText("you have fewer than two admins or approvers").waitFor();
 });
 
+test("an admin is warned before taking the role of the only other admin", async () => {
+  const { awa } = day;
+  await awa.goto(`${day.url}/console/people`);
+  await awa.getByRole("button", { name: "Edit kofi" }).click();
+  await awa.getByRole("dialog").getByLabel("Role").selectOption("viewer");
+  await awa.getByRole("dialog").locator("button[type=submit]").click();
+  await awa.getByText("you have fewer than two admins or approvers").waitFor();
+});
+
 test("each admin gets a passkey with one form and one approval, and signs in with it", async () => {
   for (const [own, other, name] of [
     [day.awa, day.kofi, "Awa Diop"],

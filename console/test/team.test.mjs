@@ -64,6 +64,21 @@ describe("a merchant's team", () => {
     await admin.getByText("The institution gives the last approval").waitFor();
   });
 
+  it("reads what a leaver has made, and keeps one of those keys", async () => {
+    await door.record("client/leaver@bakery", { participant: "bakery", role: "admin", person: true });
+    const { key } = await door.ask(door.first, "POST", "keys", { client: "leaver@bakery" });
+    await door.record("client/reports@bakery", { participant: "bakery", role: "viewer" });
+    const make = () => door.ask(key, "POST", "keys", { client: "reports@bakery" });
+    const [kept, revoked] = [await make(), await make()];
+    const page = await pageOf("admin", "team");
+    await page.getByRole("button", { name: "Remove leaver@bakery" }).click();
+    await page.getByLabel(`Keep: Key ${kept.id} of reports@bakery`).check();
+    assert.deepEqual(await barriers(page), []);
+    await page.getByRole("dialog").getByRole("button", { name: "Remove" }).click();
+    await until("the key is revoked", async () => (await door.call(revoked.key, "GET", "session")).status === 401);
+    await door.ask(kept.key, "GET", "session");
+  });
+
   it("reads what a stolen key has made, and then ends it", async () => {
     const successor = await door.ask(keys.operator.key, "POST", `keys/${keys.operator.id}/rotate`, {});
     const admin = await pageOf("admin", "keys");

@@ -218,6 +218,20 @@ describe("webhooks", () => {
     assert.match(await printed(keys.shop, "webhook", "test", hook.id), /webhook.test .* delivered/);
   });
 
+  it("pauses when its maker is removed, and has lost nothing when it is resumed", async () => {
+    await door.record("client/developer", { participant: "shop", role: "operator" });
+    const hook = await newWebhook((await door.ask(house, "POST", "keys", { client: "developer" })).key);
+    const witness = await newWebhook(keys.shop);
+    await door.ask(house, "DELETE", "records/client/developer");
+    await transfer();
+    await witness.hasGot(1);
+    assert.equal(hook.calls.length, 0);
+    assert.match(await printed(keys.shop, "webhook", "list"), /paused +developer/);
+    await door.ask(keys.shop, "PATCH", hook.path, { enabled: true });
+    await until("the event has come", () => hook.calls.length === 1);
+    assert.equal(hook.events()[0].id, witness.events()[0].id);
+  });
+
   it("is forwarded to a local port by settlectl webhook listen", async () => {
     const local = await newReceiver();
     const child = settlectl(keys.shop, "webhook", "listen", `${local.port}/events`, "--types", "payment.*", "--count", "1");

@@ -40,6 +40,31 @@ export const peopleTexts = {
     "Without this person, you have fewer than two admins or approvers. To add another one, you may then need the keys in the server's configuration. Invite a successor first, unless this person must lose access now.",
     "Sans cette personne, il vous reste moins de deux administrateurs ou approbateurs. Pour en ajouter un, il vous faudra peut-être les clés de la configuration du serveur. Invitez d'abord un successeur, sauf si cette personne doit perdre son accès tout de suite.",
   ],
+  made_by: ["Made by", "Créé par"],
+  made_passkey: ["Passkey {key} of {client}", "Clé d'accès {key} de {client}"],
+  leaver_effect: [
+    "Its keys and sessions end at once, and its open requests are withdrawn. Its history stays.",
+    "Ses clés et ses sessions prennent fin aussitôt, et ses demandes en attente sont retirées. Son historique reste.",
+  ],
+  leaver_webhook: [
+    "The webhook to {origin} pauses, and its events wait until it is resumed.",
+    "Le webhook vers {origin} est mis en pause, et ses événements attendent sa reprise.",
+  ],
+  leaver_key_stays: ["{key} stays valid, because two people have made it.", "{key} reste valide, car deux personnes l'ont créée."],
+  leaver_keys: [
+    "{name} has made these keys alone, and could go on using them. Each one is revoked, unless you keep it.",
+    "{name} a créé ces clés sans approbation, et pourrait continuer à s'en servir. Chacune est révoquée, sauf si vous la conservez.",
+  ],
+  leaver_keep: ["Keep: {key}", "Conserver : {key}"],
+  leaver_own_key: [
+    "One of these keys is yours. If you have signed in with it and do not keep it, you lose your access.",
+    "L'une de ces clés est la vôtre. Si vous vous en servez pour vous connecter et ne la conservez pas, vous perdez votre accès.",
+  ],
+  leaver_list_loads: ["Wait for the list of keys and webhooks.", "Attendez la liste des clés et des webhooks."],
+  new_role_effect: [
+    "Open requests that the new role cannot make are withdrawn. Webhooks that it cannot change pause.",
+    "Les demandes en attente que le nouveau rôle ne permet pas sont retirées. Les webhooks qu'il ne permet pas de modifier sont mis en pause.",
+  ],
   invite_whom: ["Who is invited?", "Qui invitez-vous ?"],
   invite_new_person: ["A new person", "Une nouvelle personne"],
   invite_name: ["The person's name", "Nom de la personne"],

@@ -226,7 +226,17 @@ export const settingTexts = {
   f_answer: ["Answer", "Réponse"],
   f_attempts: ["Attempts", "Essais"],
   hook_enabled: ["Active", "Actif"],
-  hook_disabled: ["Paused", "Suspendu"],
+  hook_disabled: ["Off", "Désactivé"],
+  hook_paused: ["Paused", "En pause"],
+  hook_paused_why: [
+    "{by} has made or changed this webhook, and has left or lost that right. Its events wait. Check its address, and then resume it or remove it.",
+    "{by} a créé ou modifié ce webhook, puis est parti ou a perdu ce droit. Ses événements attendent. Vérifiez son adresse, puis reprenez-le ou supprimez-le.",
+  ],
+  hook_resume: ["Resume", "Reprendre"],
+  hook_resume_effect: [
+    "The events that have waited are sent to this address, and so are all further ones.",
+    "Les événements en attente sont envoyés à cette adresse, ainsi que tous les suivants.",
+  ],
   hook_gone: ["Gone", "Disparu"],
   hook_failed: ["Failed", "Échoué"],
   hook_delivered: ["Delivered", "Livré"],

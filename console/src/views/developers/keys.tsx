@@ -79,7 +79,7 @@ export function ApiKeys() {
           {data.data.length ? (
             <Grid
               label={t("view_keys")}
-              heads={[t("f_client"), t("record_key"), t("state"), t("last_used"), t("expires"), ""]}
+              heads={[t("f_client"), t("record_key"), t("state"), t("made_by"), t("last_used"), t("expires"), ""]}
               rows={data.data.map((one) => [
                 one.id,
                 <b>
@@ -87,6 +87,7 @@ export function ApiKeys() {
                 </b>,
                 one.passkey ? t("passkey_word") : <code>{one.begins_with}…</code>,
                 <StateLabel tone={tones[one.state]}>{t(`key_is_${one.state}`)}</StateLabel>,
+                one.created_by,
                 <When when={one.last_used_at} />,
                 <When when={one.expires_at} />,
                 (may("clients:write") || one.client === session.value?.client) &&

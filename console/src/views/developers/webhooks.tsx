@@ -16,7 +16,15 @@ import { Secret } from "./secret";
 
 type Webhook = Shown<"Webhook", "secret">;
 const path = "/api/v1/webhooks";
-const tones = { enabled: "good", disabled: "quiet", gone: "act", failed: "act", delivered: "good", pending: "wait" } as const;
+const tones = {
+  enabled: "good",
+  disabled: "quiet",
+  paused: "act",
+  gone: "act",
+  failed: "act",
+  delivered: "good",
+  pending: "wait",
+} as const;
 const State = ({ state }: { state: keyof typeof tones }) => <StateLabel tone={tones[state]}>{t(`hook_${state}`)}</StateLabel>;
 const fields: Spec[] = [
   { name: "url", label: "f_url", needed: true },
@@ -25,6 +33,7 @@ const fields: Spec[] = [
   { name: "enabled", label: "hook_enabled", kind: "flag" },
 ];
 
+const madeBy = ({ created_by }: Webhook): string => `${t("made_by")} ${created_by}`;
 const mayChange = (): boolean => (ofTheHouse() ? may("clients:write") : may("transfers:write") || may("settlements:write"));
 
 function Deliveries({ id }: { id: string }) {
@@ -108,12 +117,25 @@ function OneWebhook({ id, made, tell }: { id: string; made?: Webhook; tell: (mad
         title={hook.description || hook.url}
         note={
           <>
-            <State state={hook.state} /> {hook.description && hook.url} <code>{hook.types.join(", ")}</code>
+            <State state={hook.state} /> {hook.description && hook.url} <code>{hook.types.join(", ")}</code> {madeBy(hook)}
           </>
         }
       >
         {mayChange() && (
           <>
+            {hook.state === "paused" && (
+              <Opens label={t("hook_resume")} look="primary">
+                {(close) => (
+                  <Dialog
+                    title={hook.url}
+                    verb={t("hook_resume")}
+                    effects={[t("hook_resume_effect")]}
+                    close={close}
+                    act={() => call("PATCH", own, { enabled: true })}
+                  />
+                )}
+              </Opens>
+            )}
             <Opens label={t("edit")}>{(close) => <Edit hook={hook} close={close} />}</Opens>
             <Opens label={t("new_secret")}>
               {(close) => (
@@ -143,6 +165,7 @@ function OneWebhook({ id, made, tell }: { id: string; made?: Webhook; tell: (mad
           </>
         )}
       </PageHead>
+      {hook.paused_by && <p class="trouble">{t("hook_paused_why", { by: hook.paused_by })}</p>}
       <Secret text={made?.id === id ? made.secret : undefined} title="signing_secret" hint="shown_once" />
       <Deliveries id={hook.id} />
     </>
@@ -189,7 +212,7 @@ function AllWebhooks({ tell }: { tell: (made: Webhook) => void }) {
               <li key={one.id}>
                 <div>
                   <Link href={to("webhooks", one.id)}>{one.url}</Link>
-                  <small>{[one.description, one.types.join(", ")].filter(Boolean).join(" · ")}</small>
+                  <small>{[one.description, one.types.join(", "), madeBy(one)].filter(Boolean).join(" · ")}</small>
                 </div>
                 <State state={one.state} />
               </li>

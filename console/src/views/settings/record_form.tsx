@@ -8,6 +8,7 @@ import { Grid } from "../../kit/grid";
 import { go, to } from "../../route";
 import { t } from "../../text";
 import { Planned, recordPath, recordTitle } from "../proposal";
+import { LastApprover } from "./departure";
 import { type KindName, type Setting, useKind } from "./kinds";
 
 export function followProposal(answer: unknown): void {
@@ -69,6 +70,8 @@ export function RecordForm({ kind, record, close }: { kind: KindName; record?: S
         {warning && <p class="trouble">{t(warning, { by: newest?.changed_by ?? "" })}</p>}
         <Planned story={story} />
         <Change specs={fields} before={story?.current?.value ?? null} after={valueIn(values)} />
+        {kind === "client" && story?.current?.value && story.current.value.role !== values.role && <p>{t("new_role_effect")}</p>}
+        {kind === "client" && <LastApprover name={nameIn(values)} after={valueIn(values)} />}
         {kind === "routing" && (await whatIf(valueIn(values)))}
       </>
     );

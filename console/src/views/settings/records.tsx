@@ -12,6 +12,7 @@ import { t } from "../../text";
 import { recordPath, recordTitle } from "../proposal";
 import { tasks } from "../today/tasks";
 import { TaskList } from "../today/todo";
+import { RemoveClient } from "./departure";
 import { type KindName, nameInWords, type Setting, useKind, useRecords } from "./kinds";
 import { followProposal, RecordForm } from "./record_form";
 
@@ -42,13 +43,6 @@ export function Replaces({ id }: { id: string }) {
   return by && by !== session.value?.client ? <p class="trouble">{t("replaces_proposal", { by })}</p> : null;
 }
 
-/** Returns true if, without this client, fewer than two of the institution's people would be admins or approvers. */
-function isNeededForDualApproval(client: Setting, all: Setting[]): boolean {
-  const approves = ({ value }: Setting) =>
-    value?.person && value.participant === "house" && ["admin", "approver"].includes(String(value.role));
-  return !!approves(client) && all.filter(approves).length <= 2;
-}
-
 function Records({ kind }: { kind: KindName }) {
   const { fields, columns, path } = useKind(kind)!;
   const { data, refusal } = useRecords(kind);
@@ -61,20 +55,22 @@ function Records({ kind }: { kind: KindName }) {
         {(close) => <RecordForm kind={kind} record={record} close={close} />}
       </Opens>
       <Opens label={t("remove")} of={record.name} look="link">
-        {(close) => (
-          <Dialog
-            title={recordTitle(`${kind}:${record.name}`)}
-            verb={t("remove")}
-            danger
-            effects={[t("remove_effect")]}
-            close={close}
-            act={() =>
-              call("DELETE", path ? `${path}/${encodeURIComponent(record.name)}` : recordPath(kind, record.name)).then(followProposal)
-            }
-          >
-            {kind === "client" && isNeededForDualApproval(record, data?.data ?? []) && <p class="trouble">{t("last_approver")}</p>}
-          </Dialog>
-        )}
+        {(close) =>
+          kind === "client" ? (
+            <RemoveClient name={record.name} close={close} />
+          ) : (
+            <Dialog
+              title={recordTitle(`${kind}:${record.name}`)}
+              verb={t("remove")}
+              danger
+              effects={[t("remove_effect")]}
+              close={close}
+              act={() =>
+                call("DELETE", path ? `${path}/${encodeURIComponent(record.name)}` : recordPath(kind, record.name)).then(followProposal)
+              }
+            />
+          )
+        }
       </Opens>
     </div>
   );

@@ -6,11 +6,12 @@ import { amountField, bodyOf, currencyField, optionsOf, type Spec } from "../../
 import { FormPanel } from "../../kit/form";
 import { Grid } from "../../kit/grid";
 import { Card, Named, Opens, PageHead } from "../../kit/page";
-import { Dialog, Trouble, When } from "../../kit/parts";
+import { Trouble, When } from "../../kit/parts";
 import { may, useAsked } from "../../store";
 import { known, t } from "../../text";
-import { recordPath, recordTitle } from "../proposal";
+import { recordPath } from "../proposal";
 import { Decide, InWords } from "../signing";
+import { RemoveClient } from "./departure";
 import { useRecords } from "./kinds";
 import { Passkeys } from "./passkeys";
 import { followProposal } from "./record_form";
@@ -74,16 +75,7 @@ function Members({ participant }: { participant: string }) {
   const changes = may("clients:write");
   const remove = (name: string) => (
     <Opens label={t("remove")} of={name} look="link">
-      {(close) => (
-        <Dialog
-          title={recordTitle(`client:${name}`)}
-          verb={t("remove")}
-          danger
-          effects={[t("remove_effect")]}
-          close={close}
-          act={() => call("DELETE", recordPath("client", name))}
-        />
-      )}
+      {(close) => <RemoveClient name={name} close={close} />}
     </Opens>
   );
   const add = (
