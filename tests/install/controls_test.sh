@@ -22,6 +22,14 @@ test_an_approval_covers_what_was_shown_and_a_merchant_has_its_own_second_person(
   cases approvals
 }
 
+test_a_client_that_leaves_takes_its_rights_along() {
+  cases leavers Leavers
+}
+
+test_a_restore_brings_back_no_removed_client_or_webhook() {
+  cases leavers AfterARestore
+}
+
 test_an_order_names_its_true_reasons_and_no_sentence_decides() {
   cases reasons Reasons
 }

@@ -124,16 +124,19 @@ class Approvals(Case):
         eventually(lambda: self.kofi.get("bulk/" + being_checked)["state"] != "CHECKING")
         self.assertEqual([self.kofi.get("bulk/" + one)["status"] for one in (oldest, being_checked, others[0])], ["FAILED", "FAILED", "PENDING"])
 
-    def test_whoever_has_made_a_key_stays_its_holder_after_its_client_is_removed(self):
+    def test_whoever_has_made_a_key_stays_its_holder_until_the_payment_ends_with_its_client(self):
         shop = self.house.merchant("kiosk", 100_000)
         admin = self.house.enrol("kiosk-admin", "admin", "kiosk", person=True)
         admin.put("client/till@kiosk", participant="kiosk", role="operator").ok(200)
         till = self.house.key_for("till@kiosk", admin)
         admin.put("second_person/kiosk", daily_max={"XOF": "5000"}).ok(200)
         till.transfer(shop.wallet, self.house.wallet(), 90_000).ok(202)
-        admin.call("DELETE", "records/client/till@kiosk").ok(200)
+        admin.call("DELETE", "keys/" + till.key_id).ok(204)
         waiting = admin.get("approvals")["data"][0]
         self.refused(admin.post(f"approvals/{waiting['id']}/approve", digest=waiting["digest"]), 403, "same_person")
+        admin.call("DELETE", "records/client/till@kiosk").ok(200)
+        self.refused(admin.post(f"approvals/{waiting['id']}/approve", digest=waiting["digest"]), 409, "already_resolved")
+        self.assertEqual((admin.get("approvals")["data"], self.house.balance(shop.wallet)), ([], 100_000))
 
     def test_a_merchants_admin_enrols_its_people_but_cannot_become_the_second_one(self):
         shop, admin, approver = self.team_of("tailor", 5_000)
