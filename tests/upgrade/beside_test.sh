@@ -69,3 +69,17 @@ test_a_payment_in_doubt_is_resent_with_the_body_that_the_release_has_sent() {
   eventually paid_once_each 1 bank
   [[ $(sent_bodies | wc -l) == 2 && $(sent_bodies | sort -u | wc -l) == 1 ]]
 }
+
+test_a_connector_keeps_the_time_for_not_found_that_its_approver_was_shown() {
+  run_bank dakar
+  local bank=("url=$(url_of dakar)" key_id=settled secret=file:hmac banks=DAKRSNDA)
+  PATH=$SETTLED_RELEASE_BIN:$PATH SETTLED_PREPARED='' start_development
+  agreed add shown "${bank[@]}" sends_beneficiary=false
+  eventually counts 1 "bank_connectors_registry where name = 'shown'"
+  stop_settled
+  start_development
+  agreed add later "${bank[@]}"
+  agreed set shown priority=5
+  eventually counts 1 "bank_connectors_registry where name = 'shown' and priority = 5 and notfound_final_after = '30 s'"
+  eventually counts 1 "bank_connectors_registry where name = 'later' and notfound_final_after is null"
+}

@@ -147,6 +147,36 @@ bank_in_the_file() {
     'banks = ["DAKRSNDA"]' >settled.toml
 }
 
+test_a_connector_of_the_file_sends_the_payee_and_invents_no_promise() {
+  run_bank dakar
+  bank_in_the_file
+  start_development
+  open_accounts
+  local id
+  id=$(order NAMED DAKRSNDA ',"metadata":{"creditor":"Awa Diop","creditor_account":"SN012"}')
+  eventually shows "settlements/$id/timeline" '[e["outcome"] for e in it["exchanges"]] == ["completed"]'
+  ends_with 0 settlectl settlement timeline "$id"
+  said '"beneficiary":{"name":"A*** D***"'
+  shows connectors/dakar 'it["priority"] == 100'
+  counts 1 "bank_connectors_registry where name = 'dakar' and notfound_final_after is null"
+}
+
+test_a_connector_that_drains_makes_no_server_ready_and_passes_no_payroll() {
+  run_bank mtn
+  printf '%s\n' '[[connector]]' 'name = "mtn"' 'type = "mtn_momo"' "url = '$(url_of mtn)/mtn'" 'banks = ["MTN-CI"]' \
+    'disbursement_user = "settled"' 'disbursement_key = "file:hmac"' 'disbursement_subscription_key = "file:hmac"' >settled.toml
+  start_development --sandbox off
+  open_account vostro ABIDCIAB 1000 XOF >payer
+  open_account nostro MTN-CI 1000 XOF >said
+  printf '%s\n' msisdn,amount +2250505123456,100 >payroll.csv
+  ends_with 0 settlectl bulk send payroll.csv --account "$(<payer)"
+  agreed set mtn status=draining
+  eventually shows health/ready 'any("no connector is active" in one for one in it["reasons"])'
+  printf '%s\n' msisdn,amount +2250505123457,200 >payroll.csv
+  ends_with 1 settlectl bulk send payroll.csv --account "$(<payer)"
+  said 'no connected operator can pay it'
+}
+
 test_a_record_takes_over_a_connector_of_the_file_and_waits_for_its_secret() {
   run_bank dakar
   bank_in_the_file
