@@ -123,7 +123,7 @@ test_a_kill_or_a_disk_that_takes_nothing_leaves_the_month_in_the_database() {
   mv unmounted archive
   ends_with 0 settlectl server job run archive
   said '3 settlements archived'
-  [[ $(find archive -type f | wc -l) == 3 ]]
+  [[ $(find archive -type f -name '20*' | wc -l) == 3 ]]
   books_are_right
 }
 
@@ -205,19 +205,77 @@ test_only_the_offline_key_reads_details_and_backups_and_the_archive_is_checked_w
   said encrypted
   gpg --quiet --decrypt archive/*.details.*.gpg | zstdcat >said
   said 779990001
+  cp archive/*.gpg intact
   echo >>"$(echo archive/*.gpg)"
   ends_with 1 settlectl evidence check archive/*.manifest --key "$(settlectl evidence key)"
+  cp intact archive/*.gpg
 
   stop_settled
   mkdir backups
   ends_with 78 env -u SETTLED_STORAGE_ENCRYPT_FOR settlectl server backup backups
   ends_with 0 settlectl server backup backups
-  [[ $(find backups -type f | wc -l) == 2 ]]
+  [[ $(find backups -type f | wc -l) == 4 ]]
   mv settled-dev/postgres lost
   ends_with 65 settlectl server restore backups/*.dump.gpg
   said 'is encrypted'
   gpg --quiet --output books.dump --decrypt backups/*.dump.gpg
   ends_with 0 settlectl server restore books.dump
+}
+
+test_a_backup_brings_back_the_files_of_a_lost_archive_and_of_a_lost_machine() {
+  live_a_month
+  use_folder
+  ends_with 0 settlectl server backup-key make backup-key.asc
+  confirm_backup_key
+  export SETTLED_STORAGE_ENCRYPT_FOR=$PWD/backup.pub
+  restart
+  eventually archives_so_that 'count(*) = 1 from archives'
+  ends_with 0 settlectl server backup books.dump
+  said books.dump.archive
+  ends_with 1 grep -a manifest books.dump.archive
+  sha256sum archive/20* >sums
+
+  rm archive/*.manifest
+  echo >>"$(echo archive/*.ledger.*)"
+  ends_with 73 settlectl server backup later.dump
+  said 'The database is backed up' ': 2, such as' --archive-only
+  sha256sum --quiet -c later.dump.sha256
+  ends_with 65 settlectl server restore later.dump --archive-only --secret-key usb/backup-key.asc
+  said ': 2, such as'
+  ends_with 0 settlectl server restore books.dump --archive-only --secret-key usb/backup-key.asc
+  said 'folder: 2.'
+  sha256sum --quiet -c sums
+
+  stop_settled
+  rm -r archive settled-dev/postgres
+  mkdir archive
+  ends_with 0 settlectl server restore books.dump --secret-key usb/backup-key.asc
+  said 'folder: 3.'
+  sha256sum --quiet -c sums
+  [[ -e archive/.settled ]]
+}
+
+test_a_node_with_a_new_disk_finds_the_anchor_in_the_folder() {
+  use_folder
+  start_development
+  pay_a_little
+  ends_with 0 settlectl server job run history
+  remove_seals
+  stop_settled
+  rm settled-dev/last_seal
+  start_development
+  forgery_is_noticed
+}
+
+test_the_settlement_of_a_merchant_is_no_volume_after_its_month_has_left() {
+  live_a_month settlectl demo
+  books_say 'count(*) > 0 from merchant_settlements join settlement_transactions using (payout)'
+  volumes() { call 200 "volumes?days=30&by=$1" && member 'it["data"]' <said; }
+  { volumes day && volumes bank; } >before
+  use_folder
+  restart
+  eventually archives_so_that 'count(*) > 0 from archived_merchant_sums'
+  { volumes day && volumes bank; } | diff before -
 }
 
 test_an_export_that_the_database_does_not_know_is_named_when_its_time_is_over() {

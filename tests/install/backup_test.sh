@@ -175,3 +175,74 @@ test_a_database_that_publishes_all_tables_is_migrated_and_restored() {
   ends_with 0 settlectl server restore books.dump --database-url "$(new_database copy)"
   said 'left out'
 }
+
+before_clean_up() { [[ ! -d g ]] || gpgconf --homedir "$PWD/g" --kill gpg-agent; }
+use_gpg() {
+  export GNUPGHOME=$PWD/g
+  mkdir -m 700 g
+}
+
+test_a_stopped_installation_gets_a_key_whose_backups_open_with_settlectl_and_with_gpg() {
+  start_development
+  open_accounts
+  stop_settled
+  ends_with 0 settlectl server backup-key make backup-key.asc
+  ends_with 73 settlectl server backup-key make backup-key.asc
+  [[ ! -e backup.pub ]]
+  confirm_backup_key
+  said "encrypt_for = \"$PWD/backup.pub\""
+  export SETTLED_STORAGE_ENCRYPT_FOR=$PWD/backup.pub
+  ends_with 0 settlectl server backup books.dump
+
+  ends_with 65 settlectl --data-dir new server restore books.dump
+  said --secret-key
+  head -c "$(($(stat -c %s books.dump) - 10))" books.dump >cut.dump
+  ends_with 65 settlectl --data-dir new server restore cut.dump --secret-key usb/backup-key.asc
+  said 'is cut or damaged'
+  ends_with 0 settlectl --data-dir new server restore books.dump --secret-key - <usb/backup-key.asc
+  said 'The books of this copy balance'
+
+  use_gpg
+  gpg --quiet --import usb/backup-key.asc
+  gpg --quiet --output plain.dump --decrypt books.dump
+  ends_with 0 settlectl --data-dir other server restore plain.dump
+}
+
+test_an_encrypted_backup_that_finds_no_room_leaves_nothing() {
+  start_development
+  ends_with 0 settlectl server backup-key make backup-key.asc
+  confirm_backup_key
+  mkdir small
+  trap '' XFSZ
+  GCOV_PREFIX=/dev/null GCOV_ERROR_FILE=/dev/null ends_with 73 prlimit --fsize=20000 settlectl server backup small/books.dump --encrypt-for backup.pub
+  said "no part of it was kept"
+  [[ -z $(ls -A small) ]]
+}
+
+test_a_key_that_has_expired_raises_an_alert_and_costs_no_backup() {
+  use_gpg
+  gpg --batch --passphrase '' --faked-system-time 20240101T000000 --quick-generate-key books future-default default 1y 2>said
+  gpg --export --armor books >books.pub
+  gpg --batch --export-secret-keys books >books.sec
+  export SETTLED_STORAGE_ENCRYPT_FOR=$PWD/books.pub
+  start_development
+  ends_with 1 settlectl server job run history
+  said 'valid only until 2024-12-31' 'backup-key make'
+  ends_with 0 settlectl server backup books.dump
+  ends_with 0 settlectl --data-dir new server restore books.dump --secret-key books.sec
+
+  ends_with 0 settlectl server backup-key make backup-key.asc
+  confirm_backup_key
+  said 'former key'
+  ends_with 0 settlectl server job run history
+}
+
+test_production_makes_a_plain_backup_only_if_the_risk_is_named() {
+  export SETTLED_CONFIG=$PWD/etc/settled.toml
+  ends_with 0 settled init --person awa --person kofi --host 127.0.0.1 --http-port 0 --replication accept_loss
+  sed -i '/^encrypt_for/d' etc/settled.toml
+  ends_with 78 settlectl server backup books.dump
+  said 'backup-key make' storage.accept_plain_copies
+  SETTLED_STORAGE_ACCEPT_PLAIN_COPIES=true ends_with 0 settlectl server backup books.dump
+  pg_restore --list books.dump >said
+}

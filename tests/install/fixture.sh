@@ -69,6 +69,12 @@ stop_settled() {
   wait "$server"
 }
 
+confirm_backup_key() { # options for settlectl
+  mkdir -p usb
+  mv backup-key.asc usb
+  ends_with 0 settlectl "$@" server backup-key confirm usb/backup-key.asc
+}
+
 restore_the_backup() { # of a development installation, from books.dump
   stop_settled
   mv settled-dev/postgres lost

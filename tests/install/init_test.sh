@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
-init() { settled init --config etc/settled.toml --person awa --person 'kofi=Kofi Mensah' --host 127.0.0.1 --http-port "${port:=$(free_port)}" "$@"; }
-nothing_is_left() { [[ ! -e etc && ! -e awa.key && ! -e kofi.key ]]; }
+init() { settled init --config etc/settled.toml --person awa --person 'kofi=Kofi Mensah' --host 127.0.0.1 --http-port "${port:=$(free_port)}" --replication accept_loss "$@"; }
+nothing_is_left() { [[ ! -e etc && ! -e awa.key && ! -e kofi.key && ! -e backup-key.asc ]]; }
 all_files() { find etc ./*.key -type f -exec sha256sum {} + | sort; }
 
 test_staging_with_a_private_database_starts_and_a_second_init_overwrites_nothing() {
@@ -27,10 +27,40 @@ test_staging_with_a_private_database_starts_and_a_second_init_overwrites_nothing
   said "ok       database" "ok       certificates" "failure  connectors" "Add a [[connector]]" "There is no nostro"
 }
 
+test_production_starts_only_after_a_copy_of_the_secret_half_has_opened_a_test_file() {
+  export SETTLED_CONFIG=$PWD/etc/settled.toml
+  ends_with 0 init
+  said "backup-key.asc" "off this machine" "backup-key confirm"
+  [[ $(stat -c %a backup-key.asc) == 600 ]]
+  ends_with 78 settled
+  said "backup-key confirm"
+  ends_with 78 settlectl server backup books.dump
+
+  mkdir usb elsewhere
+  cp backup-key.asc usb
+  ends_with 65 settlectl server backup-key confirm usb/backup-key.asc
+  said "delete it here"
+  rm backup-key.asc
+  ends_with 65 settlectl server backup-key confirm <(head -c 300 usb/backup-key.asc)
+  (cd elsewhere && SETTLED_CONFIG='' ends_with 0 settlectl server backup-key make other.asc)
+  ends_with 65 settlectl server backup-key confirm elsewhere/other.asc
+  said "but the new key is"
+  ends_with 78 settled
+
+  ends_with 0 settlectl server backup-key confirm - <usb/backup-key.asc
+  said "Keep the copy off this machine"
+  ends_with 1 grep -r 'PGP PRIVATE' etc
+  start_settled etc/data
+  ends_with 0 settlectl server backup books.dump
+  said "It is encrypted"
+}
+
 test_wrong_wishes_leave_nothing_behind() {
   ends_with 64 settled init --config etc/settled.toml --person awa
   said "two different people"
   ends_with 64 settled init --config etc/settled.toml --person awa --person approver
+  ends_with 64 settled init --config etc/settled.toml --person awa --person kofi
+  said "--standby HOST" "--replication provider" "--replication accept_loss"
   ends_with 78 init --daily-max XOF=much
   said "XOF=5000000"
   make_certificate one
@@ -64,7 +94,8 @@ test_a_database_that_does_not_fit_is_refused_and_stays_as_it_is() {
   nothing_is_left
 
   ends_with 0 init --database-url "$books"
-  ends_with 73 settled init --config other/settled.toml --keys-to other --person ama --person yao --http-port 0 --database-url "$books"
+  confirm_backup_key --config etc/settled.toml
+  ends_with 73 settled init --config other/settled.toml --keys-to other --person ama --person yao --http-port 0 --replication provider --database-url "$books"
   said "already has a ledger"
   [[ ! -e other ]]
 

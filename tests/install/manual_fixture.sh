@@ -51,6 +51,10 @@ by_the_approver() { SETTLED_API_KEY=$(<kofi.key) with_yes "$@"; }
 
 # A word in capitals, such as BANK, stands for what the function value_BANK prints when its line is typed.
 value_PROMISE() { echo 2000; }
+value_BACKUP_KEY() { # The holder moves a new one off the machine.
+  [[ ! -e backup-key.asc ]] || { mkdir -p usb && mv backup-key.asc usb; }
+  echo usb/backup-key.asc
+}
 
 # shellcheck disable=SC2016 # for the typed lines
 type_in() { # lines of the manual; what they print goes to the file `said`

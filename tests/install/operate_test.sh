@@ -47,6 +47,7 @@ ended_as() { # status, then the arguments of `order`; prints its id
 
 install_production() {
   ends_with 0 settled init --person awa --person kofi --daily-max XOF=1000000 --replication accept_loss --host 127.0.0.1 --http-port "$(free_port)"
+  confirm_backup_key
   start_service
   settled_url=$url
   export SETTLED_URL=$settled_url

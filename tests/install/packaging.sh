@@ -69,7 +69,8 @@ check_package() {
   echo "From the installation to right books and a console: $((SECONDS - began)) s"
 
   # The service's own installation, through an upgrade, a removal and a purge.
-  in_debian 'cd /root && settled init --person awa --person kofi --host 127.0.0.1 --http-port 0'
+  in_debian 'cd /root && settled init --person awa --person kofi --host 127.0.0.1 --http-port 0 --replication accept_loss &&
+    mv backup-key.asc /media && settlectl server backup-key confirm /media/backup-key.asc'
   dpkg-deb -R "$package" "$work/next"
   sed -i 's/^Version: .*/&+next/' "$work/next/DEBIAN/control"
   dpkg-deb -Znone --build "$work/next" "$root/next.deb" >/dev/null

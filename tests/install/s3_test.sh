@@ -130,7 +130,7 @@ test_a_node_with_a_new_disk_finds_the_anchor_in_the_bucket() {
   source "$SETTLED_SOURCE/tests/install/history_fixture.sh"
   make_bucket -H 'x-amz-bucket-object-lock-enabled: true'
   export SETTLED_ARCHIVE_S3_ACCESS_KEY=testkey S3_SECRET=testsecret1 SETTLED_ARCHIVE_S3_SECRET_KEY=env:S3_SECRET \
-    SETTLED_ARCHIVE_S3_URL=$s3_url/audit SETTLED_HISTORY_ANCHOR_IN_ARCHIVE=true
+    SETTLED_ARCHIVE_S3_URL=$s3_url/audit
   start_development
   pay_a_little
   ends_with 0 settlectl server job run history

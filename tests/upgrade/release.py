@@ -6,6 +6,7 @@ import house
 
 TODAYS_PROGRAM = house.PROGRAM
 house.PROGRAM = Path(os.environ["SETTLED_RELEASE_BIN"], "settled")
+house.ONE_COPY = []
 CONFIGURATION = Path("etc/settled.toml")
 
 

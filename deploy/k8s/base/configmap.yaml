@@ -14,6 +14,7 @@ data:
   SETTLED_CLUSTER_CA_FILE: /run/settled/node-tls/ca.crt
   # Raise it with each change of a setting for money, or the new pods do not become ready.
   SETTLED_CLUSTER_SETTINGS_REVISION: "1"
+  SETTLED_STORAGE_ENCRYPT_FOR: /run/settled/trust/backup.pub
   PGSSLROOTCERT: /run/settled/trust/database.crt
   VAULT_ADDR: https://vault.vault.svc:8200
   VAULT_CACERT: /run/settled/trust/vault.crt

@@ -12,6 +12,7 @@ patches:
       metadata: {name: settled}
       data:
         ENVIRONMENT: staging
+        SETTLED_STORAGE_ENCRYPT_FOR: ""
         VAULT_ADDR: https://vault-staging.vault.svc:8200
   - target: {kind: HorizontalPodAutoscaler}
     patch: |

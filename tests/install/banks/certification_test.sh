@@ -50,7 +50,8 @@ test_in_production_an_address_that_was_live_is_not_certified() {
   with_status() {
     printf '%s\n' '[[connector]]' "name = '$1'" "status = '$1'" "url = '$(url_of dakar)'" 'key_id = "settled"' 'secret = "file:hmac"' \
       'banks = ["DAKRSNDA"]' 'ca_file = "dakar/certificate.pem"' >settled.toml
-    ENVIRONMENT=production API_KEY=$SETTLED_API_KEY SECRET_KEY=$(openssl rand -hex 32) start_development
+    SETTLED_STORAGE_ACCEPT_PLAIN_COPIES=true SETTLED_CLUSTER_REPLICATION=accept_loss \
+      ENVIRONMENT=production API_KEY=$SETTLED_API_KEY SECRET_KEY=$(openssl rand -hex 32) start_development
   }
   SETTLED_API_KEY=$(openssl rand -hex 32)
   export SETTLED_API_KEY

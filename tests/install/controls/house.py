@@ -16,6 +16,7 @@ import uuid
 from pathlib import Path
 
 PROGRAM = Path(os.environ.get("SETTLED_PROGRAM") or f"{os.environ['SETTLED_BIN']}/settled")
+ONE_COPY = ["--replication", "accept_loss"]
 DAILY_SUM = 1000
 IBAN, OTHER_IBAN = "SN08SN0100152000048500003035", "CI93CI0080111301134291200589"
 TODAY = datetime.datetime.now(datetime.timezone.utc).date()
@@ -95,7 +96,11 @@ class House:
         self.flags, self.children, self.server, self.kept_line = ["--config", "etc/settled.toml"], [], None, None
         self.data, self.clock_variables, self.seconds_ahead = Path("etc/data"), {}, 0
         subprocess.run([PROGRAM, "init", *self.flags, "--person", "awa", "--person", "kofi", "--host", "127.0.0.1", "--http-port", "0",
-                        "--daily-max", f"XOF={DAILY_SUM}", *init_flags], stdout=subprocess.DEVNULL, check=True)
+                        "--daily-max", f"XOF={DAILY_SUM}", *ONE_COPY, *init_flags], stdout=subprocess.DEVNULL, check=True)
+        if Path("backup-key.asc").exists():
+            Path("usb").mkdir(exist_ok=True)
+            copy_of_key = Path("backup-key.asc").replace("usb/backup-key.asc")
+            subprocess.run([PROGRAM.with_name("settlectl"), *self.flags, "server", "backup-key", "confirm", copy_of_key], stdout=subprocess.DEVNULL, check=True)
         settings = Path("etc/settled.toml")
         settings.write_text("".join(line for line in settings.read_text().splitlines(True) if not line.startswith("tls_")))
         self.awa, self.kofi = (Client(self, Path(f"{name}.key").read_text().strip()) for name in ("awa", "kofi"))

@@ -71,6 +71,7 @@ test_production_refuses_asynchronous_replication_unless_the_loss_is_accepted() {
   prepare_cluster
   SETTLED_CLUSTER_ADDRESS=0.0.0.0:1 ends_with 78 settled
   said "Write a host and a port" "Set database.url" "mutual TLS" "each node would have another bank"
+  export SETTLED_STORAGE_ACCEPT_PLAIN_COPIES=true
   SETTLED_CLUSTER_ADDRESS=127.0.0.1:$(free_port) ends_with 78 settled --config node.toml --http-port 0 --environment production
   said "no synchronous standby" accept_loss
   SETTLED_CLUSTER_REPLICATION=accept_loss launch_node a --environment production

@@ -45,6 +45,10 @@ test_settled_accepts_the_settings_of_its_pod() {
   for name in port-tls/tls node-tls/tls; do make_certificate $name && mv $name.pem $name.crt; done
   cp node-tls/{tls,ca}.crt
   for name in api_key approver_key secret_key; do openssl rand -hex 32 >vault/$name; done
+  mkdir trust
+  ends_with 0 settlectl server backup-key make backup-key.asc
+  confirm_backup_key
+  mv backup.pub trust
   echo "postgresql://settled@127.0.0.1:1/settled" >vault/database_url
   mapfile -t variables < <(sed -nE 's/^  ([A-Z_]+): "?([^"]*)"?$/\1=\2/p' all.yaml | grep -v VAULT_)
   ends_with 0 env "${variables[@]}" SETTLED_CLUSTER_ADDRESS=127.0.0.1:8087 settled config check

@@ -5,7 +5,8 @@ source "$SETTLED_SOURCE/tests/install/cluster_fixture.sh"
 
 init_production() { # more options
   export SETTLED_CONFIG=$PWD/etc/settled.toml
-  ends_with 0 settled init --person awa --person kofi --host 127.0.0.1 --http-port 0 "$@"
+  ends_with 0 settled init --person awa --person kofi --host 127.0.0.1 --http-port 0 --replication accept_loss "$@"
+  confirm_backup_key
 }
 tables_in() { sql "select count(*) from pg_tables where schemaname = 'public'" "$1"; }
 is_accepted() { settlectl --api-key "@$1" client list; } # file with a key
@@ -31,7 +32,7 @@ test_a_lost_private_database_is_not_replaced_and_its_restore_keeps_a_key_revoked
 
   # The killed server's endpoint.json names a database that is gone.
   cp crashed/endpoint.json etc/data
-  ends_with 0 settlectl server restore books.dump
+  ends_with 0 settlectl server restore books.dump --secret-key usb/backup-key.asc
   start_settled etc/data
   ends_with 0 is_accepted awa.key
   ends_with 77 is_accepted kofi.key
@@ -61,7 +62,7 @@ test_an_empty_database_and_another_ledger_are_refused_until_the_data_folder_is_n
 
 test_a_running_node_makes_no_ledger_in_a_database_that_was_emptied() {
   prepare_cluster
-  export SETTLED_CLUSTER_REPLICATION=provider
+  export SETTLED_CLUSTER_REPLICATION=provider SETTLED_STORAGE_ACCEPT_PLAIN_COPIES=true
   local node
   for node in a b; do
     launch_node $node --environment production

@@ -242,7 +242,7 @@ class Round:
         shutil.rmtree(house.data / "postgres")
         if not self.keeps_folder:
             house.forget_what_it_has_seen()
-        self.staff.run(self.world.awa, "server", "restore", "books.dump")
+        self.staff.run(self.world.awa, "server", "restore", "books.dump", "--secret-key", "usb/backup-key.asc")
         self.world.start()
         self.staff.commands += 1
 

@@ -88,6 +88,11 @@ install_both() {
   boot b
   connect_machines
   on a settled init --standby b --user root --person awa --person kofi --daily-max XOF=1000000 >printed
+  on a tar -C /etc -c settled | on b tar -C /etc -x
+  ends_with 78 on b settled-standby join a
+  said 'backup-key confirm'
+  mv backup-key.asc copy.asc
+  ends_with 0 ctl a server backup-key confirm copy.asc
   openssl rand -hex 32 | tee bank.key >a/etc/settled/secrets/bank
   cat >>a/etc/settled/settled.toml <<'TOML'
 [[connector]]
@@ -249,7 +254,7 @@ test_a_backup_is_restored_into_a_prepared_database_and_a_standby_with_a_new_addr
   eventually test ! -e a/lib/settled/endpoint.json
   ends_with 73 on a settled-standby prepare b
   eventually on a runuser -u postgres -- psql -c 'alter database settled rename to damaged'
-  run_block recovery standby-restore a 's/pay2/10.0.0.9/; s/BACKUP/books.dump/'
+  run_block recovery standby-restore a 's/pay2/10.0.0.9/; s/BACKUP_KEY/copy.asc/; s/BACKUP/books.dump/'
   ends_with 69 on b settled-standby join a
   said 'settled-standby allow b'
   ends_with 0 on a settled-standby allow b
