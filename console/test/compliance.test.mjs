@@ -22,7 +22,7 @@ async function approveRecord() {
 }
 
 before(async () => {
-  await door.start({ SETTLED_SECURITY_CONTROLS: "2" });
+  await door.start();
   shop = await door.openAccount({ kind: "wallet", msisdn: transfer.sender_msisdn, currency: "XOF", name: "Kiosque" }, "900000");
   browser = await launchBrowser();
   page = await openPage(browser, door.url, door.first);

@@ -35,7 +35,6 @@ before(async () => {
   const request = "req -x509 -newkey ed25519 -nodes -subj /CN=mail -addext subjectAltName=IP:127.0.0.1";
   execFileSync("openssl", [...request.split(" "), "-keyout", key, "-out", certificate], { stdio: "ignore" });
   await door.start({
-    SETTLED_SECURITY_CONTROLS: "2",
     SETTLED_MAIL_URL: `smtp://127.0.0.1:${port}`,
     SETTLED_MAIL_FROM: "settled@example.com",
     SETTLED_MAIL_CA_FILE: certificate,

@@ -37,7 +37,7 @@ async function newPrice(device, percent) {
 
 describe("passkeys", () => {
   before(async () => {
-    await door.start({ ENVIRONMENT: "staging", SETTLED_SECURITY_CONTROLS: "2" });
+    await door.start({ ENVIRONMENT: "staging" });
     awa = await firstAdmin("Awa Diop", "ec");
     kofi = await firstAdmin("Kofi Mensah", "rsa");
   });

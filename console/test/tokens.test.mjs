@@ -219,10 +219,10 @@ describe("tokens", () => {
     assert.deepEqual([await approve(awa), await approve(door.second), await approve(kofi)], [403, 403, 200]);
   });
 
-  it("at level 2 takes only a plain token of a named application for a person", async () => {
+  it("takes only a plain token of a named application for a person", async () => {
     await door.ask(door.first, "DELETE", "records/rate_limit/@failed-sign-ins");
     await door.stop("SIGTERM");
-    await door.start({ ...settings, SETTLED_SECURITY_CONTROLS: "2", SETTLED_OIDC_APPLICATIONS: "back-office" });
+    await door.start({ ...settings, SETTLED_OIDC_APPLICATIONS: "back-office" });
     await until("a system's token holds", async () => (await accounts(signed())).status === 200);
     const ofAwa = (claims) => accounts(signed({ sub: "awa", azp: "back-office", ...claims }));
     assert.equal((await ofAwa()).status, 200);
@@ -232,7 +232,7 @@ describe("tokens", () => {
       assertRefused(await ofAwa(claims), 401, /plain access token/);
   });
 
-  it("at level 2 does not sign the next person at the desk in as the last one", async () => {
+  it("does not sign the next person at the desk in as the last one", async () => {
     const page = await newPage();
     await page.goto(`${door.url}/console`);
     await signInAs(page, "kofi");

@@ -46,7 +46,7 @@ async function dismiss(reason) {
 }
 
 before(async () => {
-  await door.start({ SETTLED_SECURITY_CONTROLS: "2" });
+  await door.start();
   await door.openAccount({ kind: "treasury", bank: "SANDSNDA", currency: "XOF", external_id: "SBX-1-XOF" }, "5000000");
   payer = await door.openAccount({ kind: "vostro", bank: "ABIDCIAB", name: "Lagune", currency: "XOF" }, "5000000");
   browser = await launchBrowser();

@@ -55,7 +55,7 @@ async function decideAll(key, select, button, label, text) {
 }
 
 before(async () => {
-  await door.start({ SETTLED_SECURITY_CONTROLS: "2" });
+  await door.start();
   await door.openAccount({ kind: "wallet", msisdn: payer, currency: "XOF", name: "Kiosque" }, "900000");
   await door.openAccount({ kind: "treasury", bank: "SANDSNDA", currency: "XOF", external_id: "SBX-1-XOF" }, "5000000");
   for (const role of roles) keys[role] = await door.enrol(`our-${role}`, { role });

@@ -50,8 +50,8 @@ test_a_payee_that_is_changed_after_its_seal_stops_payments_and_fails_the_evidenc
   said 'settled_job_failing{name="history"} 1'
 }
 
-test_at_level_2_the_seal_covers_the_obligation_the_reference_of_the_bank_and_the_metadata() {
-  SETTLED_SECURITY_CONTROLS=2 start_development
+test_the_seal_covers_the_obligation_the_reference_of_the_bank_and_the_metadata() {
+  start_development
   pay_a_little
   in_books 'create table unforged as table settlement_transactions'
   local change

@@ -1,6 +1,6 @@
 """The month drill: ./dev drill --month [--seeds N] [--first S] [--scale N] [--jobs N] [--keep]
 
-Each seed lives through the month of the next Easter Monday, in production, with strict controls and a moved clock.
+Each seed lives through the month of the next Easter Monday, in production, with a moved clock.
 A bank and an operator charge fees, book a day late, skip idle days, reverse sales and have an outage. The staff do
 what the product asks of them, and count their steps. The banks' own books judge ours, and each day's safeguarding
 check. In each third seed, money is stolen from the bank account.

@@ -369,15 +369,7 @@ class Lost(NettingCase):
         self.awa.post("nettings", obligations=[other]).ok(201)
 
 
-class Levels(NettingCase):
-    def test_a_run_at_a_bank_needs_level_2_for_good(self):
-        at_bank = {"message": "sheet", "bank": "BCAOSNDA"}
-        self.house.start(security_controls=1)
-        self.refused(self.awa.post("nettings", obligations=self.debts, settlement_bank=at_bank), 409, "security.controls = 2")
-        self.house.start()
-        self.net(settlement_bank=at_bank)
-        self.house.refuses_level_1()
-
+class Inquiries(NettingCase):
     def test_the_hold_lets_a_quarantine_ask_about_an_order_that_waited(self):
         self.house.account(1000, kind="nostro", bank="DAKRSNDA", default=True)
         self.house.add_api_bank(banks=self.banks)

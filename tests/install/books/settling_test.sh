@@ -30,8 +30,8 @@ test_a_payroll_is_a_private_draft_and_neighbours_stay_apart() {
   cases neighbours Neighbours
 }
 
-test_a_settlement_bank_needs_level_2_whose_hold_hinders_no_inquiry() {
-  cases nettings Levels
+test_the_hold_after_a_restore_hinders_no_inquiry() {
+  cases nettings Inquiries
 }
 
 test_sheets_of_banks_and_employers_reach_the_books_as_they_were_meant() {

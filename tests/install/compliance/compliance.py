@@ -202,14 +202,11 @@ class Compliance(Case):
         (hit,) = self.officer.post("screenings", settlement=payment).ok()["hits"]
         self.assertEqual((hit["holds"], hit["stated_birth_date"], self.house.balance(near)), (True, "1994-05-17", 0))
 
-    def test_screen_says_when_a_match_counts_only_under_strict_controls(self):
+    def test_screen_stops_another_spelling_of_a_listed_name(self):
         Path("list.csv").write_text("name\nUthman Talmoudi\n")
-        Path("names.txt").write_text("Ousmane Talmoudi\nUthman Talmoudi\n")
+        Path("names.txt").write_text("Ousmane Talmoudi\nUthman Talmoudi\nAwa Diop\n")
         said = self.officer.ctl("screen", "names.txt", "--list", "list.csv", "--json")
-        lines = json.loads("[" + said.replace("} {", "},{") + "]")
-        self.assertEqual([(one["held"], one["needs_strict_controls"]) for one in lines], [(True, True), (True, False)])
-        said = self.officer.ctl("screen", "names.txt", "--list", "list.csv")
-        self.assertEqual(said.count("only under strict controls"), 1, said)
+        self.assertEqual([one["held"] for one in json.loads("[" + said.replace("} {", "},{") + "]")], [True, True, False])
 
 
 unittest.main()

@@ -1,4 +1,4 @@
-"""Level 2 in production: one client hides no difference, and two people book none twice."""
+"""In production, one client hides no difference, and two people book none twice."""
 import datetime
 import unittest
 

@@ -1,4 +1,4 @@
-"""Level 2 in production: keys, breaks, payouts, roles, secrets and stolen keys."""
+"""In production: keys, breaks, payouts, roles, secrets and stolen keys."""
 import datetime
 import unittest
 

@@ -219,10 +219,6 @@ class Payroll(RecoveryCase):
         self.assertIn({"job": lost, "rows": 2, "lost": True}, self.awa.get("bulk/" + self.draft(SALARIES)["id"])["pays_again"])
 
 
-class PayrollAtLevel1(Payroll):
-    init_flags = ("--controls", "1")
-
-
 class PayrollOfTheBackup(RecoveryCase):
     def test_its_own_rows_count_once_and_a_replaced_one_is_not_resumed(self):
         files = [f"msisdn,amount\n{self.other['msisdn']},{rows}\n" for rows in ("900\n+221773000001,100", "800")]

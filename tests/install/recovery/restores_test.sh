@@ -40,10 +40,6 @@ test_a_lost_payroll_is_a_duplicate_whatever_its_approvers_say() {
   cases recovery/recovery_cases Payroll
 }
 
-test_a_lost_payroll_is_a_duplicate_at_level_1_too() {
-  cases recovery/recovery_cases PayrollAtLevel1
-}
-
 test_a_payroll_of_the_backup_pays_no_row_again() {
   cases recovery/recovery_cases PayrollOfTheBackup
 }

@@ -205,7 +205,7 @@ test_an_equal_payout_names_the_first_and_strict_controls_want_the_word_again() {
   eventually payer_has 999699
 
   stop_settled
-  SETTLED_SECURITY_CONTROLS=2 start_development
+  start_development
   payout 200 --reference INV-118 --key once >first
   payout 200 --reference INV-118 --key once | cmp - first
   ends_with 65 payout 200 --reference INV-118
