@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# The levels of controls, roles, stolen keys and shares. The cases are in controls/.
+# Controls, roles, stolen keys and shares. The cases are in controls/.
 cases() { python3 -B "$SETTLED_SOURCE/tests/install/controls/$1.py" "${@:2}"; }
 
-test_at_level_2_two_people_decide_by_effect() {
+test_two_people_decide_by_effect() {
   cases by_effect
 }
 
@@ -42,8 +42,8 @@ test_a_netting_pays_nothing_twice_and_keeps_to_the_daily_sum() {
   cases nettings
 }
 
-test_doctor_names_what_level_2_stops_and_then_it_is_stopped() {
-  cases levels
+test_a_key_that_the_rules_stop_pages_until_it_is_replaced() {
+  cases stopped_keys
 }
 
 test_nobody_takes_all_connections_sessions_or_streams() {

@@ -141,12 +141,6 @@ class House:
         self.address = urllib.parse.urlsplit(self.endpoint["http"])
         return self
 
-    def refuses_level_1(self):
-        self.stop()
-        refused = self.run([PROGRAM, *self.flags], GRPC_PORT="0", CONNECTOR_KEY="key-of-the-bank", SETTLED_SECURITY_CONTROLS="1")
-        assert refused.wait(120) == 78 and "need strict controls (security.controls = 2)" in Path("settled.log").read_text()
-        self.start()
-
     def stop(self):
         if self.kept_line:
             self.kept_line.close()
