@@ -68,8 +68,8 @@ class Concerns(Case):
         self.kofi.ctl("server", "backup", "books.dump")
         self.assertEqual(self.listed("no_backup"), [])
 
-    def test_one_copy_of_the_ledger_is_a_notice(self):
-        self.assertEqual([one["severity"] for one in self.listed("one_copy")], ["notice"])
+    def test_one_copy_that_the_operator_has_accepted_raises_no_alert(self):
+        self.assertEqual(self.listed("one_copy"), [])
 
     def test_a_dead_letter_is_listed_for_the_house_alone(self):
         shop = self.house.merchant("bakery", 700)

@@ -76,15 +76,13 @@ test_a_running_node_makes_no_ledger_in_a_database_that_was_emptied() {
   [[ $(tables_in "$books") == 0 ]]
 }
 
-test_one_copy_is_an_alert_until_the_operator_declares_or_accepts_it() {
+test_one_copy_is_refused_until_the_operator_declares_or_accepts_it() {
   ends_with 78 settled init --config etc/settled.toml --person awa --person kofi --replication provider
   said "a private PostgreSQL has no provider"
   start_postgres
   init_production --database-url "$(new_database books)"
-  start_settled etc/data
-  settlectl --api-key @awa.key status >said || true
-  said "The ledger has one copy"
-  stop_settled
+  SETTLED_CLUSTER_REPLICATION=by_environment ends_with 78 settled
+  said "the ledger has one copy" accept_loss
 
   local choice
   for choice in "accept_loss:warning  copies" "provider:ok       copies"; do

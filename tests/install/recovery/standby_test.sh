@@ -68,10 +68,15 @@ start_paying() { # machine
   on "$1" settled-sandbox --tls --data-dir bank --key-id settled --key @bank.key --port 9100 >>bank.log 2>&1 &
   eventually test -e bank/certificate.pem
   cp bank/certificate.pem "$1/etc/settled/bank.pem"
+  start_server "$1"
+}
+start_server() { # machine
   on "$1" env SETTLED_SETTLEMENT_WINDOWS=always_open settled --config /etc/settled/settled.toml >>settled.log 2>&1 &
 }
 ctl() { on "$1" settlectl --config /etc/settled/settled.toml --api-key @awa.key "${@:2}"; }
 status_says() { ctl "$1" status >said 2>&1 || true && said "${@:2}"; }
+
+standby_says() { on b settled-standby status >said 2>&1 || true && said "$1"; }
 
 send() { # machine, obligation
   on "$1" curl -sf -m 20 --cacert /etc/settled/certificate.pem https://localhost:8086/api/v1/settlements -H "X-API-Key: $(<awa.key)" \
@@ -104,18 +109,20 @@ secret = "file:secrets/bank"
 banks = ["DAKRSNDA"]
 not_found_final_after_ms = 2000
 TOML
+  grep -qF 'sudo tar -C /etc -c settled | ssh b sudo tar -C /etc -x' printed
+  on a tar -C /etc -c settled | on b tar -C /etc -x
+  ends_with 78 on a settled --config /etc/settled/settled.toml
+  said 'the ledger has one copy'
+  follow b 'on b:'
+  follow a 'here:'
   start_paying a
   eventually ctl a server ready
   ends_with 0 ctl a account fund 100000 XOF --bank DAKRSNDA --kind nostro --open --reference IN-1
   ends_with 0 ctl a account fund 100000 XOF --bank ABIDCIAB --kind vostro --open --reference IN-2
-  grep -qF 'sudo tar -C /etc -c settled | ssh b sudo tar -C /etc -x' printed
-  on a tar -C /etc -c settled | on b tar -C /etc -x
-  follow b 'on b:'
 }
 
 test_the_standby_has_every_acknowledged_order_when_the_primary_is_destroyed_under_load() {
   install_both
-  follow a 'here:'
   ctl a doctor >said || true
   said 'Each commit waits for a synchronous standby'
   [[ $(<said) != *'has one copy'* ]]
@@ -150,7 +157,6 @@ test_the_standby_has_every_acknowledged_order_when_the_primary_is_destroyed_unde
 
 test_an_absent_standby_is_named_and_the_primary_pays_alone_until_it_is_back() {
   install_both
-  follow a 'here:'
   cut_power b
   ends_with 22 send a FIRST
   eventually status_says a "synchronous standby is missing"
@@ -160,6 +166,10 @@ test_an_absent_standby_is_named_and_the_primary_pays_alone_until_it_is_back() {
 
   follow a 'if b is away, here:'
   eventually send a FIRST
+  on a bash -c "kill $(<a/lib/settled/settled.lock)"
+  eventually test ! -e a/lib/settled/endpoint.json
+  start_server a
+  eventually send a SECOND
   eventually all_are_paid_once a
   ends_with 0 ctl a status
   said 'The ledger has one copy'
@@ -174,6 +184,8 @@ test_an_absent_standby_is_named_and_the_primary_pays_alone_until_it_is_back() {
 
 test_a_standby_that_was_not_waited_for_is_promoted_only_into_quarantine() {
   install_both
+  ends_with 0 on a settled-standby alone
+  eventually standby_says "the primary runs alone"
   cut_power a
   ends_with 65 on b settled-standby promote --nothing-lost
   said 'The primary ran alone'
@@ -184,7 +196,6 @@ test_a_standby_that_was_not_waited_for_is_promoted_only_into_quarantine() {
 
 test_a_former_primary_pays_nothing_and_can_only_become_the_standby() {
   install_both
-  follow a 'here:'
   cut_power a
   run_block standby standby-promote b
   start_paying b
@@ -208,7 +219,6 @@ test_a_former_primary_pays_nothing_and_can_only_become_the_standby() {
 
 test_a_primary_that_has_run_alone_neither_hands_over_nor_gives_up_its_ledger_unasked() {
   install_both
-  follow a 'here:'
   on b pg_ctlcluster 15 main stop
   run_block standby standby-alone a
   send a ONLY-ON-A >said
@@ -224,7 +234,6 @@ test_a_primary_that_has_run_alone_neither_hands_over_nor_gives_up_its_ledger_una
 
 test_a_planned_hand_over_loses_nothing_also_if_the_promotion_is_interrupted() {
   install_both
-  follow a 'here:'
   send a FIRST >said
   eventually all_are_paid_once a
   ends_with 0 on a settled-standby hand-over
@@ -239,7 +248,6 @@ test_a_planned_hand_over_loses_nothing_also_if_the_promotion_is_interrupted() {
 
 test_the_manuals_planned_hand_over_lets_the_other_machine_pay() {
   install_both
-  follow a 'here:'
   run_block standby standby-hand-over
   start_paying b
   eventually send b FIRST
@@ -248,7 +256,6 @@ test_the_manuals_planned_hand_over_lets_the_other_machine_pay() {
 
 test_a_backup_is_restored_into_a_prepared_database_and_a_standby_with_a_new_address_joins_it() {
   install_both
-  follow a 'here:'
   ends_with 0 ctl a server backup books.dump
   on a bash -c "kill $(<a/lib/settled/settled.lock)"
   eventually test ! -e a/lib/settled/endpoint.json
