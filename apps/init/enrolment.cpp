@@ -28,8 +28,6 @@ class FirstRun {
     if (setting.user)
       std::erase_if(variables, [](const std::string& one) { return one.starts_with("HOME="); });
     variables.emplace_back("SETTLED_SERVER_HTTP_HOST=127.0.0.1");
-    // This run takes no order, and a standby cannot join before it.
-    variables.emplace_back("SETTLED_CLUSTER_REPLICATION=accept_loss");
     pid_ = spawn_child(
         {.command = {program_folder() / "settled", "--config", setting.config_file, "--http-port", "0"},
          .environment = variables,

@@ -43,20 +43,23 @@ std::string sandbox_key(const fs::path& folder) {
 
 /// Returns the id of the only ledger that this process may use. Empty: it may use any, or begin one.
 std::string own_ledger(const Config& config) {
-  return has_production_rules(config.environment) ? HighWater::ledger_of(config.storage.data_dir) : "";
+  const fs::path folder = config.storage.data_dir;
+  // Development keeps its keys in the folder. One without them is that of a server whose configuration is
+  // missing.
+  const bool lacks_configuration =
+      config.database.url.empty() && !fs::exists(folder / "api_key") && !fs::exists(folder / "secret_key");
+  return has_production_rules(config.environment) || lacks_configuration ? HighWater::ledger_of(folder) : "";
 }
 
 /// `found` is the id of the database's ledger, or empty.
 [[noreturn]] void refuse_database(const Config& config, const std::string& found) {
-  throw UnsuitableDatabase("the data folder " + config.storage.data_dir + " belongs to the ledger " +
-                           own_ledger(config) +
-                           (found.empty() ? ", but the database is missing or empty"
-                                          : ", but the database has the ledger " + found) +
-                           ". Nothing was changed. If database.url is wrong, correct it. If the database was "
-                           "lost, promote its standby, "
-                           "or run `settlectl server restore FILE` and keep this data folder. To begin a new "
-                           "ledger, name an empty "
-                           "folder in storage.data_dir.");
+  throw UnsuitableDatabase(
+      "the data folder " + config.storage.data_dir + " belongs to the ledger " + own_ledger(config) +
+      (found.empty() ? ", but the database is missing or empty"
+                     : ", but the database has the ledger " + found) +
+      ". Nothing was changed. If the configuration is missing, name it with --config. If database.url is "
+      "wrong, correct it. If the database was lost, promote its standby, or run `settlectl server restore "
+      "FILE` and keep this data folder. To begin a new ledger, name an empty folder in storage.data_dir.");
 }
 }  // namespace
 

@@ -47,6 +47,9 @@ test_an_empty_database_and_another_ledger_are_refused_until_the_data_folder_is_n
   init_production --database-url "$(new_database books)"
   cp etc/data/high_water seen
 
+  ends_with 78 env -u SETTLED_CONFIG settled --data-dir etc/data --http-port 0
+  said "name it with --config"
+  [[ ! -e etc/data/postgres ]]
   ends_with 78 settled --database-url "$empty"
   said "the database is missing or empty"
   [[ $(tables_in "$empty") == 0 ]]
