@@ -242,7 +242,8 @@ test_a_backup_brings_back_the_files_of_a_lost_archive_and_of_a_lost_machine() {
   sha256sum --quiet -c later.dump.sha256
   ends_with 65 settlectl server restore later.dump --archive-only --secret-key usb/backup-key.asc
   said ': 2, such as'
-  ends_with 0 settlectl server restore books.dump --archive-only --secret-key usb/backup-key.asc
+  blocks_of operate/backup.md '```sh archive-only' | sed 's/^sudo -u settled //; s#BACKUP_KEY#usb/backup-key.asc#; s/BACKUP/books.dump/' >steps
+  ends_with 0 bash -e steps
   said 'folder: 2.'
   sha256sum --quiet -c sums
 
