@@ -173,7 +173,7 @@ test_a_connector_that_drains_makes_no_server_ready_and_passes_no_payroll() {
   agreed set mtn status=draining
   eventually shows health/ready 'any("no connector is active" in one for one in it["reasons"])'
   printf '%s\n' msisdn,amount +2250505123457,200 >payroll.csv
-  ends_with 1 settlectl bulk send payroll.csv --account "$(<payer)"
+  ends_with 65 settlectl bulk send payroll.csv --account "$(<payer)"
   said 'no connected operator can pay it'
 }
 
