@@ -57,9 +57,9 @@ sent_bodies() { grep '"op":"SEND".*"e2e":"ST' bank/bank.jsonl | grep -o '"biz_sh
 # The release left the payee out. A bank may refuse a reference that comes again with another body.
 test_a_payment_in_doubt_is_resent_with_the_body_that_the_release_has_sent() {
   start_the_release
-  fault bank '{"kind":"drop_before","count":1}'
+  fault bank '{"kind":"late_effect","ms":600000,"count":1}'
   fault bank '{"kind":"error","op":"INQUIRY","rate":1}'
-  order IN-DOUBT DAKRSNDA ',"creditor":{"name":"Awa Diop"},"creditor_account":"SN08SN0100152000048500003035"'
+  order IN-DOUBT DAKRSNDA ',"metadata":{"creditor":"Awa Diop","creditor_account":"SN08SN0100152000048500003035"}'
   eventually sent_bodies
   start_node c
   eventually shows cluster 'it["nodes"][2]["can_take_over"]'

@@ -11,11 +11,13 @@ from house import TODAY, eventually
 from merchant_case import MerchantCase, slice_of
 from month_world import BankAccount
 
+GONE = (404, "there is no request")  # The request of a payroll, or of a team's payment, is not kept after its approval.
+
 
 class UnfinishedWork(MerchantCase):
     def around(self, change_the_program):
-        work = [self.passkey(), self.debt_and_agreed_fees(), self.payroll_draft(), self.waiting_action(), self.waiting_record(),
-                self.waiting_payroll(), self.waiting_payment_of_a_team()]
+        work = [self.passkey(), self.debt_and_agreed_fees(), self.payroll_draft(), self.waiting_action(), self.waiting_payroll(),
+                self.waiting_payment_of_a_team(), self.waiting_record()]  # It is last, because House.fund approves any deposit that waits.
         for piece in work:
             next(piece)
         change_the_program()
@@ -26,12 +28,12 @@ class UnfinishedWork(MerchantCase):
     def shown(self, approver, request):
         return approver.get("approval-requests/" + request)
 
-    def approve_once(self, approver, shown):
-        """Signs the digest that the release has shown."""
+    def approve_once(self, approver, shown, then=(409, "already_resolved")):
+        """Signs the digest that the release has shown. `then` is the answer to a second signature."""
         self.assertIn(shown["id"], [one["id"] for one in approver.get("approval-requests")["data"]])
         path = f"approval-requests/{shown['id']}/approve"
         self.assertEqual(approver.post(path, digest=shown["digest"]).ok()["state"], "approved")
-        self.refused(approver.post(path, digest=shown["digest"]), 409, "already_resolved")
+        self.refused(approver.post(path, digest=shown["digest"]), *then)
 
     def passkey(self):
         device = Device(self.house, self.awa.post("invitations", name="Ama Owusu", role="approver").ok()["link"])
@@ -98,14 +100,14 @@ class UnfinishedWork(MerchantCase):
         yield
         self.assertEqual(shop.get("bulk/" + job["id"])["state"], "DRAFT")
         shop.post(f"bulk/{job['id']}/submit").ok()
-        self.approve_once(self.kofi, self.sign_first(job))
+        self.approve_once(self.kofi, self.sign_first(job), then=GONE)
         self.is_paid_once(shop, job, payee)
 
     def waiting_payroll(self):
         shop, job, payee = self.payroll("employer")
         shown = self.sign_first(job)
         yield
-        self.approve_once(self.kofi, shown)
+        self.approve_once(self.kofi, shown, then=GONE)
         self.is_paid_once(shop, job, payee)
 
     def waiting_action(self):
@@ -133,7 +135,7 @@ class UnfinishedWork(MerchantCase):
         (shown,) = approver.get("approval-requests")["data"]
         yield
         self.assertEqual(self.house.balance(payee), 0)
-        self.approve_once(approver, shown)
+        self.approve_once(approver, shown, then=GONE)
         eventually(lambda: (self.house.balance(shop.wallet), self.house.balance(payee)) == (7_000, 3_000))
 
 
