@@ -716,7 +716,7 @@ CREATE TABLE public.bank_connectors_registry (
     type text NOT NULL,
     idempotent boolean NOT NULL,
     status_by_reference boolean NOT NULL,
-    notfound_final_after interval NOT NULL,
+    notfound_final_after interval,
     updated_at timestamp with time zone DEFAULT now() NOT NULL,
     source text DEFAULT 'file'::text NOT NULL,
     status text DEFAULT 'removed'::text NOT NULL,
@@ -726,12 +726,18 @@ CREATE TABLE public.bank_connectors_registry (
     address text DEFAULT ''::text NOT NULL,
     moved_at timestamp with time zone,
     live_addresses text[] DEFAULT '{}'::text[] NOT NULL,
+    sent_without_payee text[] DEFAULT '{}'::text[] NOT NULL,
+    version_with_default bigint DEFAULT 0 NOT NULL,
     CONSTRAINT bank_connectors_registry_circuit_breaker_state_check CHECK ((circuit_breaker_state = ANY (ARRAY['CLOSED'::text, 'OPEN'::text, 'HALF_OPEN'::text]))),
     CONSTRAINT bank_connectors_registry_source_check CHECK ((source = ANY (ARRAY['file'::text, 'record'::text, 'sandbox'::text]))),
     CONSTRAINT bank_connectors_registry_status_check CHECK ((status = ANY (ARRAY['active'::text, 'draining'::text, 'testing'::text, 'removed'::text])))
 );
 
 COMMENT ON TABLE public.bank_connectors_registry IS 'A configured connector with its status and what its bank promises about duplicates and inquiries.';
+
+COMMENT ON COLUMN public.bank_connectors_registry.sent_without_payee IS 'The references of payments that an earlier release has sent without their payee. A resend has the same body.';
+
+COMMENT ON COLUMN public.bank_connectors_registry.version_with_default IS 'The version of the connector''s record whose approver was shown 30 s as the default for "not found".';
 
 CREATE VIEW chk.capability AS
  SELECT bank_connectors_registry.name AS bank,
@@ -1748,12 +1754,18 @@ CREATE TABLE public.installation (
     sums_carried_on date,
     lost_after bigint,
     era_before bigint,
-    timeline text DEFAULT ''::text NOT NULL
+    timeline text DEFAULT ''::text NOT NULL,
+    made_in text,
+    is_rehearsal boolean DEFAULT false NOT NULL
 );
 
 ALTER TABLE ONLY public.installation REPLICA IDENTITY FULL;
 
 COMMENT ON TABLE public.installation IS 'The single row with the identity of these books and their state after a restore.';
+
+COMMENT ON COLUMN public.installation.made_in IS 'The environment of the first start. Null if a release before 0.6.0 has made the ledger.';
+
+COMMENT ON COLUMN public.installation.is_rehearsal IS 'The ledger is a restored copy for practice, and nothing is sent for it.';
 
 CREATE TABLE public.jobs (
     name text NOT NULL,
