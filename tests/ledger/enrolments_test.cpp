@@ -122,7 +122,8 @@ BOOST_FIXTURE_TEST_CASE(an_invitation_ends_with_the_access_of_its_inviter, Enrol
   BOOST_REQUIRE(accept("waiting") == Errc::ok);
   BOOST_REQUIRE(change("default", "client", "awa", "") == Errc::ok);
   BOOST_TEST((accept("open") == Errc::invitation_invalid));
-  BOOST_TEST((approve(invitation_type, "waiting", "approver") == Errc::invitation_invalid));
+  BOOST_TEST((invitation_from(records(), "waiting").value().state == InvitationState::cancelled));
+  BOOST_TEST((approve(invitation_type, "waiting", "approver") == Errc::already_resolved));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_second_invitation_for_a_new_person_is_void_once_that_person_exists, Enrolling) {
