@@ -16,15 +16,15 @@
 #include "ledger/books/journal_operations.hpp"
 #include "ledger/compliance/compliance_operations.hpp"
 #include "ledger/operations/account_operations.hpp"
-#include "ledger/operations/departures.hpp"
-#include "ledger/operations/enrolments.hpp"
 #include "ledger/operations/fact_operations.hpp"
 #include "ledger/operations/netting_operations.hpp"
 #include "ledger/operations/order_opener.hpp"
 #include "ledger/operations/order_queue.hpp"
 #include "ledger/operations/rule_operations.hpp"
 #include "ledger/operations/statement_operations.hpp"
-#include "ledger/operations/two_people.hpp"
+#include "ledger/people/departures.hpp"
+#include "ledger/people/enrolments.hpp"
+#include "ledger/people/two_people.hpp"
 #include "ledger/recovery/recovery.hpp"
 
 namespace settled {

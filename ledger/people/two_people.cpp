@@ -1,4 +1,4 @@
-#include "ledger/operations/two_people.hpp"
+#include "ledger/people/two_people.hpp"
 
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/allowed.hpp"

@@ -1,4 +1,4 @@
-#include "ledger/operations/enrolments.hpp"
+#include "ledger/people/enrolments.hpp"
 
 #include "domain/merchants/new_merchant.hpp"
 #include "ledger/recovery/recovery.hpp"

@@ -2,7 +2,7 @@
 // decision is recorded as an action, but it is no release by the house: it covers no hit of the blocked list.
 #include "domain/records/words.hpp"
 #include "domain/settlements/reasons.hpp"
-#include "ledger/operations/two_people.hpp"
+#include "ledger/people/two_people.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/controls.hpp"
 #include "text/catalogue/orders.hpp"

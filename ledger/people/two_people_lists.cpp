@@ -1,7 +1,7 @@
 // One decision of two people about a list of payments in doubt. The second person approves exactly the list
 // that both have seen. A payment that has changed since then is left out.
 #include "domain/settlements/allowed.hpp"
-#include "ledger/operations/two_people.hpp"
+#include "ledger/people/two_people.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/decisions.hpp"
 

@@ -1,4 +1,4 @@
-#include "ledger/operations/departures.hpp"
+#include "ledger/people/departures.hpp"
 
 #include "domain/access/team.hpp"
 #include "domain/records/json_fields.hpp"
