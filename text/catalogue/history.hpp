@@ -59,7 +59,7 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "`settlectl server backup-key make`",
      "rien ne peut être chiffré pour {file} : {why}. Donnez une seule clé publique de chiffrement, ou "
      "créez-en une avec `settlectl server backup-key make`"},
-    {"pgp_unreadable", "the file cannot be read", "le fichier est illisible"},
+    {"pgp_file_unreadable", "the file cannot be read", "le fichier est illisible"},
     {"pgp_revoked", "the key is revoked", "la clé est révoquée"},
     {"pgp_no_secret_key",
      "{file} cannot be read, or has no secret OpenPGP key. Name an intact copy of the key's secret half.",
@@ -135,9 +135,9 @@ inline constexpr auto history_catalogue = std::to_array<Phrase>({
      "Gardez aussi la moitié secrète de l'ancienne clé. Les sauvegardes et les mois archivés antérieurs en "
      "ont besoin."},
     {"key_to_name",
-     "Add this line to the section [storage] of the configuration, on each node:\n  encrypt_for = \"{file}\"",
+     "Add this line to the section [storage] of the configuration, on each node:\n  encrypt_for = {file}",
      "Ajoutez cette ligne à la section [storage] de la configuration, sur chaque nœud :\n  encrypt_for = "
-     "\"{file}\""},
+     "{file}"},
     {"archive_copied", "{file} has the archive's folder.", "{file} contient le dossier des archives."},
     {"archive_not_known",
      "The backup lacks the archive's folder, because archive.folder was not found here. Make backups on the "

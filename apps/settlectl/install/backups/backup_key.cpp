@@ -129,7 +129,7 @@ int confirm_backup_key(const Context& context, const std::string& copy_file) try
   }
   print(say_history("key_confirmed", place.file.string()));
   if (replaces) print(say_history("key_replaced"));
-  if (!place.is_configured) print(say_history("key_to_name", place.file.string()));
+  if (!place.is_configured) print(say_history("key_to_name", json(place.file.string()).dump()));
   return exit_ok;
 } catch (const SecurityError& wrong) {
   throw Stop(exit_data, wrong.text);
