@@ -763,7 +763,9 @@ BOOST_AUTO_TEST_CASE(every_flag_of_a_key_is_on_the_command_line_and_every_remedy
     return contains(load({"init", "--help"}).text, "\n  " + flag + ' ');
   };
   std::size_t found = 0;
-  const auto look = [&](const fs::path& file, const std::string& text) {
+  const std::regex command_of_settlectl("`settlectl [^`]*`");
+  const auto look = [&](const fs::path& file, const std::string& whole) {
+    const auto text = std::regex_replace(whole, command_of_settlectl, "");
     for (std::sregex_iterator at(text.begin(), text.end(), remedy), end; at != end; ++at, ++found)
       BOOST_TEST((taken((*at)[1].str(), "x") || (file.filename() == "flags.cpp" && of_init((*at)[1].str()))),
                  file << " names " << (*at)[1].str());

@@ -128,14 +128,16 @@ BOOST_AUTO_TEST_CASE(every_page_that_a_source_names_is_there) {
   for (const auto& entry : fs::recursive_directory_iterator(root())) {
     const auto name = fs::relative(entry.path(), root()).generic_string();
     const auto ending = entry.path().extension();
-    if (name.starts_with("build") || name.starts_with(".git") ||
+    // A released migration is never edited.
+    if (name.starts_with("build") || name.starts_with(".git") || name.starts_with("storage/migrations/") ||
         (ending != ".cpp" && ending != ".hpp" && ending != ".sql"))
       continue;
     const auto text = text_of(entry.path());
     for (std::sregex_iterator at(text.begin(), text.end(), page), end; at != end; ++at) {
       auto named = (*at)[1].str();
       named.erase(0, named.find_first_not_of('/'));
-      BOOST_TEST((fs::exists(root() / named) || fs::exists(root() / "docs" / named)),
+      BOOST_TEST((fs::exists(root() / named) || fs::exists(root() / "docs" / named) ||
+                  fs::exists(root() / "docs/operate" / named)),
                  name << " names " << named);
     }
   }
