@@ -75,8 +75,8 @@ describe("a merchant's team", () => {
     await page.getByLabel(`Keep: Key ${kept.id} of reports@bakery`).check();
     assert.deepEqual(await barriers(page), []);
     await page.getByRole("dialog").getByRole("button", { name: "Remove" }).click();
-    await until("the key is revoked", async () => (await door.call(revoked.key, "GET", "session")).status === 401);
-    await door.ask(kept.key, "GET", "session");
+    await until("the key is revoked", async () => (await door.call(revoked.key, "GET", "accounts")).status === 401);
+    await door.ask(kept.key, "GET", "accounts");
   });
 
   it("reads what a stolen key has made, and then ends it", async () => {
