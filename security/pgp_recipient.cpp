@@ -42,7 +42,8 @@ void PgpRecipient::load(std::optional<Micros> as_of) {
   library_.reset(library, rnp_ffi_destroy);
   if (as_of) expect_success(rnp_set_timestamp(library, static_cast<std::uint64_t>(*as_of / one_second)));
   RnpInput in;
-  if (rnp_input_from_path(&in.handle, key_file_.c_str()) != 0)
+  // librnp would print a line of its own about a missing file.
+  if (!std::ifstream(key_file_) || rnp_input_from_path(&in.handle, key_file_.c_str()) != 0)
     throw SecurityError(say_history("pgp_unusable", key_file_, say_history("pgp_file_unreadable")));
   expect_success(
       rnp_import_keys(library, in.handle, RNP_LOAD_SAVE_PUBLIC_KEYS | RNP_LOAD_SAVE_SECRET_KEYS, nullptr));
