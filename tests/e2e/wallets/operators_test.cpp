@@ -293,8 +293,8 @@ BOOST_AUTO_TEST_CASE(the_service_tells_how_it_looks_after_itself) {
   check("server invariants", 0, "All hold");
   check("break", 0, "");
   check("settlement held", 0, "No order is in review");
-  check("--api-key nonsense held", 77, "unauthorized");
-  check("unknownz", 64, "Did you mean \"doubt\"?");
+  check("--api-key nonsense settlement held", 77, "unauthorized");
+  check("doubts", 64, "Did you mean \"doubt\"?");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
