@@ -22,7 +22,7 @@ add_file_bank() { # BIC, more settings
 file_bank() { run_bank "$1" && open_treasury "$1" && add_file_bank "$@"; }
 
 payout() { # amount, more flags
-  settlectl --json payout transfer send "$1" XOF --account "$(<payer)" --name "${payee:-Aïssatou Ndiaye}" \
+  settlectl --json payout send "$1" XOF --account "$(<payer)" --name "${payee:-Aïssatou Ndiaye}" \
     --iban "${iban:-SN08SN0100152000048500003035}" --bank "${bic:-DAKRSNDA}" "${@:2}"
 }
 # Of the newest payout:
