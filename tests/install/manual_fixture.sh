@@ -67,7 +67,8 @@ type_in() { # lines of the manual; what they print goes to the file `said`
     s/\\b($words)\\b/\$(value_\\1)/g"'
     s/^settlectl key revoke .* --stolen-since/with_yes &/
     s/^settlectl status$/& || (($? == 1))/' <<<"$1" >steps # It exits with 1 while the server has an alert.
-  [[ ! -e awa.key ]] || local -x SETTLED_API_KEY=$(<awa.key)
+  local -x SETTLED_API_KEY
+  [[ ! -e awa.key ]] || SETTLED_API_KEY=$(<awa.key)
   # shellcheck source=/dev/null
   source ./steps >said 2>&1 </dev/null
 }
@@ -86,12 +87,14 @@ open_the_bank() {
   cp bank/certificate.pem etc/dakar-ca.pem
 }
 
+before_the_money() { :; } # A suite may replace it.
+
 connect_the_bank() {
   local block blocks
   read_blocks operate/connect-a-bank.md '## In the terminal'
   for block in "${blocks[@]}"; do
     [[ $block != *'connector add'* ]] || open_the_bank
-    [[ $block != *'account fund'* ]] || "${@:-true}"
+    [[ $block != *'account fund'* ]] || before_the_money
     type_in "${block#*$'\n'}"
   done
   said '1 completed'

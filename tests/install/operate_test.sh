@@ -6,6 +6,7 @@ source "$here/manual_fixture.sh"
 # A block with a mark, such as ```sh hsm, needs more than one server. Either another suite runs it, or nothing does.
 declare -A run_by=(
   [archive]=archive_test.sh
+  ['archive-only']=archive_test.sh
   ['barman-role']=recovery/barman_test.sh
   ['barman-start']=recovery/barman_test.sh
   ['point-in-time']=recovery/barman_test.sh
@@ -34,24 +35,33 @@ ask() { ask_as awa.key "$1" | jq -er "$2"; } # path, filter
 ctl() { ends_with 0 settlectl --api-key @awa.key "$@"; }
 at_the_bank() { curl -fsS --cacert bank/certificate.pem "${@:2}" "$bank_url/sandbox/$1"; }
 
+request_in_said() { grep -oP 'settlectl record approve \K\w+ [\w-]+' said | tail -n 1; } # prints its kind and its name
+approve_what_was_said() {
+  local kind name
+  read -r kind name < <(request_in_said)
+  ends_with 0 by_the_approver settlectl record approve "$kind" "$name"
+}
+
 order() { # obligation, the key's file; prints its id
   ask_as "${2:-awa.key}" settlements -H "Idempotency-Key: $1" \
     --json '{"obligation_id":"'"$1"'","from_bank":"ABIDCIAB","to_bank":"DAKRSNDA","amount":"100","currency":"XOF"}' | jq -er .id
 }
 ended_as() { # status, then the arguments of `order`; prints its id
   local id
-  id=$(order "${@:2}")
-  eventually ask "settlements/$id" ".status == \"$1\""
-  echo "$id"
+  id=$(order "${@:2}") && eventually ask "settlements/$id" ".status == \"$1\"" && echo "$id"
 }
 
 install_production() {
   ends_with 0 settled init --person awa --person kofi --daily-max XOF=1000000 --replication accept_loss --host 127.0.0.1 --http-port "$(free_port)"
   confirm_backup_key
   start_service
-  settled_url=$url
-  export SETTLED_URL=$settled_url
+  export SETTLED_URL=$url
   used_keys=" $(ask keys '[.data[].id] | join(" ")') "
+}
+
+before_the_money() { # As docs/start/install.md says for statements of the sandbox.
+  ctl account open --kind nostro --bank DAKRSNDA --currency XOF --external-id SBX-DAKRSNDA-XOF
+  approve_what_was_said
 }
 
 # ---- Keys
@@ -85,21 +95,23 @@ each_key_was_used() {
 
 # ---- The words in capitals
 
-waiting() { ask proposals "[.data[] | select(.kind == \"$1\")] | last.name"; } # kind of record
 value_ACCOUNT() { echo "$wallet"; }
 value_ACTION() { ask actions '.data[0].id'; }
 value_BACKUP() { echo books.dump; }
 value_BANK() { echo dakar; }
-value_BREAK() { ask breaks '.data[] | select(.kind == "late_success").id'; }
+value_BREAK() { ask breaks '.data[] | select(.kind == "unknown_to_us").id'; }
 value_FILE() { echo day.xml; }
 value_INCIDENT() { ask connectors/dakar .incident; }
-value_KEY() { waiting key; }
+value_ITEM() { ask lost-payments '.items[] | select(.kind == "control").id'; }
+value_KEY() { value_NAME; }
 value_LIST() { echo sheet; }
 value_LIST_FILE() { echo "$SETTLED_SOURCE/examples/sanctions.csv"; }
-value_NAME() { ask proposals '.data[0].name'; }
+value_NAME() { request_in_said | cut -d ' ' -f 2; }
+value_NUMBER() { settlectl server lost | grep -oP -m 1 '(lift-quarantine |LIFT_QUARANTINE=)\K\d+'; }
 value_OLD_KEY() { key_in abidjan.key; }
 value_PAID() { echo "$paid"; }
 value_SETTLEMENT() { echo "$unpaid"; }
+value_STATEMENT() { grep -om 1 'bst_\w*' said; }
 value_STOLEN_KEY() { key_in abidjan.key; }
 value_TEXT() { echo ticket-7719; }
 value_UNPAID() { echo "$unpaid"; }
@@ -128,6 +140,14 @@ bring_about() { # what this block needs
       unpaid=$(ended_as ROLLED_BACK REFUSED)
       paid=$(ended_as COMPLETED PAID)
       ;;
+    *'timeline SETTLEMENT'*)
+      at_the_bank 'statements?account=SBX-DAKRSNDA-XOF&format=camt.053&faults=unknown' >day.xml
+      settlectl --api-key @awa.key statement import day.xml >said || (($? == 1))
+      ctl statement accept "$(value_STATEMENT)" --reason "from the bank's portal"
+      approve_what_was_said
+      eventually value_BREAK
+      ;;
+    *'restore of 5 January'*) eventually ask lost-payments 'any(.items[]; .kind == "line")' ;;
     *'action list'*'client list'*) ctl settlement compensate "$(ended_as COMPLETED PAID-TWICE)" --reason 'paid twice' ;;
   esac
 }
@@ -178,5 +198,21 @@ test_two_people_follow_the_runbook() {
 test_two_people_restore_a_backup_and_recover_what_was_lost() {
   install_production
   connect_the_bank
+  ctl account open --kind wallet --msisdn +221770000001 --currency XOF --json
+  wallet=$(jq -r .id said)
+  ctl account open --kind wallet --msisdn +221770000002 --currency XOF --json
+  local unfrozen
+  unfrozen=$(jq -r .id said)
+  follow operate/backup.md '## Make a backup'
+  ctl compliance freeze "$wallet" --reason 'an order of the court'
+  ctl compliance freeze "$unfrozen" --reason 'need not come again'
+  ctl compliance load "$(value_LIST)" "$(value_LIST_FILE)"
+  ended_as COMPLETED LOST >said
+
   follow operate/recovery.md
+  said after-recovery.dump
+  ask lost-payments '.hold == null' >said
+  ended_as COMPLETED AFTERWARDS >said
+  paid_once_each 3 bank
+  ask 'accounts?kind=vostro' '.data[0].balance == "9700"' >said
 }
