@@ -24,10 +24,7 @@ test_a_backup_comes_back_whole_and_a_new_data_folder_starts_in_quarantine() {
   stop_settled
   start_settled new --data-dir new --http-port 0 --lift-quarantine "$(sed 's/.*--lift-quarantine \([0-9]*\).*/\1/' said)"
   eventually settlectl server ready
-  local request
-  request=$(settlectl server lost sign-off | grep -oP 'record approve merchant_hold \K\S+')
-  ends_with 0 settlectl --as-approver record approve merchant_hold "$request" \
-    --digest "$(settlectl record show merchant_hold "$request" --json | member 'it["proposal"]["digest"]')"
+  sign_off_the_recovery
   pay LATER
   stop_settled
 }

@@ -112,6 +112,7 @@ test_the_end_of_a_quarantine_accepts_the_seals_of_its_backup() {
   eventually all_is_sealed
   restore_the_backup
   lift_the_quarantine
+  sign_off_the_recovery
   transfer 201 later 4
   eventually all_is_sealed
   books_are_right

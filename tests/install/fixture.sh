@@ -87,6 +87,13 @@ lift_the_quarantine() {
   start_development --lift-quarantine "$(sed 's/.*--lift-quarantine \([0-9]*\).*/\1/' said)"
 }
 
+sign_off_the_recovery() { # of a development installation
+  local request
+  request=$(settlectl server lost sign-off | grep -oP 'record approve merchant_hold \K\S+')
+  ends_with 0 settlectl --as-approver record approve merchant_hold "$request" \
+    --digest "$(settlectl record show merchant_hold "$request" --json | member 'it["proposal"]["digest"]')"
+}
+
 # Sets bank_url. Its certificate is bank/certificate.pem.
 start_bank() { # the name of our key, the file with the secret
   settled-sandbox --tls --data-dir bank --name dakar --key-id "$1" --key "@$2" --port "${bank_port:-0}" >>bank.log 2>&1 &

@@ -7,7 +7,13 @@ test_the_port_refuses_what_is_no_node_of_ours_and_works_with_the_next_version() 
   prepare_cluster
   start_node a
   make_certificate foreign
-  SETTLED_CLUSTER_CERTIFICATE=foreign.pem SETTLED_CLUSTER_KEY=foreign.key launch_node b
+  local -x SETTLED_CLUSTER_CERTIFICATE=foreign.pem SETTLED_CLUSTER_KEY=foreign.key
+  SETTLED_CLUSTER_ADDRESS=127.0.0.1:$(free_port) ends_with 78 settled --config node.toml --http-port 0
+  said "other nodes would refuse cluster.certificate"
+  # This node trusts its own authority too, so only the others can refuse it.
+  cat foreign.pem "$(sed -n 's/^ca_file = "\(.*\)"/\1/p' node.toml)" >both.pem
+  SETTLED_CLUSTER_CA_FILE=both.pem launch_node b
+  unset SETTLED_CLUSTER_CERTIFICATE SETTLED_CLUSTER_KEY
   use a
   eventually cluster_says "b: the other nodes refuse to connect to it" "unknown ca"
   answers_with 503 b health/node
@@ -59,6 +65,9 @@ test_an_older_database_is_in_quarantine_on_all_nodes_also_if_only_a_standby_has_
   paid_once_each 0 bank
   start_node a --lift-quarantine "$(sql "select quarantine_number from installation" "$books")"
   eventually answers_with 200 new_disk health/ready
+  eventually owns a
+  use a
+  sign_off_the_recovery
   eventually paid_once_each 1 bank
 }
 
