@@ -24,7 +24,7 @@ test_staging_with_a_private_database_starts_and_a_second_init_overwrites_nothing
   ends_with 0 settlectl --api-key @kofi.key client list
   said "Kofi Mensah"
   ends_with 1 settlectl doctor
-  said "ok       database" "ok       certificates" "failure  connectors" "Add a [[connector]]" "There is no nostro"
+  said "ok       database" "ok       certificates" "failure  connectors" "settlectl connector add" "There is no nostro"
 }
 
 test_production_starts_only_after_a_copy_of_the_secret_half_has_opened_a_test_file() {

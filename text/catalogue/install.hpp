@@ -216,10 +216,10 @@ inline constexpr auto install_catalogue = std::to_array<Phrase>({
     {"server_unchecked", "{why} So connectors, accounts and windows are not checked.",
      "{why} Les connecteurs, les comptes et les fenêtres ne sont donc pas vérifiés."},
     {"connectors_none",
-     "There is none, and without one the server is not ready. Add a [[connector]] to the configuration, and "
-     "restart settled.",
-     "Il n'y en a aucun, et sans connecteur le serveur n'est pas prêt. Ajoutez un [[connector]] à la "
-     "configuration, et redémarrez settled."},
+     "There is none, and without one the server is not ready. Connect a bank in the console, or with "
+     "settlectl connector add.",
+     "Il n'y en a aucun, et sans connecteur le serveur n'est pas prêt. Connectez une banque dans la console, "
+     "ou par settlectl connector add."},
     {"connector_held", "{name} is paused. To resume it: settlectl bank release {name} --reason …",
      "{name} est suspendu. Pour le reprendre : settlectl bank release {name} --reason …"},
     {"connector_fails",

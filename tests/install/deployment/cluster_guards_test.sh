@@ -11,7 +11,7 @@ test_the_port_refuses_what_is_no_node_of_ours_and_works_with_the_next_version() 
   SETTLED_CLUSTER_ADDRESS=127.0.0.1:$(free_port) ends_with 78 settled --config node.toml --http-port 0
   said "other nodes would refuse cluster.certificate"
   # This node trusts its own authority too, so only the others can refuse it.
-  cat foreign.pem "$(sed -n 's/^ca_file = "\(.*\)"/\1/p' node.toml)" >both.pem
+  cat foreign.pem ca.pem >both.pem
   SETTLED_CLUSTER_CA_FILE=both.pem launch_node b
   unset SETTLED_CLUSTER_CERTIFICATE SETTLED_CLUSTER_KEY
   use a

@@ -57,9 +57,9 @@ inline constexpr auto recovery_catalogue = std::to_array<Phrase>({
      "payments_seen a perdu des lignes à {place} : des transferts inconnus peuvent manquer"},
     {"nettings_may_be_paid",
      "A settlement bank may have executed a netting that is lost. Ask it, and record each one first "
-     "(docs/guides/netting.md).",
+     "(docs/operate/recovery.md).",
      "Une banque de règlement a peut-être exécuté une compensation perdue. Interrogez-la, et enregistrez "
-     "chacune d'abord (docs/guides/netting.md)."},
+     "chacune d'abord (docs/fr/recovery.md)."},
     {"connectors_stay_paused",
      "These connectors could pay a lost order again, and stay paused: {names}. Once a bank's statements "
      "cover the whole lost period: settlectl bank release NAME --reason TEXT",
