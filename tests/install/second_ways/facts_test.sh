@@ -158,8 +158,8 @@ test_a_compensation_that_the_statement_belies_is_taken_back_from_the_payer() {
   two_people_close "$(the_break not_at_bank)"
   payer_has 999900
   books_agree_with_the_bank
-  ends_with 0 payout 100 --reference INVOICE-1
-  said "\"repeats\":\"$first\""
+  ends_with 65 payout 100 --reference INVOICE-1
+  said "$first" obligation_exists
 }
 
 compensate_and_see_a_part() { # how the bank shows it
@@ -432,8 +432,8 @@ test_a_compensated_payment_counts_as_paid_and_is_charged_if_only_its_copy_has_co
   two_people_close "$(the_break paid_twice)"
   payer_has 999750
   books_agree_with_the_bank
-  ends_with 0 payout 250 --reference INVOICE-1
-  said "\"repeats\":\"$first\""
+  ends_with 65 payout 250 --reference INVOICE-1
+  said "$first" obligation_exists
 }
 
 test_a_payer_and_the_house_each_recover_their_part_of_a_compensated_payment_that_was_debited_twice() {

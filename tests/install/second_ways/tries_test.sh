@@ -195,10 +195,10 @@ test_a_replay_after_an_equal_payout_waits_for_two_people() {
   books_are_right FILASNDA
 }
 
-test_an_equal_payout_names_the_first_and_strict_controls_want_the_word_again() {
+test_an_equal_payout_names_the_first_and_needs_the_word_again() {
   begin_with_a_bank
   payout 100 --reference INV-117 --wait >first
-  payout 100 --reference INV-117 >report.json
+  payout 100 --reference INV-117 --again >report.json
   holds "it['repeats'] == '$(member 'it["id"]' <first)'"
   payout 101 --reference INV-117 >report.json
   holds "it['repeats'] is None"
