@@ -6,12 +6,23 @@ source "$SETTLED_SOURCE/tests/install/second_way_fixture.sh"
 # A statement of the day of the restore counts when it is fetched on a later day.
 a_day_passes() { sql "update restored_accounts set since = since - interval '1 day'" "$(database)"; }
 
-import_the_statement_and_go_on() {
+release() { ends_with 0 settlectl bank release "$1" --reason 'the bank is up'; }
+is_listed() { shows lost-payments "[one['amount'] for one in it['items'] if one['kind'] == '$1'] == ['$2']"; } # kind, amount
+is_charged() { payer_has $((1000000 - $1)) && shows freezes "it['data'] == []"; }                              # this amount, and nothing is frozen
+
+# This bank pays a reference as often as it gets it.
+begin_with_a_careless_bank() { # settings of its connector
+  begin_payouts
+  run_bank FILASNDA --pay-duplicates
+  open_treasury FILASNDA
+  add_file_bank FILASNDA "$@"
+}
+
+import_the_statement_and_lift_the_quarantine() {
   a_day_passes
   bank_sends_statement
   eventually counts 1 unknown_references
   lift_the_quarantine
-  api POST connectors/FILASNDA/release '{"reason":"the statement is imported"}' >said
 }
 
 reconciling_ends_the_doubt() {
@@ -20,9 +31,8 @@ reconciling_ends_the_doubt() {
   eventually slices_are settled
 }
 
-test_after_a_restore_a_slice_that_waited_needs_two_people() {
-  begin_payouts
-  file_bank FILASNDA slices_in_flight_max=1
+test_a_slice_that_waited_in_the_backup_and_was_paid_since_is_not_sent_again() {
+  begin_with_a_careless_bank slices_in_flight_max=1
   fault FILASNDA '{"kind":"silent","count":1}'
   ends_with 0 payout 41
   eventually slices_are sent
@@ -31,40 +41,59 @@ test_after_a_restore_a_slice_that_waited_needs_two_people() {
   agreed set FILASNDA slices_in_flight_max=10
   eventually has_paid FILASNDA 2
   restore_the_backup
-  eventually counts 1 "settlement_transactions where amount = 42 and waiting = 'compliance'"
+  is_listed order 42
   ends_with 65 payout 43
   said 'restored from a backup'
-  import_the_statement_and_go_on
-  two_people settlement decide "$(last_slice)" --verdict release --reason 'the statement is imported'
+  import_the_statement_and_lift_the_quarantine
   reconciling_ends_the_doubt
-  payer_has 999917
+  sign_off_the_recovery
+  release FILASNDA
+  is_charged 83
   paid_once_each 2 FILASNDA
 }
 
-test_after_a_restore_an_order_between_banks_that_waited_needs_two_people() {
-  begin_payouts
-  file_bank FILASNDA message=pacs.008.001.08
-  open_accounts
+test_a_lost_order_between_banks_waits_for_the_statement_and_one_for_a_later_day_is_listed() {
+  begin_with_a_careless_bank message=pacs.008.001.08
+  open_account nostro DAKRSNDA 1000000 XOF --external-id SBX-DAKRSNDA-XOF >said
   printf '%s\n' obligation_id,from_bank,to_bank,amount,currency,settlement_date "LATER,ABIDCIAB,DAKRSNDA,100,XOF,$(date -d '+5 days' +%F)" >order.csv
   settlectl settlement send order.csv --yes --no-wait >said || (($? == 2))
   ends_with 0 settlectl server backup books.dump
   pay LOST
+  bank_books -100 "<TxDtls><Refs><EndToEndId>$(executions FILASNDA | cut -d'"' -f4)</EndToEndId></Refs></TxDtls>"
   restore_the_backup
-  eventually shows held "'restored from a backup' in it['data'][0]['why']"
+  is_listed order 100
+  lift_the_quarantine
+  settlectl settlement send order.csv --yes --no-wait >said || (($? == 2))
+  sign_off_the_recovery
+  release FILASNDA
+  eventually shows held "['waits for a statement' in one['why'] for one in it['data']] == [True]"
+
+  a_day_passes
+  echo "<Document>$(statement | sed s/FILASNDA/DAKRSNDA/)</Document>" >nostro.xml
+  settlectl statement import nostro.xml >said || (($? == 1))
+  local file
+  file=$(grep -oP 'statement accept \K\S+' said)
+  ends_with 0 settlectl statement accept "$file" --reason "from the bank's portal"
+  ends_with 0 approve statement_acceptance "$file"
+  eventually counts 1 "settlement_transactions where unknown_since is not null or status = 'COMPLETED'"
+  compare
+  eventually counts 1 "settlement_transactions where status = 'COMPLETED'"
+  counts 1 "settlement_transactions where status = 'PENDING' and waiting = 'window'"
+  is_charged 100
+  paid_once_each 1 FILASNDA
 }
 
 test_a_lost_payout_that_a_statement_shows_is_not_paid_again() {
-  begin_payouts
-  run_bank FILASNDA --pay-duplicates
-  open_treasury FILASNDA
-  add_file_bank FILASNDA
+  begin_with_a_careless_bank
   ends_with 0 settlectl server backup books.dump
   ends_with 0 payout 100 --key lost --wait
   restore_the_backup
-  import_the_statement_and_go_on
+  import_the_statement_and_lift_the_quarantine
   ends_with 0 payout 100 --key lost
   reconciling_ends_the_doubt
-  payer_has 999900
+  sign_off_the_recovery
+  release FILASNDA
+  is_charged 100
   paid_once_each 1 FILASNDA
 }
 
@@ -76,9 +105,10 @@ lose_a_payout() { # the backup is made already
 # The lost payout comes again with its key, and a new one comes, before any statement.
 only_the_new_payout_is_paid() {
   lift_the_quarantine
-  api POST connectors/FILASNDA/release '{"reason":"the bank is up"}' >said
   ends_with 0 payout 100 --key lost
   ends_with 0 payout 7 --key new
+  sign_off_the_recovery
+  release FILASNDA
   eventually shows held "['waits for a statement' in one['why'] for one in it['data']] == [True, True]"
   paid_once_each 1 FILASNDA
 
@@ -87,15 +117,12 @@ only_the_new_payout_is_paid() {
   eventually slices_are settled
   eventually counts 1 "settlement_transactions where amount = 100 and (unknown_since is not null or status = 'COMPLETED')"
   api POST reconciliations '{}' >report.json
-  eventually payer_has 999893
+  eventually is_charged 107
   paid_once_each 2 FILASNDA
 }
 
 test_a_lost_payout_waits_for_the_statement_and_is_not_paid_again() {
-  begin_payouts
-  run_bank FILASNDA --pay-duplicates
-  open_treasury FILASNDA
-  add_file_bank FILASNDA
+  begin_with_a_careless_bank
   ends_with 0 settlectl server backup books.dump
   lose_a_payout
   only_the_new_payout_is_paid
@@ -109,13 +136,30 @@ test_a_lost_payout_that_the_next_bank_has_paid_needs_two_people() {
   refuses_next FILBSNDA TM01
   lose_a_payout
   lift_the_quarantine
-  api POST connectors/FILASNDA/release '{"reason":"the bank is up"}' >said
-  api POST connectors/FILBSNDA/release '{"reason":"the bank is up"}' >said
   ends_with 0 payout 100 --key lost
+  sign_off_the_recovery
+  release FILASNDA
+  release FILBSNDA
   a_day_passes
   bank_sends_statement
   curl -sf "$(url_of FILBSNDA)/sandbox/files/statements?account=SBX-FILBSNDA-XOF" -d ''
   eventually shows held "['may pay it twice' in one['why'] for one in it['data']] == [True]"
+
+  two_people settlement decide "$(last_slice)" --verdict reject --reason 'the other bank has paid it'
+  eventually counts 0 "settlement_transactions where finalized_at is null"
+  # No order in the books has the reference of the attempt that was paid, so the sign-off has frozen its amount.
+  is_listed warning 100
+  local freeze
+  freeze=$(member 'it["items"][0]["id"]' <report.json)
+  ends_with 0 settlectl compliance lift "$freeze" --reason 'its debit is booked'
+  ends_with 0 approve freeze "$freeze"
+  compare
+  two_people_close "$(the_break unknown_to_us)" --book-to "$(<payer)"
+  ends_with 0 settlectl payout replay "$(last_slice)"
+  said 'in review'
+  two_people settlement decide "$(last_slice)" --verdict release --reason 'they are mistaken'
+  eventually slices_are failed failed
+  is_charged 100
   paid_once_each 1 FILASNDA FILBSNDA
 }
 
@@ -143,9 +187,10 @@ send_a_lost_payout_to_another_bank() {
   bank_states
   other_bank_states 1000000
   lift_the_quarantine
-  api POST connectors/FILBSNDA/release '{"reason":"the bank is up"}' >said
   agreed set FILASNDA priority=3
   ends_with 0 payout 100 --key lost
+  sign_off_the_recovery
+  release FILBSNDA
   eventually slices_are unknown
   compare
   debit=$(the_break unknown_to_us)
@@ -155,7 +200,7 @@ is_charged_once_and_both_banks_agree() {
   compare
   breaks_are ''
   ends_with 65 settlectl break close "$debit" --book-to "$(<payer)" --reason 'it is a payout of this client'
-  payer_has 999900
+  is_charged 100
   accounts_have suspense 0
   shows accounts "[a['balance'] for a in it['data'] if a['kind'] == 'treasury' and a['bank'] == 'FILBSNDA'] == ['1000000']"
   paid_once_each 1 FILASNDA FILBSNDA
@@ -225,7 +270,7 @@ test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
   file_bank FILASNDA
   ends_with 0 settlectl server backup books.dump
   lose_a_payout
-  import_the_statement_and_go_on
+  import_the_statement_and_lift_the_quarantine
   local debit
   eventually shows breaks "[b['kind'] for b in it['data']] == ['unknown_to_us']"
   debit=$(member 'it["data"][0]["id"]' <report.json)
@@ -233,7 +278,11 @@ test_a_lost_payout_that_people_have_charged_by_hand_is_not_charged_again() {
   ends_with 0 approve break_closing "$debit"
   ends_with 65 payout 100 --key lost
   said 'it was paid before' already_resolved
-  payer_has 999900
+  sign_off_the_recovery
+  release FILASNDA
+  ends_with 65 payout 100 --key lost
+  said 'it was paid before' already_resolved
+  is_charged 100
   paid_once_each 1 FILASNDA
 }
 
@@ -244,10 +293,11 @@ test_a_statement_that_may_be_older_than_a_lost_payout_does_not_end_its_wait() {
   curl -sf "$(url_of FILASNDA)/sandbox/statements?account=SBX-FILASNDA-XOF&format=camt.053" >morning.xml
   lose_a_payout
   lift_the_quarantine
-  api POST connectors/FILASNDA/release '{"reason":"the bank is up"}' >said
   mv morning.xml FILASNDA/files/inbox
   eventually counts 1 "bank_statements where stage = 'compared'"
   ends_with 0 payout 100 --key lost
+  sign_off_the_recovery
+  release FILASNDA
   eventually shows held "['waits for a statement' in one['why'] for one in it['data']] == [True]"
 }
 
