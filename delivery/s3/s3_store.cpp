@@ -178,8 +178,9 @@ class S3Store final : public ObjectStore, public ArchiveStore {
     try {
       return get(name, "", 0);
     } catch (const S3Failure& failure) {
-      if (failure.status != 404) throw;
-      return {};
+      if (failure.status == 404) return {};
+      probe();  // It names a wrong setting.
+      throw;
     }
   }
 
