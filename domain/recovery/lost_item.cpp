@@ -71,14 +71,13 @@ Text LostItems::next_step() const {
     return found == all.end() ? nullptr : &*found;
   };
   if (const LostItem* control = first_control()) return say_recovery("next_control", control->id);
-  if (quarantine && !hold.empty()) return say_recovery("next_lift", *quarantine);
+  if (quarantine) return say_recovery("next_lift", *quarantine);
   if (first([](const LostItem& item) { return item.kind == Kind::statement; }))
     return say_recovery("next_statements");
   if (first([](const LostItem& item) {
         return (item.can_be_replayed || (item.can_be_booked && item.account)) && item.skipped_because.empty();
       }))
     return say_recovery("next_decide");
-  if (quarantine) return say_recovery("next_lift_alone", *quarantine);
   if (hold.empty()) return {};
   const LostItem* line = first([](const LostItem& item) { return item.kind == Kind::line; });
   return line ? say_recovery("next_book", line->id) : say_recovery("next_sign_off");

@@ -74,18 +74,12 @@ Released OrderQueue::release_waiting(const ReleaseWaiting& request, LedgerBatch&
   for (const SettlementId id : open_.waiting().in_turn()) {
     const SettlementPtr& waits = open_.at(id);
     // Most orders end here. So the row is copied only afterwards.
-    if (waits->release_at > now && !recovering) continue;
+    if (waits->release_at > now) continue;
     const auto* gate = gate_of(request.gates, waits->order);
     if (waits->waiting == Waiting::bank && (!gate || gate->open) && is_full(waits) && !recovering) {
       out.bank_is_full = true;
       continue;
     }
-    // An order for a later day has its turn now only if a restore puts it in review.
-    if (waits->release_at > now &&
-        std::ranges::none_of(recovery.reasons_of(waits), [](const FoundReason& one) {
-          return one.reason.kind == ReasonKind::maybe_paid_before_restore;
-        }))
-      continue;
     // A paused connector lets none of its orders expire.
     if (waits->waiting == Waiting::liquidity && waits->next_cut_off != 0 && now >= waits->next_cut_off &&
         !connector_hold(records_.records(), waits->connector).held() && !recovery.may_be_paid(waits)) {

@@ -101,9 +101,6 @@ inline constexpr auto recovery_catalogue = std::to_array<Phrase>({
      "their old keys; nothing is paid yet.",
      "Redémarrez une fois avec : settled --lift-quarantine {number}. Les clients peuvent alors renvoyer "
      "leurs ordres avec leurs anciennes clés ; rien n'est encore payé."},
-    {"next_lift_alone",
-     "When the lost orders have come again, end the recovery with: settled --lift-quarantine {number}",
-     "Quand les ordres perdus sont revenus, terminez la reprise par : settled --lift-quarantine {number}"},
     {"next_statements",
      "Import and accept each account's statements up to today: settlectl statement import FILE. If one "
      "cannot be had, go on with settlectl server lost decide, and then with settlectl server lost sign-off.",
