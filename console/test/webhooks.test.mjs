@@ -296,11 +296,11 @@ describe("webhooks", () => {
   it("reaches no address of this machine under the rules of production, also if it was saved before", async () => {
     const local = await newReceiver();
     const url = `https://localhost:${local.port}/`;
-    const { id } = await door.ask(keys.shop, "POST", "webhooks", { url });
+    const { id } = await door.ask(door.first, "POST", "webhooks", { url });
     await door.stop("SIGTERM");
     await door.start({ ENVIRONMENT: "staging" });
-    assertRefused(await door.call(keys.shop, "POST", "webhooks", { url }), 422, /localhost is not on the public internet/);
-    assert.match(await printed(keys.shop, "webhook", "test", id), /address_refused/);
+    assertRefused(await door.call(door.first, "POST", "webhooks", { url }), 422, /localhost is not on the public internet/);
+    assert.match(await printed(door.first, "webhook", "test", id), /address_refused/);
     assert.equal(local.connections, 0);
   });
 });

@@ -52,7 +52,7 @@ struct House {
   }
   std::string system(const std::string& name, const char* of = "house") {
     BOOST_REQUIRE(set_client(first, name, "operator", false, of).status == 200);
-    return call(first, "POST", "/keys", {{"client", name}}).text("key");
+    return key_of_two(name, first, second);
   }
   std::string key_of_two(const std::string& name, const std::string& asks, const std::string& approves) {
     const auto asked = call(asks, "POST", "/keys", {{"client", name}});

@@ -82,7 +82,6 @@ BOOST_AUTO_TEST_CASE(a_database_of_the_users_is_used_and_no_private_one_is_made)
 
 // The server of these tests asks nobody for a password: any may stand in the URL.
 BOOST_AUTO_TEST_CASE(in_production_the_databases_password_is_in_no_file_and_the_endpoint_still_names_it) {
-  const auto url = empty_database("with_a_password");
   const TempDir folder;
   std::ofstream(folder.path() / "key") << std::string(32, 'k') << '\n';
   std::ofstream(folder.path() / "settled.toml")
@@ -90,6 +89,7 @@ BOOST_AUTO_TEST_CASE(in_production_the_databases_password_is_in_no_file_and_the_
       << "[security]\napi_key = \"file:" << (folder.path() / "key").string()
       << "\"\nsecret_key = \"file:" << (folder.path() / "key").string() << "\"\n";
   for (const std::string environment : {"production", "development"}) {
+    const auto url = empty_database("with_a_password_in_" + environment);
     Settled settled({"--config", (folder.path() / "settled.toml").string(), "--environment", environment,
                      "--database-url", url + "&password=S3cretPw"});
     settled.start();

@@ -280,7 +280,7 @@ BOOST_AUTO_TEST_CASE(settlectl_refuses_a_file_above_a_limit_with_its_true_size_o
   const auto huge = House::it->folder() / "huge.csv";
   std::ofstream(huge) << "x";
   std::filesystem::resize_file(huge, 155'189'248);
-  for (const std::string command : {"settle", "net", "bulk"})
+  for (const std::string command : {"settlement send", "settlement net", "bulk send"})
     BOOST_TEST(has(run_settlectl(*House::it, command + " '" + huge.string() + "'", "COLUMNS=300").out,
                    "155189248 bytes (148 MiB)"),
                command);

@@ -369,7 +369,7 @@ BOOST_AUTO_TEST_CASE(
   }
 }
 
-BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_and_not_for_banks_and_refunds) {
+BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_also_for_refunds_but_not_for_banks) {
   const auto before = transfer(600);
   BOOST_TEST(status(before) == "COMPLETED");
   const std::string value = R"({"text":"so",)" + large + '}';
@@ -395,7 +395,8 @@ BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_and_not_for_banks_and_ref
   back.on_us = true;
   const auto refund = book.orders.open("app", back, batch, disk.settlements.at(before->id).settlement);
   commit();
-  BOOST_TEST(status(refund.settlement) == "COMPLETED");
+  BOOST_REQUIRE_MESSAGE(refund.settlement->id, refund.refusal.detail.in(Lang::en));
+  BOOST_TEST(status(refund.settlement) == "VALIDATING");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

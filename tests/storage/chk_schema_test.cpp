@@ -473,7 +473,7 @@ BOOST_AUTO_TEST_CASE(a_late_success_with_an_open_break_is_no_violation) {
 
 BOOST_AUTO_TEST_CASE(a_connector_is_registered_once_and_renewed) {
   register_connectors(url, {{"bceao", "rest_bank", {true, true, 30s}}, {"other", "rest_bank", {}}});
-  BOOST_TEST(rows("select * from chk.capability order by bank") == "bceao t 00:00:30 \nother f 00:00:30 \n");
+  BOOST_TEST(rows("select * from chk.capability order by bank") == "bceao t 00:00:30 \nother f - \n");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

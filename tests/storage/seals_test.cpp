@@ -259,9 +259,9 @@ BOOST_FIXTURE_TEST_CASE(the_pass_doubts_each_change_that_breaks_a_rule_and_each_
   std::set<std::string> broken{"held", "available", "transit", "two people"};  // these are about the present
   for (const auto& change : changes) {
     pqxx::work tx(*db);
-    BOOST_TEST(pass_over_period(tx, *db, 2, 1).value().root == root_of_period(tx, *db, 2));
+    BOOST_TEST(pass_over_period(tx, *db, 2, seal_form).value().root == root_of_period(tx, *db, 2));
     tx.exec("set local session_replication_role = replica; " + change);
-    BOOST_TEST(!pass_over_period(tx, *db, 2, 1).has_value(), change);
+    BOOST_TEST(!pass_over_period(tx, *db, 2, seal_form).has_value(), change);
     const auto findings = tx.exec(select_findings(sql_checks(), scope_of_period(tx, 2), 1));
     BOOST_TEST(!findings.empty(), change);
     for (const auto& row : findings) broken.insert(sql_checks()[row[4].as<std::size_t>()].name);

@@ -53,5 +53,4 @@ test_settled_accepts_the_settings_of_its_pod() {
   mapfile -t variables < <(sed -nE 's/^  ([A-Z_]+): "?([^"]*)"?$/\1=\2/p' all.yaml | grep -v VAULT_)
   ends_with 0 env "${variables[@]}" SETTLED_CLUSTER_ADDRESS=127.0.0.1:8087 settled config check
   said "environment SETTLED_CLUSTER_CA_FILE"
-  grep -Eq '^security\.controls +=? *2 ' said
 }

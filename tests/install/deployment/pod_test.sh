@@ -44,6 +44,9 @@ test_the_agent_renders_the_secrets_and_a_node_starts_with_them() {
   for name in "$mounts"/{port,node}-tls/tls; do make_certificate "$name" && mv "$name".{pem,crt}; done
   cp $mounts/node-tls/{tls,ca}.crt
   for name in database vault; do cp pg/server.pem $mounts/trust/$name.crt; done
+  ends_with 0 settlectl server backup-key make backup-key.asc
+  confirm_backup_key
+  mv backup.pub $mounts/trust
   cp jwt $mounts/login/token
   cp "$manifests/vault-agent.hcl" pod/run
   chgrp -R "$pod_user" pod # as fsGroup does

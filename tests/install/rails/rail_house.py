@@ -26,6 +26,8 @@ def call(method, url, body=None, headers=()):
 
 
 class RailCase(Case):
+    init_flags = ("--environment", "staging")  # A ledger of production would not start in development.
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

@@ -11,7 +11,7 @@ take_the_risks() { export SETTLED_CLUSTER_REPLICATION=accept_loss SETTLED_STORAG
 test_a_ledger_of_production_starts_nowhere_else_but_a_rehearsal_of_it_does() {
   keys_for_production
   take_the_risks
-  start_development "${production[@]}"
+  start_development --environment production
   ends_with 0 settlectl server backup books.dump
   stop_settled
   ends_with 78 env -u API_KEY -u SECRET_KEY settled --http-port 0
@@ -23,7 +23,7 @@ test_a_ledger_of_production_starts_nowhere_else_but_a_rehearsal_of_it_does() {
   start_settled copy --data-dir copy --environment staging --http-port 0
   ends_with 1 settlectl --data-dir copy status
   said "This ledger is a rehearsal"
-  start_development "${production[@]}"
+  start_development --environment production
   counts 1 environments
 }
 
