@@ -1,6 +1,7 @@
 #include "tests/sim/scenario.hpp"
 
 #include "domain/settlements/kinds.hpp"
+#include "security/digest.hpp"
 #include "tests/sim/sim_books.hpp"
 #include "tests/sim/sim_clients.hpp"
 #include "tests/sim/sim_compliance.hpp"
@@ -241,10 +242,16 @@ void Scenario::durable() {
 
 /// Does nothing if this funding was already made.
 void Scenario::fund(AccountId account, std::int64_t amount, const std::string& key) {
-  world_.ask<AccountChanged>(process_->ledger(), FundAccount{.caller = "ops",
-                                                             .idempotency_key = key + account.text(),
-                                                             .account = account,
-                                                             .amount = {amount, *currency_from("XOF")}});
+  const auto funded =
+      world_.ask<AccountChanged>(process_->ledger(), FundAccount{.caller = Caller::a_person("awa"),
+                                                                 .idempotency_key = key + account.text(),
+                                                                 .account = account,
+                                                                 .amount = {amount, *currency_from("XOF")},
+                                                                 .reference = key + account.text()});
+  if (!funded.proposal.empty())
+    world_.ask<RecordsFound>(
+        process_->ledger(),
+        DecideRecord{Caller::a_person("kofi"), "funding", funded.proposal, true, sha256(funded.shown), ""});
 }
 
 void Scenario::open_accounts() {

@@ -15,10 +15,13 @@ SimTreasury::SimTreasury(VirtualActors& world, SimProcess& process, SimClients& 
                          const MemoryBooks& books)
     : process_(process), books_(books) {
   auto& chance = world.chance();
-  OpenAccount reserve{"ops",
+  OpenAccount reserve{Caller::a_person("awa"),
                       {.kind = AccountKind::treasury, .bank = "RESESNDA", .currency = *currency_from("XOF")}};
   reserve.account.external_id = "00998877";
-  target_ = world.ask<AccountChanged>(process.ledger(), reserve).account;
+  const auto opened = world.ask<AccountChanged>(process.ledger(), reserve);
+  world.ask<RecordsFound>(process.ledger(), DecideRecord{Caller::a_person("kofi"), "account_terms",
+                                                         opened.proposal, true, sha256(opened.shown), ""});
+  target_ = opened.account;
   for (const auto& [id, account] : books.accounts) {
     if (account.kind != AccountKind::treasury || id == target_.id) continue;
     auto order = own_transfer_order(id, target_.id, {chance.between(10, 100), target_.currency});
