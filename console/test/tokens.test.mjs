@@ -90,6 +90,7 @@ describe("tokens", () => {
       SETTLED_JWT_ENABLED: "true",
       SETTLED_OIDC_ISSUER: issuer,
       SETTLED_OIDC_CA_FILE: pem,
+      SETTLED_OIDC_APPLICATIONS: "back-office",
       SETTLED_OIDC_CLIENT_ID: "console",
       SETTLED_OIDC_CLIENT_SECRET: "env:OF_CONSOLE",
       OF_CONSOLE: clientSecret,
@@ -213,7 +214,7 @@ describe("tokens", () => {
 
   it("counts two identities as two people, and the configured keys no more", async () => {
     for (const client of ["awa", "kofi"]) await door.record(`identity/${client}`, { issuer, subject: client, client });
-    const [awa, kofi] = [await signed({ sub: "awa" }), await signed({ sub: "kofi" })];
+    const [awa, kofi] = await Promise.all(["awa", "kofi"].map((sub) => signed({ sub, azp: "back-office" })));
     const { proposal } = await door.ask(awa, "PUT", "records/client/erp", { value: { participant: "house", role: "operator" } });
     const approve = async (token) => (await door.call(token, "POST", "records/client/erp/approve", { digest: proposal.digest })).status;
     assert.deepEqual([await approve(awa), await approve(door.second), await approve(kofi)], [403, 403, 200]);
@@ -222,7 +223,7 @@ describe("tokens", () => {
   it("takes only a plain token of a named application for a person", async () => {
     await door.ask(door.first, "DELETE", "records/rate_limit/@failed-sign-ins");
     await door.stop("SIGTERM");
-    await door.start({ ...settings, SETTLED_OIDC_APPLICATIONS: "back-office" });
+    await door.start(settings);
     await until("a system's token holds", async () => (await accounts(signed())).status === 200);
     const ofAwa = (claims) => accounts(signed({ sub: "awa", azp: "back-office", ...claims }));
     assert.equal((await ofAwa()).status, 200);
