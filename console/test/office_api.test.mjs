@@ -194,7 +194,9 @@ test("a change that is sent twice is one version, and the audit log names its au
   await put("1");
   assert.equal((await put("1")).body.history.length, 1);
   assertRefused(await put("2"), 409, /meanwhile/);
-  const { kind, payload } = JSON.parse(await door.settlectl("--json", "report", "audit", "--kind", "record.", "--client", "default", "--limit", "1"));
+  const { kind, payload } = JSON.parse(
+    await door.settlectl("--json", "report", "audit", "--kind", "record.", "--client", "default", "--limit", "1"),
+  );
   assert.deepEqual([kind, payload.name], ["record.proposed", "GHS"]);
   await door.settlectl("verify", "--all");
 });
