@@ -395,8 +395,8 @@ BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_also_for_refunds_but_not_
   back.on_us = true;
   const auto refund = book.orders.open("app", back, batch, disk.settlements.at(before->id).settlement);
   commit();
-  BOOST_REQUIRE_MESSAGE(refund.settlement->id, refund.refusal.detail.in(Lang::en));
-  BOOST_TEST(status(refund.settlement) == "VALIDATING");
+  BOOST_TEST(!refund.settlement->id);
+  BOOST_TEST(refund.refusal.detail.in(Lang::en).contains("refunds do not wait"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
