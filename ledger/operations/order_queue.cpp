@@ -227,7 +227,7 @@ void OrderQueue::end_reviews_after_restore(LedgerBatch& batch) {
 }
 
 void OrderQueue::end_review(Settlement s, LedgerBatch& batch) {
-  s.status = *next(s.status, Event::postpone);
+  s.status = next(s.status, Event::postpone).value();
   set_reasons(s, {found_reason(ReasonKind::next_turn, "", say_try("statements_have_come"))});
   core_.event(batch, settings_.clock(), event_kind(s.status), s.id.uuid, waiting_payload(s));
   const SettlementPtr row(std::move(s));
@@ -278,6 +278,6 @@ ActionAnswered OrderQueue::cancel(const CancelSettlement& request, LedgerBatch& 
                                .failure_code = std::string(to_string(Errc::cancelled)),
                                .failure_detail = why},
                               batch);
-  return {.settlement = std::move(ended->settlement)};
+  return {.settlement = std::move(ended.value().settlement)};
 }
 }  // namespace settled

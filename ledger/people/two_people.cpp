@@ -338,7 +338,7 @@ SettlementPtr TwoPeople::release(const OperatorAction& a, const SettlementPtr& s
     set_reasons(released, {{*own, {.detail = say_control("own_second_person", s->caller, own->subject)}}});
     core_.event(batch, a.approved_at, "settlement.waiting", s->id.uuid, waiting_payload(released));
   } else {
-    released.status = *next(s->status, Event::postpone);
+    released.status = next(s->status, Event::postpone).value();
     FoundReasons reasons{found_reason(ReasonKind::next_turn, "",
                                       say_order("released_by", a.requested_by, a.approved_by, a.reason))};
     if (s->release_at > a.approved_at) reasons.insert(reasons.begin(), closed_window(s->order, {}));
@@ -389,7 +389,7 @@ SettlementPtr TwoPeople::end_as_decided(const OperatorAction& a, const Settlemen
   }
   auto moved = steps_.advance(step, batch);
   ensure(moved && moved->advanced, "a doubt can be resolved");
-  return std::move(moved->settlement);
+  return std::move(moved.value().settlement);
 }
 
 // The bank has paid although the settlement was ROLLED_BACK: posts the entries after all, and closes the
@@ -418,7 +418,7 @@ ActionAnswered TwoPeople::book_late(OperatorAction a, const std::string& approve
   record_approval(a, approver, batch);
   const Micros now = a.approved_at;
   Settlement paid = s;
-  paid.status = *next(s.status, Event::book);
+  paid.status = next(s.status, Event::book).value();
   steps_.count_turnover(paid, now, batch);
   paid.confirmed_at = paid.finalized_at = now;
   paid.last_outcome = to_string(Outcome::completed);

@@ -57,7 +57,8 @@ LoadedConfig load(const std::vector<std::string>& flags, const std::vector<std::
   return load_config(static_cast<int>(argv.size()), argv.data(), envp.data(), connector_schemas());
 }
 
-const std::string secret_key = "SECRET_KEY=" + std::string(40, 'k');  // production needs one
+constexpr const char* secret_key =
+    "SECRET_KEY=kkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkkk";  // production needs one
 
 std::string only_problem(const LoadedConfig& loaded) {
   BOOST_REQUIRE_EQUAL(loaded.problems.size(), 1U);
@@ -337,8 +338,9 @@ BOOST_AUTO_TEST_CASE(production_verifies_a_database_on_another_machine) {
     BOOST_TEST(starts(loaded), url);
   }
   for (const std::string mode : {"allow", "prefer", "require", "verify-ca"})
-    for (const char* url : {"postgresql://db.example/s?sslmode=", "postgresql://db.example/s?ssl="})
-      BOOST_TEST(contains(only_risk(in_production({variable + url + mode})), "with sslmode=" + mode));
+    for (const std::string& url :
+         {"postgresql://db.example/s?sslmode=" + mode, "postgresql://db.example/s?ssl=" + mode})
+      BOOST_TEST(contains(only_risk(in_production({variable + url})), "with sslmode=" + mode));
   write(".env", "PGSSLMODE=verify-full\n");  // libpq does not read this file
   BOOST_TEST(
       contains(only_risk(in_production({variable + "postgresql:///s", "PGHOST=db.example"})), "db.example"));

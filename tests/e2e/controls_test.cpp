@@ -158,7 +158,8 @@ BOOST_FIXTURE_TEST_CASE(the_house_pays_in_a_merchants_name_alone_only_up_to_its_
   settled.start();
   const auto held = call(erp, "POST", "/transfers", transfer("60"));
   BOOST_TEST(held.text("status") == "VALIDATING");
-  BOOST_TEST(call(system("another"), "POST", "/transfers", transfer("60")).text("status") == "VALIDATING");
+  // Two people have made each key, so each system has a sum of its own.
+  BOOST_TEST(call(system("another"), "POST", "/transfers", transfer("60")).text("status") == "CONFIRMED");
   const auto own = system("shop-web", "shop");
   BOOST_TEST(call(own, "POST", "/transfers", transfer("200")).status == 201);
   BOOST_TEST(call(own, "POST", "/transfers/" + held.text("id") + "/cancel", {{"reason", "not ours"}})
@@ -168,7 +169,7 @@ BOOST_FIXTURE_TEST_CASE(the_house_pays_in_a_merchants_name_alone_only_up_to_its_
       202);
   BOOST_TEST(approve(second, "mandate/erp").status == 200);
   BOOST_TEST(call(erp, "POST", "/transfers", transfer("300")).status == 201);
-  BOOST_TEST(of_account(of_shop, "balance") == "340.00");
+  BOOST_TEST(of_account(of_shop, "balance") == "280.00");
 }
 
 BOOST_FIXTURE_TEST_CASE(fundings_and_transfers_count_once_however_they_are_repeated, House) {

@@ -174,7 +174,7 @@ BOOST_AUTO_TEST_CASE(a_dozen_rules_for_a_hundred_thousand_payments) {
     for (const Micros length : {minute, hour, day})
       records.add(record_of(std::to_string(++n), counting(by, length)));
   RiskBook book;
-  std::mt19937_64 chance(1);
+  std::mt19937_64 chance(1);  // NOLINT(bugprone-random-generator-seed): each run has the same payments.
   const auto begun = std::chrono::steady_clock::now();
   constexpr int payments = 100'000;
   for (int i = 0; i < payments; ++i) {
@@ -245,7 +245,7 @@ struct Guarded : tests::LedgerByHand {
                          [&](const auto& one) { return one.second.row.kind == kind; });
   }
 };
-const std::string large = R"("check":"amount","currency":"XOF","above":"500","action":"hold")";
+constexpr const char* large = R"("check":"amount","currency":"XOF","above":"500","action":"hold")";
 }  // namespace
 
 BOOST_FIXTURE_TEST_SUITE(between_wallets, Guarded)
@@ -281,7 +281,7 @@ BOOST_AUTO_TEST_CASE(a_payment_that_two_people_reject_fails_as_fraud) {
 }
 
 BOOST_AUTO_TEST_CASE(a_payment_about_which_nobody_decides_expires) {
-  set_rule(large + R"(,"decide_within_s":600)");
+  set_rule(std::string(large) + R"(,"decide_within_s":600)");
   const auto held = transfer(501);
   now += 10 * minute - 1;
   BOOST_TEST(release().ended.empty());
@@ -372,7 +372,7 @@ BOOST_AUTO_TEST_CASE(
 BOOST_AUTO_TEST_CASE(a_rule_holds_from_its_approval_on_also_for_refunds_but_not_for_banks) {
   const auto before = transfer(600);
   BOOST_TEST(status(before) == "COMPLETED");
-  const std::string value = R"({"text":"so",)" + large + '}';
+  const std::string value = std::string(R"({"text":"so",)") + large + '}';
   const auto asked = book.rule_operations.change_record(
       {.caller = Caller::a_person("ada"), .kind = "risk_rule", .name = "large", .value = value}, batch);
   BOOST_REQUIRE(asked.refusals.empty());

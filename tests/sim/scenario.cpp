@@ -247,11 +247,15 @@ void Scenario::fund(AccountId account, std::int64_t amount, const std::string& k
                                                                  .idempotency_key = key + account.text(),
                                                                  .account = account,
                                                                  .amount = {amount, *currency_from("XOF")},
-                                                                 .reference = key + account.text()});
-  if (!funded.proposal.empty())
-    world_.ask<RecordsFound>(
-        process_->ledger(),
-        DecideRecord{Caller::a_person("kofi"), "funding", funded.proposal, true, sha256(funded.shown), ""});
+                                                                 .reference = key + "deposit"});
+  if (funded.refusal.code != Errc::ok)
+    verdict_.note("a deposit is refused: " + funded.refusal.detail.in(Lang::en));
+  if (funded.proposal.empty()) return;
+  const auto approved = world_.ask<RecordsFound>(
+      process_->ledger(),
+      DecideRecord{Caller::a_person("kofi"), "funding", funded.proposal, true, sha256(funded.shown), ""});
+  for (const Refusal& why : approved.refusals)
+    verdict_.note("a deposit is not approved: " + why.detail.in(Lang::en));
 }
 
 void Scenario::open_accounts() {

@@ -37,9 +37,9 @@ std::string account(int n) { return '\'' + to_string(Books::account(n).uuid) + "
 constexpr std::int64_t never = 1'000'000;
 
 struct History {
-  const std::string database = old_books->fresh(), url = old_books->url(database);
+  const std::string database = old_books.value().fresh(), url = old_books.value().url(database);
 
-  void run(const std::string& sql) const { old_books->run(database, sql); }
+  void run(const std::string& sql) const { old_books.value().run(database, sql); }
   void forge(const std::string& sql) const { run("set session_replication_role = replica; " + sql); }
   std::int64_t number(const std::string& sql) const {
     pqxx::connection db(url);
