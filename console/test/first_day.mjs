@@ -1,8 +1,8 @@
-// An empty production installation with two admins, a sandbox that plays its bank and its operator, and the steps of its set-up.
+// An empty staging installation with two admins and one copy of its ledger, a sandbox that plays its bank and its operator, and the steps of its set-up.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { chromium } from "playwright-core";
@@ -40,12 +40,8 @@ export class FirstDay {
     const config = ["--config", "etc/settled.toml"];
     const people = ["--person", "awa=Awa Diop", "--person", "kofi=Kofi Mensah"];
     const place = ["--name", "localhost", "--host", "127.0.0.1", "--http-port", port];
-    const init = ["init", ...config, ...people, ...place, "--daily-max", "XOF=1000000", "--replication", "accept_loss"];
+    const init = ["init", ...config, ...people, ...place, "--daily-max", "XOF=1000000", "--environment", "staging"];
     execFileSync(join(process.env.SETTLED_BIN, "settled"), init, { ...this.#options(), stdio: "pipe" });
-    const copy = join(this.folder, "copy-of-backup-key.asc");
-    renameSync(join(this.folder, "backup-key.asc"), copy);
-    const confirm = [...config, "server", "backup-key", "confirm", copy];
-    execFileSync(join(process.env.SETTLED_BIN, "settlectl"), confirm, { ...this.#options(), stdio: "pipe" });
     const bank = ["--tls", "--port", "0", "--data-dir", "bank", "--key-id", "settled"];
     this.sandbox = (await this.#serve("settled-sandbox", bank, { SETTLED_SANDBOX_KEY: this.secret }, "bank/sandbox.json")).url;
     await this.#serve("settled", config, { SETTLED_SETTLEMENT_WINDOWS: "always_open", GRPC_PORT: "0" }, "etc/data/endpoint.json");

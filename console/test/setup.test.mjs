@@ -1,4 +1,4 @@
-// Two admins set up an empty production installation from its checklist. The tests build on each other.
+// Two admins set up an empty installation from its checklist. The tests build on each other.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -694,7 +694,7 @@ BOOST_AUTO_TEST_CASE(api_key_and_secret_key_may_be_in_the_environment_themselves
   BOOST_TEST(loaded.problems.empty());
   BOOST_TEST(loaded.config.security.api_key.reveal() == key);
   BOOST_TEST(entry(loaded, "security.api_key").value == "*** (env:API_KEY)");
-  BOOST_TEST(loaded.config.security.secret_key.reveal() == secret_key.substr(11));
+  BOOST_TEST(loaded.config.security.secret_key.reveal() == std::string(40, 'k'));
   write("key", key + "\n");
   BOOST_TEST(load({}, {"API_KEY=file:key"}).config.security.api_key.reveal() == key);
   BOOST_TEST(contains(only_problem(load({"--environment", "production"}, {"API_KEY=" + key})),
