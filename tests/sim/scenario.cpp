@@ -376,10 +376,16 @@ void Scenario::plan_payouts() {
   const Currency francs = *currency_from("XOF");
   fund(shop_, 1'000, "for payouts ");
   for (const char* bic : {"FILASNDA", "FILBSNDA"}) {
-    OpenAccount treasury{"ops", {.kind = AccountKind::treasury, .bank = bic, .currency = francs}};
+    OpenAccount treasury{Caller::a_person("awa"),
+                         {.kind = AccountKind::treasury, .bank = bic, .currency = francs}};
     treasury.account.external_id = bic;
-    fund(world_.ask<AccountChanged>(process_->ledger(), treasury).account.id, chance.between(200, 1'500),
-         "at the start ");
+    const auto opened = world_.ask<AccountChanged>(process_->ledger(), treasury);
+    world_.ask<RecordsFound>(process_->ledger(),
+                             DecideRecord{Caller::a_person("kofi"), "account_terms", opened.proposal, true,
+                                          sha256(opened.shown), ""});
+    if (books_->accounts.at(opened.account.id).external_id != bic)
+      verdict_.fail("a treasury account has no number");
+    fund(opened.account.id, chance.between(200, 1'500), "at the start ");
     file_banks_.emplace_back(world_, verdict_, *process_, bic).trouble = chance.one_of(0, 50, 200);
   }
   process_->kill();
