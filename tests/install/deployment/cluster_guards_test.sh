@@ -65,8 +65,8 @@ test_an_older_database_is_in_quarantine_on_all_nodes_also_if_only_a_standby_has_
   paid_once_each 0 bank
   start_node a --lift-quarantine "$(sql "select quarantine_number from installation" "$books")"
   eventually answers_with 200 new_disk health/ready
-  eventually owns a
-  use a
+  use new_disk
+  eventually shows concerns "'restore_hold' in [one['kind'] for one in it['data']]"
   sign_off_the_recovery
   eventually paid_once_each 1 bank
 }
