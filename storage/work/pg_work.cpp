@@ -166,7 +166,7 @@ class WorkReading {
             .since = time_in(row[6]),
             .subject = id,
             .connector = text_in(row[5]),
-            .page = "payments/" + id};
+            .page = "activity/" + id};
   }
   pqxx::result payments(std::string_view amount, std::string_view since_and_more, std::string_view which) {
     return some(
