@@ -3,11 +3,11 @@
 
 declare -A pid_of port_of
 
-prepare_cluster() {
+prepare_cluster() { # more arguments for the bank
   start_postgres
   books=$(new_database books)
   sql "grant pg_monitor to settled"
-  run_bank bank
+  run_bank bank "$@"
   make_certificate ca
   make_certificate node 90 -CA ca.pem -CAkey ca.key
   local key

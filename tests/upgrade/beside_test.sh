@@ -5,7 +5,8 @@ source "$SETTLED_SOURCE/tests/install/cluster_fixture.sh"
 
 # The nodes `a` and `b` run in production, and their bank is a connector in the configuration file.
 start_the_release() {
-  prepare_cluster
+  prepare_cluster --tls
+  printf 'cacert = "%s"\n' "$PWD/bank/certificate.pem" >.curlrc
   sed -i -e '1i environment = "production"' -e '/^\[sandbox\]/,+2d' -e '/^\[security\]/a controls = 2' \
     -e '/^\[settlement\]/a windows = "always_open"' -e '/^\[cluster\]/a replication = "accept_loss"' node.toml
   cat >>node.toml <<TOML
@@ -15,6 +16,7 @@ on_behalf_max = ["XOF=1000000"]
 [[connector]]
 name = "dakar"
 url = "$(url_of bank)"
+ca_file = "bank/certificate.pem"
 key_id = "settled"
 secret = "file:hmac"
 banks = ["DAKRSNDA"]
