@@ -18,6 +18,10 @@ std::vector<Concern> stopped_keys(const Records& records, bool refuses_test_keys
   std::vector<Concern> all;
   for (const AccessKey& key : keys) {
     if (key.proposed || key.has_ended(now) || replaced.contains(key.id)) continue;
+    if (key.client == runtime_client) {
+      all.push_back({ConcernKind::stopped_keys, key.id, say_control("stops_key_of_own_name", key.id)});
+      continue;
+    }
     const KeyFault fault = fault_of(key, records, refuses_test_keys);
     if (fault == KeyFault::none) continue;
     const auto client = client_from(records, key.client, now);

@@ -229,6 +229,12 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
      "{key}",
      "la clé {key} de {client} est une clé de test, que la production refuse. Remplacez-la : settlectl key "
      "rotate {key}"},
+    {"stops_key_of_own_name",
+     "the key {key} is of a client named settled, which is the server's own name. Add a client of another "
+     "name, and remove that one",
+     "la clé {key} est celle d'un client nommé settled, qui est le nom du serveur lui-même. Ajoutez un "
+     "client "
+     "d'un autre nom, et supprimez celui-là"},
     {"stops_lone_key",
      "the key {key} of {client} was made by {maker} alone, so it only reads. Replace it: settlectl key "
      "rotate {key}",

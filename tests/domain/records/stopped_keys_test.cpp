@@ -52,5 +52,11 @@ BOOST_FIXTURE_TEST_CASE(a_test_key_is_stopped_in_production_and_not_in_staging, 
   BOOST_TEST(stopped(false) == "");
 }
 
+BOOST_FIXTURE_TEST_CASE(a_key_of_a_client_with_the_servers_own_name_pages, Upgraded) {
+  set("client", "settled", R"({"participant":"house","role":"operator"})");
+  add({.id = "namesake", .client = "settled"});
+  BOOST_TEST(stopped() == "namesake");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
 }  // namespace settled
