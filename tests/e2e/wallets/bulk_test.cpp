@@ -151,7 +151,7 @@ struct HeldPayroll {
 
 void in_database(const std::string& statement) {
   pqxx::connection db(Running::it->database_url());
-  pqxx::nontransaction(db).exec(statement);
+  pqxx::nontransaction(db).exec("set lock_timeout = 0; set statement_timeout = 0; " + statement);
 }
 /// The payloads of the events about a job, each with its kind.
 std::vector<json> events_of(const Reply& job) {
