@@ -1,6 +1,7 @@
 #include "runtime/cluster/follower.hpp"
 
 #include "runtime/cluster/repeat.hpp"
+#include "runtime/recovery/webhooks_ended.hpp"
 #include "telemetry/log.hpp"
 
 namespace settled {
@@ -69,6 +70,8 @@ void Follower::follow_primary() {
         !seen->keys_that_came_back(*records).empty() || !seen->identities_that_came_back(*records).empty();
     on_records_(*records);
   }
+  if (fresh || head.webhook_versions != before.webhook_versions)
+    keep_webhooks_ended(process_.config.storage.data_dir, primary_->ended_webhooks());
   share_sessions();
   primary_seen_.set({head, began});
   keys_at_ = began;

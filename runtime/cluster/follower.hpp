@@ -1,5 +1,5 @@
-// Keeps a node able to answer by itself: it follows keys, sessions and the quarantine in the database, and
-// watches the replica.
+// Keeps a node able to answer by itself: it follows keys, sessions, webhooks and the quarantine in the
+// database, and watches the replica.
 #pragma once
 #include "cluster/wire.hpp"
 #include "runtime/process/process.hpp"

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <mutex>
 #include <sstream>
 
 namespace settled {
@@ -23,10 +24,17 @@ std::vector<WebhookEnd> read_webhooks_ended(const std::filesystem::path& data_di
 }
 
 void keep_webhooks_ended(const std::filesystem::path& data_dir, const std::vector<WebhookEnd>& ends) {
+  if (ends.empty()) return;
+  static std::mutex file;  // On a node of a cluster, the webhook store and the follower both write it.
+  const std::scoped_lock lock(file);
   auto all = read_webhooks_ended(data_dir);
-  std::erase_if(all,
-                [&](const WebhookEnd& one) { return std::ranges::contains(ends, one.id, &WebhookEnd::id); });
-  all.append_range(ends);
+  for (const WebhookEnd& one : ends) {
+    const auto known = std::ranges::find(all, one.id, &WebhookEnd::id);
+    if (known == all.end())
+      all.push_back(one);
+    else
+      *known = {one.id, std::max(one.version, known->version), one.removed || known->removed};
+  }
   std::ostringstream out;
   for (const WebhookEnd& one : all)
     out << one.id.text() << ' ' << one.version << (one.removed ? " removed\n" : " changed\n");

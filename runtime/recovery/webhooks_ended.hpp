@@ -10,7 +10,7 @@ namespace settled {
 
 /// Returns the newest end of each webhook.
 std::vector<WebhookEnd> read_webhooks_ended(const std::filesystem::path& data_dir);
-/// Logs a warning if the file cannot be written, because the change itself is durable.
+/// Thread-safe. Logs a warning if the file cannot be written, because the change itself is durable.
 void keep_webhooks_ended(const std::filesystem::path& data_dir, const std::vector<WebhookEnd>& ends);
 
 }  // namespace settled

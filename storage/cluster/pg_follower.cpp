@@ -2,6 +2,7 @@
 
 #include "domain/digest.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/webhooks/pg_webhook_rows.hpp"
 #include "storage/write/pg_decision_reader.hpp"
 #include "text/encoding/hex.hpp"
 
@@ -19,8 +20,9 @@ bool PgFollower::outdated() const { return db_->outdated(); }
 
 PgFollower::Head PgFollower::head() {
   const auto row = pqxx::nontransaction(*db_).exec1(
-      "select (select last_seq from ledger_writers where writer = 0), i::text from installation i");
-  return {row[0].as<std::int64_t>(0), row[1].c_str()};
+      "select (select last_seq from ledger_writers where writer = 0), i::text, (select sum(version) from "
+      "webhooks) from installation i");
+  return {row[0].as<std::int64_t>(0), row[1].c_str(), row[2].as<std::int64_t>(0)};
 }
 
 std::optional<Records> PgFollower::records() {
@@ -29,6 +31,18 @@ std::optional<Records> PgFollower::records() {
       session.exec1("select count(*) from records")[0].as<std::string>();  // they are only added
   if (std::exchange(records_seen_, count) == count) return std::nullopt;
   return read_all_records(session);
+}
+
+std::vector<WebhookEnd> PgFollower::ended_webhooks() {
+  std::vector<WebhookEnd> ends;
+  for (const Webhook& one : webhooks_from(pqxx::nontransaction(*db_).exec("select * from webhooks"))) {
+    std::string& address = addresses_seen_.try_emplace(one.id, one.url).first->second;
+    const bool has_moved = std::exchange(address, one.url) != one.url;
+    const bool removed = one.state == WebhookState::removed;
+    if (has_moved || removed || one.state == WebhookState::disabled)
+      ends.push_back({one.id, one.version, removed});
+  }
+  return ends;
 }
 
 std::optional<BrowserSessions> PgFollower::exchange(const SessionChanges& changes, Micros oldest) {

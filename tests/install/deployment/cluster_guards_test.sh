@@ -71,6 +71,27 @@ test_an_older_database_is_in_quarantine_on_all_nodes_also_if_only_a_standby_has_
   eventually paid_once_each 1 bank
 }
 
+test_a_standby_repeats_the_end_of_a_webhook_after_a_restore() {
+  start_two_nodes
+  local name
+  declare -A hook
+  for name in removed moved kept; do
+    hook[$name]=$(api POST webhooks '{"url":"https://shop.invalid/events","types":["netting.changed"]}' | member 'it["id"]')
+  done
+  pg_dump "$books" >backup.sql
+  api DELETE "webhooks/${hook[removed]}"
+  eventually grep -q "${hook[removed]}" b/webhooks_ended
+  api PATCH "webhooks/${hook[moved]}" '{"url":"https://new.invalid/events"}' >said
+  eventually grep -q "${hook[moved]}" b/webhooks_ended
+  stop_node b
+  stop_node a
+  sql "drop database books with (force)"
+  psql -q "$(new_database books)" <backup.sql >/dev/null
+  start_node b
+  use b
+  eventually shows webhooks "{one['id']: one['state'] for one in it['data']} == {'${hook[moved]}': 'disabled', '${hook[kept]}': 'enabled'}"
+}
+
 name_standby() {
   sql "alter system set synchronous_standby_names = '$1'"
   sql "select pg_reload_conf()" >/dev/null
@@ -135,8 +156,8 @@ test_an_intermediate_authority_admits_its_own_nodes_and_no_others() {
   make_certificate root
   make_certificate ca 90 -CA root.pem -CAkey root.key
   make_certificate node 90 -CA root.pem -CAkey root.key
-  SETTLED_CLUSTER_ADDRESS=127.0.0.1:1 ends_with 0 settled --config node.toml config check
-  said 'other nodes will refuse cluster.certificate'
+  SETTLED_CLUSTER_ADDRESS=127.0.0.1:1 ends_with 78 settled --config node.toml config check
+  said 'other nodes would refuse cluster.certificate'
   make_certificate node 90 -CA ca.pem -CAkey ca.key
   start_node a
   start_node b
