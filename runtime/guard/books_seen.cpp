@@ -68,8 +68,10 @@ std::optional<Installation> BooksSeen::try_to_look(const std::string& database_u
     mark->go_back_to(begun ? SeenEvent{books.last_event, books.last_hash, books.era}
                            : SeenEvent{.era = books.era});
   }
+  // The start that has begun the quarantine may have failed before it has repeated and listed the lost
+  // changes.
   if (first || lifted || books.era != seen.era)
-    records_.set(std::make_shared<RecordsSeen>(data_dir_, books.id, !why.empty()));
+    records_.set(std::make_shared<RecordsSeen>(data_dir_, books.id, !why.empty() || has_lifted_));
   installation_ = books.id;
   // During the quarantine, people may bring the files of another node.
   if (books.era != 0 && (!payments()->has_told(books.era) || (first && found.quarantine)))

@@ -29,7 +29,7 @@ namespace settled {
 namespace {
 using namespace std::chrono_literals;
 
-bool has_recorded(caf::actor_system& actors, const LedgerActor& ledger, const ChangeRecord& change) {
+bool has_recorded(caf::actor_system& actors, const LedgerActor& ledger, const auto& change) {
   bool done = false;
   caf::scoped_actor self{actors};
   self->request(ledger, 60s, change)
@@ -39,17 +39,29 @@ bool has_recorded(caf::actor_system& actors, const LedgerActor& ledger, const Ch
 
 /// A restored backup brings back the keys, identities and clients that were ended after it. They end again
 /// before the port opens.
-void revoke_again(caf::actor_system& actors, const LedgerActor& ledger, const RecordType& type,
-                  const std::string& name, std::vector<std::string> keep_keys = {}) {
-  const ChangeRecord revocation{.caller = std::string(runtime_client),
-                                .kind = std::string(type.name),
-                                .name = name,
-                                .value = "",
-                                .reason = "restored backup: it was revoked before",
-                                .keep_keys = std::move(keep_keys)};
-  if (!has_recorded(actors, ledger, revocation))
-    throw StartFailure(EX_UNAVAILABLE, "the " + revocation.kind + ' ' + name +
-                                           " was revoked after this backup, and cannot be revoked again.");
+void revoke_again(PartContext& context, const RecordType& type, const std::string& name,
+                  std::vector<std::string> keep_keys = {}) {
+  const std::string kind(type.name), reason = "restored backup: it was revoked before";
+  const auto record = [&](const auto& change) {
+    if (!has_recorded(context.supervision.system(), context.actors.ledger, change))
+      throw StartFailure(EX_UNAVAILABLE, "the " + kind + ' ' + name +
+                                             " was revoked after this backup, and cannot be revoked again.");
+  };
+  const auto records = context.records.get();
+  // In the backup, it may only wait for its approval.
+  if (records->proposed(kind, name))
+    record(DecideRecord{.caller = Caller::a_person(std::string(runtime_client)),
+                        .kind = kind,
+                        .name = name,
+                        .approve = false,
+                        .reason = reason});
+  if (records->in_force(kind, name, from_now_on))
+    record(ChangeRecord{.caller = std::string(runtime_client),
+                        .kind = kind,
+                        .name = name,
+                        .value = "",
+                        .reason = reason,
+                        .keep_keys = std::move(keep_keys)});
 }
 
 /// Without its standby, a start waits at its first commit. The port is not open yet, so only the log can say
@@ -198,20 +210,20 @@ void wait_for_the_books(PartContext& context) {
   const Micros newest = std::max(end.last_event_at, time_of_id(end.newest_id)) + 1'000;
   // An id that is further ahead is from a clock that has jumped, and must not drag all others along.
   if (newest < context.clock() + micros(1h)) context.ids_from = newest;
+  if (const auto lost = context.books.records_seen().lost_for_the_list(); !lost.empty())
+    note_lost_payments(context.database_url.text(),
+                       [&lost](const auto& take) { std::ranges::for_each(lost, take); });
   for (const auto& key : context.books.records_seen().keys_that_came_back(*context.records.get()))
-    revoke_again(context.supervision.system(), context.actors.ledger, key_type, key);
+    revoke_again(context, key_type, key);
   for (const auto& name : context.books.records_seen().identities_that_came_back(*context.records.get()))
-    revoke_again(context.supervision.system(), context.actors.ledger, identity_type, name);
+    revoke_again(context, identity_type, name);
   for (const auto& name : context.books.records_seen().clients_that_came_back(*context.records.get())) {
     // The keys that its removal had revoked are revoked again by now. So the others were kept.
     std::vector<std::string> kept;
     for (const AccessKey& key : keys_made_by(*context.records.get(), name, context.clock()))
       kept.push_back(key.id);
-    revoke_again(context.supervision.system(), context.actors.ledger, client_type, name, std::move(kept));
+    revoke_again(context, client_type, name, std::move(kept));
   }
-  if (const auto lost = context.books.records_seen().lost_for_the_list(); !lost.empty())
-    note_lost_payments(context.database_url.text(),
-                       [&lost](const auto& take) { std::ranges::for_each(lost, take); });
   for (const auto& hold :
        context.books.holds_after_restore(*context.records.get(), context.database_url.text()))
     if (!has_recorded(context.supervision.system(), context.actors.ledger, hold))

@@ -78,10 +78,13 @@ class AfterARestore(Case):
         self.house.agree("client/reader", participant="house", role="viewer")
         seen, kept = (self.house.key_for("reader", ama) for _ in range(2))
         ama.put("mandate/awa", daily_max={"XOF": "2000000"}).ok(202)
+        self.house.agree("client/payer", participant="house", role="operator")
+        rejected, _ = (one.post("keys", client="payer").ok()["id"] for one in (self.awa, ama))
         hers = self.add_webhook(ama)
         removed, moved, untouched = (self.add_webhook(self.awa) for _ in range(3))
         self.house.back_up()
 
+        self.kofi.post(f"records/key/{rejected}/reject", reason="not needed").ok()
         self.awa.call("DELETE", removed).ok(204)
         self.awa.call("PATCH", moved, {"url": "https://new.invalid/events"}).ok()
         self.awa.post("clients/ama/remove", keep_keys=[kept.key_id]).ok()
@@ -89,7 +92,7 @@ class AfterARestore(Case):
         self.assertEqual(self.awa.call("GET", removed).status, 404)
         self.assertEqual([self.awa.get(one)["state"] for one in (moved, hers, untouched)], ["disabled", "paused", "enabled"])
         self.assertEqual([one.call("GET", "session").status for one in (ama, seen, kept)], [401, 401, 200])
-        self.assertEqual(self.house.proposed("mandate"), [])
+        self.assertEqual(self.house.proposed("mandate") + self.house.proposed("key"), [])
 
         self.awa.call("PATCH", moved, {"url": "https://new.invalid/events", "enabled": True}).ok()
         self.house.start()
