@@ -59,6 +59,7 @@ void start_webhooks(PartContext& context) {
       .ids = context.ids,
       .check_url = [only_public](const std::string& url) { return check_receiver_url(url, only_public); },
       .sender = sender,
+      .is_rehearsal = links.is_rehearsal,
       .records = links.records,
       .on_ended = std::bind_front(keep_webhooks_ended, data_dir)};
   context.actors.webhooks = context.supervision.start_with(

@@ -8,6 +8,7 @@
 #include "storage/pg/pg_results.hpp"
 #include "storage/webhooks/pg_client_events.hpp"
 #include "storage/webhooks/pg_webhook_rows.hpp"
+#include "text/catalogue/concerns.hpp"
 #include "text/catalogue/webhooks.hpp"
 #include "text/json/json_text.hpp"
 
@@ -66,6 +67,8 @@ class WebhookStore {
     auto found = find(tx, which);
     if (!found) return std::move(found.refusal());
     if (auto refusal = cannot_deliver_to(*found)) return refusal;
+    if (settings_.is_rehearsal)
+      return Refusal{Errc::illegal_transition, "", say_concern("concern_rehearsal")};
     tx.exec_params0("update webhooks set version = version + 1 where id = $1", to_string(which.id.uuid));
     return std::nullopt;
   }

@@ -23,6 +23,7 @@ struct WebhookStoreSettings {
   Ids ids;
   std::function<std::optional<Refusal>(const std::string& url)> check_url;
   WebhookSenderActor sender;
+  bool is_rehearsal = false;
   std::function<std::shared_ptr<const Records>()> records;
   /// Is called after the commit, and before the answer.
   std::function<void(const std::vector<WebhookEnd>&)> on_ended;

@@ -85,6 +85,8 @@ test_a_rehearsal_calls_no_bank_and_no_receiver_and_leaves_the_archive_alone() {
   start_development
   seals=$(sql 'select count(sealed_at) from seals' "$(database)")
   order PRACTICE >said || true
+  api POST "webhooks/$(api GET webhooks | member 'it["data"][0]["id"]')/test" >said
+  said illegal_transition rehearsal
   settlectl account fund 5 XOF --bank ABIDCIAB --kind vostro --reference IN-3 >said
   eventually counts 1 "(select from seals having count(sealed_at) > $seals) sealed_again"
   stop_settled
