@@ -77,7 +77,7 @@ use() {
   url=$(node_url "$1")
   export url
 }
-has_figure() { curl -s "$(node_url "$1")/metrics" | grep "^$2" >/dev/null; }
+has_figure() { curl -s -H "X-API-Key: $(<api_key)" "$(node_url "$1")/metrics" | grep "^$2" >/dev/null; }
 owns() { has_figure "$1" 'settled_cluster_owner 1'; }
 answers_with() { [[ $(curl -s -o said -w '%{http_code}' "$(node_url "$2")/api/v1/$3" "${@:4}") == "$1" ]]; } # status, node, path, for curl
 cluster_says() { settlectl server cluster >said 2>&1 || true && said "$@"; }

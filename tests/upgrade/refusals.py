@@ -13,14 +13,14 @@ from house import Case, Client, eventually
 
 class Refusal(Case):
     def contents(self):
-        """The ledger as SQL, and the files beside it apart from logs. A backup notes itself in the ledger, so it is made of a copy."""
+        """The ledger as SQL, and the files beside it apart from logs and locks. A backup notes itself in the ledger, so it is made of a copy."""
         data = self.house.data
         subprocess.run(["cp", "-a", data, "copy"], check=True)
         self.awa.ctl("--data-dir", "copy", "server", "backup", "copy/books.dump")
         ledger = subprocess.run(["pg_restore", "--file=-", "copy/books.dump"], capture_output=True, text=True, check=True).stdout
         shutil.rmtree("copy")
         files = {path: path.read_bytes() for path in data.rglob("*")
-                 if path.is_file() and path.suffix != ".log" and not path.is_relative_to(data / "postgres")}
+                 if path.is_file() and path.suffix not in (".log", ".lock") and not path.is_relative_to(data / "postgres")}
         return [line for line in ledger.splitlines() if not re.match(r"\\(un)?restrict ", line)], files
 
     def is_refused_untouched(self, flags, *words):
