@@ -17,7 +17,7 @@ std::vector<Concern> stopped_keys(const Records& records, bool refuses_test_keys
 
   std::vector<Concern> all;
   for (const AccessKey& key : keys) {
-    if (key.proposed || key.has_ended(now) || replaced.contains(key.id)) continue;
+    if (key.proposed || key.has_ended(now)) continue;
     if (key.client == runtime_client) {
       all.push_back({ConcernKind::stopped_keys, key.id, say_control("stops_key_of_own_name", key.id)});
       continue;
@@ -26,9 +26,14 @@ std::vector<Concern> stopped_keys(const Records& records, bool refuses_test_keys
     if (fault == KeyFault::none) continue;
     const auto client = client_from(records, key.client, now);
     if (!client && !is_built_in(key.client)) continue;
-    if (fault == KeyFault::test)
+    if (fault != KeyFault::test && client && client->scopes.within(reading_scopes())) continue;
+    // Its holder may count on the overlap of a rotation, and still use it.
+    if (replaced.contains(key.id))
+      all.push_back(
+          {ConcernKind::stopped_keys, key.id, say_control("stops_replaced_key", key.id, key.client)});
+    else if (fault == KeyFault::test)
       all.push_back({ConcernKind::stopped_keys, key.id, say_control("stops_test_key", key.id, key.client)});
-    else if (!client || !client->scopes.within(reading_scopes()))
+    else
       all.push_back({ConcernKind::stopped_keys, key.id,
                      say_control("stops_lone_key", key.id, key.client, key.made_alone_by)});
   }

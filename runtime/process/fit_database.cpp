@@ -18,7 +18,7 @@ constexpr const char* steps_of_the_upgrade =
     "  1. With the former release running, run `settlectl doctor`. A release before 0.4.0 lacks the steps "
     "1 to 3; take them right after the upgrade.\n"
     "  2. Replace each key that it names with `settlectl key rotate KEY --two-people`, and have a second "
-    "admin approve it.\n"
+    "admin approve it. Wait until its holder uses the new key, and revoke the old one.\n"
     "  3. Give a client of its own to each program that pays with a key of the configuration, and set the "
     "daily limits of your staff in [limits].\n"
     "  4. Write controls = 2 under [security], or set SETTLED_SECURITY_CONTROLS=2, and start this release.\n"

@@ -42,8 +42,12 @@ test_a_netting_pays_nothing_twice_and_keeps_to_the_daily_sum() {
   cases nettings
 }
 
-test_a_key_that_the_rules_stop_pages_until_it_is_replaced() {
-  cases stopped_keys
+test_a_key_that_the_rules_stop_pages_until_it_is_revoked() {
+  cases stopped_keys StoppedKeys
+}
+
+test_the_terminal_warns_of_the_last_second_admin() {
+  cases stopped_keys LastAdmin
 }
 
 test_nobody_takes_all_connections_sessions_or_streams() {

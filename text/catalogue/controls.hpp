@@ -209,10 +209,12 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
      "Cela attend une approbation : settlectl record approve account_terms {record}"},
     // What `doctor` says about the controls.
     {"too_few_people",
-     "fewer than two people can sign in to request and to approve. Revoke their expired keys: the two keys "
+     "fewer than two people can sign in to request and to approve. Revoke each key of theirs that has "
+     "expired. The two keys "
      "of the configuration then stand in, until they have enrolled two people",
-     "moins de deux personnes peuvent se connecter pour demander et approuver. Révoquez leurs clés expirées "
-     ": les deux clés de la configuration les remplacent alors, jusqu'à ce qu'elles aient inscrit deux "
+     "moins de deux personnes peuvent se connecter pour demander et approuver. Révoquez chacune de leurs "
+     "clés qui a expiré. "
+     "Les deux clés de la configuration les remplacent alors, jusqu'à ce qu'elles aient inscrit deux "
      "personnes"},
     {"play_money",
      "{amount} in {count} deposits were booked outside production. Check that a bank has this money, or "
@@ -235,6 +237,11 @@ inline constexpr auto control_catalogue = std::to_array<Phrase>({
      "la clé {key} est celle d'un client nommé settled, qui est le nom du serveur lui-même. Ajoutez un "
      "client "
      "d'un autre nom, et supprimez celui-là"},
+    {"stops_replaced_key",
+     "the key {key} of {client} is replaced, and does not pay during the overlap. When its holder uses the "
+     "new key, revoke it: settlectl key revoke {key}",
+     "la clé {key} de {client} est remplacée, et ne paie pas pendant le chevauchement. Quand son titulaire "
+     "utilise la nouvelle clé, révoquez-la : settlectl key revoke {key}"},
     {"stops_lone_key",
      "the key {key} of {client} was made by {maker} alone, so it only reads. Replace it: settlectl key "
      "rotate {key}",

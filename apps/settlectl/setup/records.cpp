@@ -119,11 +119,23 @@ int set_participant(const Context& context, const RecordFlags& o) {
   return put(context, o, "participant", value);
 }
 
+/// Taking a right away is immediate, so the warning follows the change. Only the institution's people get it.
+void warn_of_too_few_people(const Context& context) {
+  ApiClient api(context);
+  const auto answer = api.get("/api/v1/controls");
+  if (answer.status != 200) return;
+  const json controls = parsed(answer, api.url());
+  for (const json& finding : controls.at("findings"))
+    if (text(finding, "kind") == "people") print_err(say_control("too_few_people"));
+}
+
 int set_client(const Context& context, const RecordFlags& o) {
   json value{{"participant", o.participant}, {"role", o.role}, {"person", o.person}};
   if (!o.scopes.empty()) value["scopes"] = o.scopes;
   if (!o.title.empty()) value["name"] = o.title;
-  return put(context, o, "client", value);
+  const int code = put(context, o, "client", value);
+  warn_of_too_few_people(context);
+  return code;
 }
 
 void print_removal(const json& removal) {
@@ -157,6 +169,7 @@ int remove_client(const Context& context, const RecordFlags& o) {
       if (!confirmed(say_access("leaver_confirm"), say_control("theft_give_yes"))) return exit_failed;
     }
   const json removal = ask(o.dry_run);
+  warn_of_too_few_people(context);
   if (context.json) {
     std::puts(dumped(removal).c_str());
     return exit_ok;

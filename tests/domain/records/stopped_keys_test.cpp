@@ -30,11 +30,13 @@ struct Upgraded {
 };
 }  // namespace
 
-BOOST_FIXTURE_TEST_CASE(a_paying_key_that_one_person_has_made_pages_until_it_is_replaced, Upgraded) {
+BOOST_FIXTURE_TEST_CASE(a_paying_key_that_one_person_has_made_pages_until_it_has_ended, Upgraded) {
   add({.id = "alone", .client = "erp", .made_alone_by = "default"});
   BOOST_TEST(stopped() == "alone");
   BOOST_TEST((row_of(ConcernKind::stopped_keys).severity == Urgency::page));
   add({.id = "approved", .client = "erp", .replaces = "alone"});
+  BOOST_TEST(stopped() == "alone");
+  set("key", "alone", "");
   BOOST_TEST(stopped() == "");
 }
 
