@@ -27,6 +27,8 @@ TOML
   program=$SETTLED_RELEASE_BIN/settled start_node a
   program=$SETTLED_RELEASE_BIN/settled start_node b
   use b
+  SETTLED_API_KEY=$(<api_key)
+  export SETTLED_API_KEY PGPASSWORD=open-sesame
   eventually settlectl server cluster
   open_accounts
   # The release does not know this setting, and has read its configuration by now.
