@@ -45,8 +45,6 @@ endfunction()
 
 settled_tests(text ONE_THREAD LINK settled_text)
 settled_tests(domain ONE_THREAD LINK settled_domain)
-# The tests of windows need real time zones. The whole library `runtime` would compile most of the product.
-target_sources(domain_tests PRIVATE ${CMAKE_SOURCE_DIR}/runtime/time_zone.cpp)
 settled_tests(formats ONE_THREAD LINK settled_formats nlohmann_json::nlohmann_json)
 settled_tests(security LINK settled_security)
 settled_tests(telemetry LINK settled_telemetry)

@@ -19,7 +19,7 @@
 namespace settled {
 
 /// Returns local time minus UTC in an IANA time zone at a moment (seconds since 1970, UTC). Returns nullopt
-/// for an unknown zone. The system's time zones are in runtime/time_zone.hpp.
+/// for an unknown zone. The system's time zones are in domain/calendars/time_zone.hpp.
 using ZoneOffset =
     std::function<std::optional<std::chrono::seconds>(std::string_view zone, std::int64_t utc_seconds)>;
 

@@ -1,33 +1,30 @@
 #include "runtime/parts/own_books.hpp"
 
 #include "actors/treasurer.hpp"
+#include "domain/calendars/time_zone.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "runtime/policy.hpp"
-#include "runtime/time_zone.hpp"
 
 namespace settled {
 
 CoverSources cover_sources(PartContext& context) {
-  const ZoneOffset offset = [zones = std::make_shared<TimeZones>()](std::string_view zone, std::int64_t at) {
-    return zones->offset(zone, at);
-  };
-  const auto is_business_day = [offset, always = windows_are_always_open(context.config)](
+  const auto is_business_day = [always = windows_are_always_open(context.config)](
                                    const Records& records, Currency currency, Date day) {
     if (always) return true;
     const Rules rules = rules_from(records);
     const auto session = decide(rules.windows, rules.calendars,
                                 {currency, own_transfer_order({}, {}, {0, currency}).method,
                                  (utc_start_of(day) - one_day) / one_second, day},
-                                offset);
+                                system_zone_offset);
     return session.state == WindowState::none ? std::chrono::weekday(day).iso_encoding() <= 5
                                               : session.value_date == day;
   };
-  const auto opening_from = [offset, always = windows_are_always_open(context.config)](
+  const auto opening_from = [always = windows_are_always_open(context.config)](
                                 const Records& records, Currency currency, Method method, Micros at) {
     if (always) return at;
     const Rules rules = rules_from(records);
     const auto session =
-        decide(rules.windows, rules.calendars, {currency, method, at / one_second, {}}, offset);
+        decide(rules.windows, rules.calendars, {currency, method, at / one_second, {}}, system_zone_offset);
     return session.state == WindowState::open ? at : std::max(at, session.opens_at * one_second);
   };
   return {[&context] { return context.records.get(); }, is_business_day, context.clock, opening_from};

@@ -2,10 +2,10 @@
 #include "actors/rails/circuit_breaker.hpp"
 #include "connectors/bank_files/file_connector.hpp"
 #include "connectors/registry.hpp"
+#include "domain/calendars/time_zone.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "runtime/money_figures.hpp"
 #include "runtime/parts/connectors.hpp"
-#include "runtime/time_zone.hpp"
 #include "telemetry/log.hpp"
 
 #include <caf/event_based_actor.hpp>
@@ -210,8 +210,7 @@ void start_intake(PartContext& context) {
   IntakeSettings settings{
       .in_flight_max = context.config.settlement.max_in_flight,
       .policy = context.process.house_policy,
-      .zone_offset = [zones = std::make_shared<TimeZones>()](
-                         std::string_view zone, std::int64_t at) { return zones->offset(zone, at); },
+      .zone_offset = system_zone_offset,
       .clock = context.clock,
       .restarts = context.config.supervision.of(ActorKind::settlement),
       .ids = context.ids,

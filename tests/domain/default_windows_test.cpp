@@ -1,6 +1,6 @@
 #include "domain/calendars/default_windows.hpp"
 
-#include "runtime/time_zone.hpp"
+#include "domain/calendars/time_zone.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -12,10 +12,6 @@ using namespace settled;
 BOOST_AUTO_TEST_SUITE(default_windows_test)
 
 namespace {
-const ZoneOffset system_zones = [zones = std::make_shared<TimeZones>()](std::string_view zone,
-                                                                        std::int64_t at) {
-  return zones->offset(zone, at);
-};
 Date day(std::string_view text) { return date_from(text).value(); }
 std::int64_t utc(std::string_view date, int hour, int minute = 0) {
   return day(date).time_since_epoch().count() * std::int64_t{86'400} + hour * 3600 + minute * 60;
@@ -23,7 +19,7 @@ std::int64_t utc(std::string_view date, int hour, int minute = 0) {
 WindowAnswer ask(const char* code, std::int64_t at, Method method = Method::LOCAL_ACH) {
   static const auto windows = default_windows();
   static const auto calendars = default_calendars();
-  return decide(windows, calendars, {*currency_from(code), method, at, {}}, system_zones);
+  return decide(windows, calendars, {*currency_from(code), method, at, {}}, system_zone_offset);
 }
 bool open(const char* code, std::int64_t at) { return ask(code, at).state == WindowState::open; }
 /// The holidays of a year that keep a Monday to Friday closed, "MM-DD".
@@ -42,7 +38,7 @@ BOOST_AUTO_TEST_CASE(the_delivered_tables_are_sound) {
   const auto calendars = default_calendars();
   for (const auto& calendar : calendars) BOOST_TEST(problems(calendar).empty(), calendar.name);
   for (const auto& window : default_windows())
-    for (const auto& problem : problems(window, calendars, system_zones))
+    for (const auto& problem : problems(window, calendars, system_zone_offset))
       BOOST_TEST(problem.detail.in(Lang::en) == "", window.name << problem.field);
 }
 

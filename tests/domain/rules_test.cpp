@@ -1,7 +1,7 @@
 #include "domain/rules/rules.hpp"
 
+#include "domain/calendars/time_zone.hpp"
 #include "domain/settlements/reasons.hpp"
-#include "runtime/time_zone.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -14,11 +14,6 @@ BOOST_AUTO_TEST_SUITE(rules_test)
 namespace {
 Waiting waiting_of(const Admission& admission) {
   return admission.reasons.empty() ? Waiting::no : row_of(admission.reasons.front().reason.kind).waiting;
-}
-
-std::optional<std::chrono::seconds> system_zones(std::string_view zone, std::int64_t at) {
-  static TimeZones zones;
-  return zones.offset(zone, at);
 }
 
 struct Fixture {
@@ -41,7 +36,7 @@ struct Fixture {
     using namespace std::chrono;
     const sys_days day = year{2026} / November / day_of_november;
     const auto at = day + hours{hour} + minutes{minute};
-    return Judge{}(order, rules, policy, microseconds(at.time_since_epoch()).count(), system_zones);
+    return Judge{}(order, rules, policy, microseconds(at.time_since_epoch()).count(), system_zone_offset);
   }
 };
 }  // namespace
@@ -97,7 +92,7 @@ BOOST_AUTO_TEST_CASE(what_the_windows_say_is_forgotten_when_the_rules_change) {
   using namespace std::chrono;
   const auto noon = microseconds((sys_days{2026y / November / 20} + 12h).time_since_epoch()).count();
   Judge kept;
-  const auto waits = [&] { return waiting_of(kept(order, rules, policy, noon, system_zones)); };
+  const auto waits = [&] { return waiting_of(kept(order, rules, policy, noon, system_zone_offset)); };
   open("UTC", 8, 16);
   BOOST_CHECK(waits() == Waiting::no);
   open("UTC", 14, 16);
@@ -110,12 +105,12 @@ BOOST_AUTO_TEST_CASE(windows_and_calendars_have_a_limit_that_the_refusal_names) 
   auto window = rules.windows.front();
   for (std::size_t i = 1; i < windows_max; ++i) {
     window.name = "w" + std::to_string(i);
-    BOOST_REQUIRE(problems(rules, window, system_zones).empty());
+    BOOST_REQUIRE(problems(rules, window, system_zone_offset).empty());
     rules.windows.push_back(window);
   }
-  BOOST_TEST(problems(rules, window, system_zones).empty());  // it is there already
+  BOOST_TEST(problems(rules, window, system_zone_offset).empty());  // it is there already
   window.name = "one more";
-  const auto refused = problems(rules, window, system_zones);
+  const auto refused = problems(rules, window, system_zone_offset);
   BOOST_REQUIRE(refused.size() == 1U);
   BOOST_TEST(refused[0].detail.in(Lang::en) == "there are 100 windows already");
   BOOST_TEST(refused[0].allowed.in(Lang::en) == "at most 100 windows: change one of them");

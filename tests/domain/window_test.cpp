@@ -1,6 +1,6 @@
 #include "domain/calendars/window.hpp"
 
-#include "runtime/time_zone.hpp"
+#include "domain/calendars/time_zone.hpp"
 
 #include <boost/test/unit_test.hpp>
 
@@ -12,11 +12,6 @@ using namespace settled;
 BOOST_AUTO_TEST_SUITE(window_test)
 
 namespace {
-const ZoneOffset system_zones = [zones = std::make_shared<TimeZones>()](std::string_view zone,
-                                                                        std::int64_t at) {
-  return zones->offset(zone, at);
-};
-
 Date day(std::string_view text) {
   const auto date = date_from(text);
   BOOST_REQUIRE_MESSAGE(date, text << " is a date");
@@ -47,12 +42,13 @@ WindowDefinition abidjan() { return window("STAR", "Africa/Abidjan", {{480, 990,
 
 WindowAnswer ask(const std::vector<WindowDefinition>& windows, std::string_view now, const char* code = "XOF",
                  const std::vector<Calendar>& calendars = {}, std::optional<Date> not_before = {}) {
-  for (const auto& w : windows) BOOST_REQUIRE(problems(w, calendars, system_zones).empty());
-  return decide(windows, calendars, {currency(code), Method::LOCAL_ACH, utc(now), not_before}, system_zones);
+  for (const auto& w : windows) BOOST_REQUIRE(problems(w, calendars, system_zone_offset).empty());
+  return decide(windows, calendars, {currency(code), Method::LOCAL_ACH, utc(now), not_before},
+                system_zone_offset);
 }
 std::vector<std::string> fields(const WindowDefinition& w) {
   std::vector<std::string> out;
-  for (const auto& problem : problems(w, {}, system_zones)) out.push_back(problem.field);
+  for (const auto& problem : problems(w, {}, system_zone_offset)) out.push_back(problem.field);
   return out;
 }
 void check(const WindowAnswer& answer, WindowState state, std::string_view opens, std::string_view cut_off,
@@ -173,9 +169,9 @@ BOOST_AUTO_TEST_CASE(every_minute_of_both_change_days_is_open_or_shut_as_the_wal
   w.weekdays = {1, 2, 3, 4, 5, 6, 7};
   for (const auto* date : {"2026-03-29 00:00", "2026-10-25 00:00", "2026-06-01 00:00"})
     for (std::int64_t at = utc(date) - 7'200; at < utc(date) + 90'000; at += 60) {
-      const auto local = (at + system_zones("Europe/Paris", at)->count()) % 86'400 / 60;
-      const bool open =
-          decide({w}, {}, {currency("EUR"), Method::SEPA, at, {}}, system_zones).state == WindowState::open;
+      const auto local = (at + system_zone_offset("Europe/Paris", at)->count()) % 86'400 / 60;
+      const bool open = decide({w}, {}, {currency("EUR"), Method::SEPA, at, {}}, system_zone_offset).state ==
+                        WindowState::open;
       // The doubled half hour from 02:30 counts the second time only.
       const bool doubled = at >= utc("2026-10-25 00:30") && at < utc("2026-10-25 01:00");
       BOOST_TEST(open == (local >= 150 && local < 1020 && !doubled), utc_text(at));
@@ -198,8 +194,9 @@ BOOST_AUTO_TEST_CASE(the_more_specific_window_decides_and_expires_into_the_gener
   by_method.name = "SWIFT";
   by_method.method = Method::SWIFT;
   by_method.effective_to.reset();
-  const auto swift = decide({general, special, by_method}, {},
-                            {currency("XOF"), Method::SWIFT, utc("2026-03-30 10:00"), {}}, system_zones);
+  const auto swift =
+      decide({general, special, by_method}, {}, {currency("XOF"), Method::SWIFT, utc("2026-03-30 10:00"), {}},
+             system_zone_offset);
   BOOST_TEST(swift.window == "SWIFT");
 }
 
@@ -242,7 +239,7 @@ BOOST_AUTO_TEST_CASE(a_window_without_a_business_day_within_a_year_says_so_and_w
   w.calendar = "shut";
   const WindowQuestion noon{currency("TND"), Method::LOCAL_ACH, utc("2026-03-27 12:00"), {}};
   const auto reason = [&](const std::vector<WindowDefinition>& windows) {
-    const auto answer = decide(windows, {shut}, noon, system_zones);
+    const auto answer = decide(windows, {shut}, noon, system_zone_offset);
     BOOST_TEST(to_string(answer.state) == "none");
     return answer.reason.in(Lang::en);
   };
@@ -259,7 +256,7 @@ BOOST_AUTO_TEST_CASE(a_timetable_works_each_day_out_once_and_answers_as_a_new_on
   std::size_t looks = 0;
   const ZoneOffset counted = [&looks](std::string_view zone, std::int64_t at) {
     ++looks;
-    return system_zones(zone, at);
+    return system_zone_offset(zone, at);
   };
   HolidayRule easter{.name = "Easter Monday", .kind = HolidayKind::easter, .days = 1};
   const std::vector<Calendar> calendars{{"TARGET", {easter}}};
@@ -273,7 +270,7 @@ BOOST_AUTO_TEST_CASE(a_timetable_works_each_day_out_once_and_answers_as_a_new_on
       const WindowQuestion question{currency("EUR"), Method::SEPA, utc("2026-03-27 19:30"),
                                     day("2026-03-27") + std::chrono::days{ahead}};
       const auto answer = timetable.decide(question);
-      const auto fresh = decide({night, noon}, calendars, question, system_zones);
+      const auto fresh = decide({night, noon}, calendars, question, system_zone_offset);
       BOOST_TEST(answer.window == fresh.window);
       BOOST_TEST(answer.opens_at == fresh.opens_at);
       BOOST_TEST(answer.reason.in(Lang::en) == fresh.reason.in(Lang::en));
@@ -289,8 +286,9 @@ BOOST_AUTO_TEST_CASE(a_clock_that_cannot_be_read_keeps_its_window_shut) {
   auto lost = abidjan();
   lost.currency = currency("XOF");
   lost.zone = "Atlantis/Capital";
-  const auto answer = decide({always_open(), lost}, {},
-                             {currency("XOF"), Method::LOCAL_ACH, utc("2026-03-27 10:00"), {}}, system_zones);
+  const auto answer =
+      decide({always_open(), lost}, {}, {currency("XOF"), Method::LOCAL_ACH, utc("2026-03-27 10:00"), {}},
+             system_zone_offset);
   BOOST_TEST(to_string(answer.state) == "none");
   BOOST_TEST(answer.reason.in(Lang::en) == "STAR is closed: this system knows no time zone Atlantis/Capital");
 }
@@ -365,11 +363,11 @@ BOOST_AUTO_TEST_CASE(a_window_whose_calendar_is_missing_is_closed_and_says_so) {
   auto w = window("w", "Europe/Paris", {{0, 1440, 1440}});
   w.calendar = "TARGET";
   const WindowQuestion noon{currency("EUR"), Method::SEPA, utc("2026-03-25 12:00"), {}};
-  const auto answer = decide({w}, {}, noon, system_zones);
+  const auto answer = decide({w}, {}, noon, system_zone_offset);
   BOOST_CHECK(answer.state == WindowState::none);
   BOOST_TEST(answer.reason.in(Lang::en).find("there is no calendar \"TARGET\"") != std::string::npos);
   // One without a rule has no holidays.
-  BOOST_CHECK(decide({w}, {{"TARGET", {}}}, noon, system_zones).state == WindowState::open);
+  BOOST_CHECK(decide({w}, {{"TARGET", {}}}, noon, system_zone_offset).state == WindowState::open);
 }
 
 BOOST_AUTO_TEST_CASE(the_answer_holds_until_its_moment) {
@@ -377,11 +375,11 @@ BOOST_AUTO_TEST_CASE(the_answer_holds_until_its_moment) {
   const std::vector windows{window("w", "Europe/Paris", {{150, 700, 690}, {760, 1500, 1440}})};
   std::int64_t at = utc("2026-03-25 00:00");
   for (int i = 0; i < 200; ++i) {
-    const auto now = decide(windows, {}, {currency("EUR"), Method::SEPA, at, {}}, system_zones);
+    const auto now = decide(windows, {}, {currency("EUR"), Method::SEPA, at, {}}, system_zone_offset);
     const bool open = now.state == WindowState::open;
     const auto until = open ? now.next_cut_off : now.opens_at;
     BOOST_REQUIRE(until > at);
-    const auto last = decide(windows, {}, {currency("EUR"), Method::SEPA, until - 1, {}}, system_zones);
+    const auto last = decide(windows, {}, {currency("EUR"), Method::SEPA, until - 1, {}}, system_zone_offset);
     BOOST_TEST((last.state == WindowState::open) == open);
     BOOST_TEST(last.next_cut_off == now.next_cut_off);
     BOOST_TEST((last.value_date == now.value_date));
