@@ -21,6 +21,7 @@ include(cmake/options.cmake)
 include(cmake/migrations.cmake)
 include(cmake/version.cmake)
 include(cmake/proto.cmake)
+include(cmake/catalogue.cmake)
 
 # settled_library(NAME [DIR folder] [LINK target...]): every .cpp of the folder, which is NAME unless
 # DIR says another.
@@ -43,6 +44,8 @@ function(settled_library name)
 endfunction()
 
 settled_library(text LINK simdjson::simdjson PkgConfig::UTF8PROC)
+settled_write_catalogue_headers(${CMAKE_SOURCE_DIR} ${generated}/include)
+target_include_directories(settled_text PUBLIC ${generated}/include)
 settled_library(domain LINK settled_text)
 settled_library(formats LINK settled_domain pugixml::pugixml LibXml2::LibXml2 PkgConfig::ZIP)
 # ASan does not see an index that is past the end of a view or a string, but still inside its allocation. Only code

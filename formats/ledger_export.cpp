@@ -34,7 +34,7 @@ std::string account_title(const LedgerAccount& account, const TrialBalance& bala
   const std::string kind(to_string(account.kind));
   auto name = row == balance.rows.end() ? "" : row->second.name;
   if (!name.empty() && name != kind && account.kind != AccountKind::clearing) return name;
-  return Text(books_phrase("ledger_" + kind), {}).in(lang);
+  return Text(phrase_in(books_catalogue, "ledger_" + kind), {}).in(lang);
 }
 
 CellRows trial_balance_rows(const TrialBalance& balance, Lang lang) {

@@ -6,35 +6,47 @@
 // in the order in which the English words name the slots. ⚠ So if you change that order, change the calls. A
 // slot may stand twice, and other languages may name the slots in another order.
 // tests/text/catalogue_test.cpp checks that all languages have the same slots.
+//
+// The words stand in text/catalogue/orders.cpp, as `order_catalogue`. cmake/catalogue.cmake makes the header
+// "text/catalogue/orders.hpp" of that file, in the build folder. The header declares `say_order`.
 #pragma once
 #include "text/text.hpp"
 
 #include <algorithm>
 #include <array>
 #include <concepts>
+#include <span>
 #include <utility>
 
 namespace settled {
 
 /// The names of the slots, in the order in which the words name them first.
-constexpr std::vector<std::string_view> slots_of(std::string_view words) {
-  std::vector<std::string_view> slots;
-  for (auto open = words.find('{'); open != words.npos; open = words.find('{', open + 1)) {
-    const auto slot = words.substr(open + 1, words.find('}', open) - open - 1);
-    if (std::find(slots.begin(), slots.end(), slot) == slots.end()) slots.push_back(slot);
-  }
-  return slots;
-}
+std::vector<std::string_view> slots_of(std::string_view words);
+
+/// Returns the phrase with an id that is put together at run time. Throws std::out_of_range if there is none.
+const Phrase& phrase_in(std::span<const Phrase> phrases, std::string_view id);
+
+/// What a caller must know of a phrase. It stays the same when the phrase is reworded.
+struct PhraseShape {
+  std::string_view id;
+  std::size_t slots;
+};
+
+/// The shapes of a catalogue's phrases, in their order. The catalogue's header specialises this.
+template <const auto& phrases>
+inline constexpr std::array<PhraseShape, 0> shapes_of{};
 
 /// The id of a phrase of this catalogue with this number of slots. The compiler looks it up.
 template <const auto& phrases, std::size_t values>
 struct PhraseWith {
-  consteval PhraseWith(const char* id)
-      : phrase(std::find_if(phrases.begin(), phrases.end(), [id](const Phrase& p) { return p.id == id; })) {
-    if (phrase == phrases.end()) throw "the catalogue has no phrase with this id";
-    if (slots_of(phrase->words[0]).size() != values) throw "the phrase has another number of slots";
+  consteval PhraseWith(const char* id) {
+    const auto& shapes = shapes_of<phrases>;
+    const auto shape = std::ranges::find(shapes, std::string_view(id), &PhraseShape::id);
+    if (shape == shapes.end()) throw "the catalogue has no phrase with this id";
+    if (shape->slots != values) throw "the phrase has another number of slots";
+    phrase = phrases.data() + (shape - shapes.begin());
   }
-  const Phrase* phrase;
+  const Phrase* phrase = nullptr;
 };
 
 inline Text as_value(Text text) { return text; }

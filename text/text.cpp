@@ -11,8 +11,8 @@ constexpr std::string_view phrase_member = "phrase";
 
 /// Null: this version does not have it.
 const Phrase* phrase_of(const std::optional<std::string>& id) {
-  for (const auto phrases : catalogues())
-    for (const Phrase& phrase : phrases)
+  for (const Catalogue& each : catalogues)
+    for (const Phrase& phrase : each.phrases)
       if (phrase.id == id) return &phrase;
   return nullptr;
 }

@@ -1,5 +1,6 @@
 // Output for people: tables, colours, and progress that does not disturb a pipe.
 #pragma once
+#include "text/catalogue/titles.hpp"
 #include "text/text.hpp"
 
 #include <chrono>
@@ -41,6 +42,9 @@ void print_err(const Text& text);
 std::string grouped(long long number);
 /// "150000.50" as "150 000.50".
 std::string grouped(const std::string& decimal);
+
+/// Makes the title of a column: heading("col_state").
+inline constexpr const auto& heading = say_title;
 
 struct Column {
   Column(const Text& words) : title(in_own(words)) {}

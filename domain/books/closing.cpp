@@ -67,6 +67,7 @@ bool is_closed(const Records& records, Date day) {
 Text open_in_words(const Closing::Open& open) {
   std::string days;
   for (const std::string& one : open.days) days.append(days.empty() ? "" : ", ").append(one);
-  return {books_phrase("still_" + open.kind), {days.empty() ? as_value(open.count) : verbatim(days)}};
+  return {phrase_in(books_catalogue, "still_" + open.kind),
+          {days.empty() ? as_value(open.count) : verbatim(days)}};
 }
 }  // namespace settled

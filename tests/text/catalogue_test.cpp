@@ -6,6 +6,7 @@
 
 #include <boost/test/unit_test.hpp>
 
+#include <ranges>
 #include <set>
 #include <string>
 
@@ -16,7 +17,7 @@ BOOST_AUTO_TEST_SUITE(catalogue_test)
 namespace {
 std::vector<Phrase> all_phrases() {
   std::vector<Phrase> all;
-  for (const auto phrases : catalogues()) all.insert(all.end(), phrases.begin(), phrases.end());
+  for (const Catalogue& each : catalogues) all.append_range(each.phrases);
   return all;
 }
 }  // namespace
@@ -24,6 +25,15 @@ std::vector<Phrase> all_phrases() {
 BOOST_AUTO_TEST_CASE(each_phrase_has_an_id_of_its_own) {
   std::set<std::string_view> ids;
   for (const Phrase& phrase : all_phrases()) BOOST_TEST(ids.insert(phrase.id).second, phrase.id);
+}
+
+BOOST_AUTO_TEST_CASE(the_generated_headers_have_the_id_and_the_slots_of_each_phrase) {
+  BOOST_TEST(all_phrases().size() > 1000U);
+  for (const Catalogue& each : catalogues)
+    for (const auto& [phrase, shape] : std::views::zip(each.phrases, each.shapes)) {
+      BOOST_TEST(shape.id == phrase.id);
+      BOOST_TEST(shape.slots == slots_of(phrase.words[0]).size(), phrase.id);
+    }
 }
 
 BOOST_AUTO_TEST_CASE(all_languages_have_the_same_slots) {

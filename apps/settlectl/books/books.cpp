@@ -208,7 +208,8 @@ int close_books(const Context& context, Parameters& given) {
     print_json({asked.is_null() ? closing : asked});
     return exit_ok;
   }
-  print(Text(books_phrase("period_is_" + text(closing, "state")), {verbatim(text(closing, "period"))}));
+  print(Text(phrase_in(books_catalogue, "period_is_" + text(closing, "state")),
+             {verbatim(text(closing, "period"))}));
   for (const json& open : closing.at("open")) print(verbatim("  " + text(open, "sentence")), Colour::yellow);
   if (!asked.is_null()) print_proposal(asked);
   return exit_ok;

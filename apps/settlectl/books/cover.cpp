@@ -36,7 +36,7 @@ void print_cover(const json& cover) {
                                      {"vostros", "vostro"},
                                      {"payments_in_transit", "transit"},
                                      {"suspense", "suspense"}})
-    table.add({"  " + in_own({books_phrase(std::string("ledger_") + kind), {}}),
+    table.add({"  " + in_own({phrase_in(books_catalogue, std::string("ledger_") + kind), {}}),
                figure(cover.at("owed_in"), member), ""});
   for (const json& one : cover.at("corrections"))
     table.add({"  " + in_own(say_books("check_of_which", text(one, "sentence"))), figure(one, "amount"),
@@ -56,7 +56,7 @@ void print_cover(const json& cover) {
 
 void print_days(const std::vector<json>& all) {
   const auto result = [](const json& one) {
-    return in_own({books_phrase("cover_is_" + text(one, "state")), {}});
+    return in_own({phrase_in(books_catalogue, "cover_is_" + text(one, "state")), {}});
   };
   const auto held = [](const json& one) { return one.at("surplus").is_null() ? "" : figure(one, "held"); };
   print_table(all, {{"DATE", "date"},

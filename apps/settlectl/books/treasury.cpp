@@ -22,7 +22,7 @@ struct TreasuryFlags {
 
 void print_own_transfers(const Context& context, const std::vector<json>& all) {
   const auto state = [](const json& one) {
-    return in_own({books_phrase("own_is_" + text(one, "state")), {}});
+    return in_own({phrase_in(books_catalogue, "own_is_" + text(one, "state")), {}});
   };
   print_list(context, all, say_ctl("ctl_empty_list"),
              {{"ID", "id"},

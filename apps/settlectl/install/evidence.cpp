@@ -99,8 +99,8 @@ int check_evidence(const Context& context, const std::string& file, const std::s
                       found.last_sealed_at));
   print(say_history("evidence_rows", grouped(found.rows)));
   for (const auto& [currency, state, owed, held] : found.covers)
-    print(say_books("ctl_proof_says", currency, Text(books_phrase("cover_is_" + state), {}), grouped(owed),
-                    grouped(held)),
+    print(say_books("ctl_proof_says", currency, Text(phrase_in(books_catalogue, "cover_is_" + state), {}),
+                    grouped(owed), grouped(held)),
           state == "covered" ? Colour::plain : Colour::red);
   if (!whole) print(say_history("details_missing"), Colour::yellow);
   if (whole && std::ranges::any_of(found.files, is_encrypted)) print(say_history("details_encrypted"));

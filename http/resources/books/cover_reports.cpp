@@ -6,7 +6,7 @@
 namespace settled {
 namespace {
 std::string result_in_words(const Cover& cover, Lang lang) {
-  return Text(books_phrase("cover_is_" + std::string(to_string(cover.state()))), {}).in(lang);
+  return Text(phrase_in(books_catalogue, "cover_is_" + std::string(to_string(cover.state()))), {}).in(lang);
 }
 
 /// Returns an empty text while a statement is missing.
@@ -40,7 +40,7 @@ ReportTable table_of_day(const Cover& cover, Lang lang) {
 }  // namespace
 
 Text correction_in_words(CorrectionKind kind) {
-  return {books_phrase("correction_" + std::string(to_string(kind))), {}};
+  return {phrase_in(books_catalogue, "correction_" + std::string(to_string(kind))), {}};
 }
 
 std::vector<ReportTable> tables_of_day(const std::vector<CoverView>& checks, Lang lang) {

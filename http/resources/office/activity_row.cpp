@@ -77,7 +77,7 @@ std::vector<SheetCell> activity_titles(Lang lang) {
         say_office("export_amount"), say_office("export_currency"), say_office("export_fee"),
         say_office("export_payer"), say_office("export_payer_id"), say_office("export_payee"),
         say_office("export_payee_id"), say_office("export_reference"), say_office("export_purpose"),
-        verbatim("ID"), heading("col_state")})
+        verbatim("ID"), say_title("col_state")})
     titles.push_back({title.in(lang)});
   return titles;
 }
