@@ -3,24 +3,45 @@
 #include "text/encoding/utf8.hpp"
 
 #include <array>
+#include <cerrno>
+#include <iconv.h>
+#include <map>
+#include <memory>
+#include <system_error>
+#include <utility>
 
 namespace settled {
 namespace {
-constexpr char32_t replacement_character = 0xFFFD;
-
-char32_t of_windows(unsigned char byte) {
-  // 0x80 to 0x9F; the other bytes are the code points of Latin-1.
-  constexpr std::array<char32_t, 32> special{0x20AC, 0xFFFD, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021,
-                                             0x02C6, 0x2030, 0x0160, 0x2039, 0x0152, 0xFFFD, 0x017D, 0xFFFD,
-                                             0xFFFD, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022, 0x2013, 0x2014,
-                                             0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0xFFFD, 0x017E, 0x0178};
-  return byte >= 0x80 && byte < 0xA0 ? special.at(byte - 0x80U) : char32_t{byte};
+const char* iconv_name(Encoding encoding) {
+  switch (encoding) {
+    case Encoding::utf8:
+      return "UTF-8";
+    case Encoding::utf16_little:
+      return "UTF-16LE";
+    case Encoding::utf16_big:
+      return "UTF-16BE";
+    case Encoding::windows:
+      return "WINDOWS-1252";
+    case Encoding::latin9:
+      return "ISO-8859-15";
+  }
+  std::unreachable();
 }
 
-char32_t of_latin9(unsigned char byte) {
-  constexpr std::u32string_view latin1 = U"¤¦¨´¸¼½¾", latin9 = U"€ŠšŽžŒœŸ";
-  const auto at = latin1.find(char32_t{byte});
-  return at == latin1.npos ? char32_t{byte} : latin9[at];
+/// Returns this thread's converter. It is kept, because opening one costs more than converting a cell of a
+/// sheet. None of our encodings has a state, so all texts can share it.
+iconv_t converter_from(Encoding encoding) {
+  using Converter = std::unique_ptr<void, decltype([](iconv_t opened) { iconv_close(opened); })>;
+  thread_local std::map<Encoding, Converter> converters;
+  auto& converter = converters[encoding];
+  if (!converter) {
+    iconv_t opened = iconv_open("UTF-8", iconv_name(encoding));
+    if (opened == reinterpret_cast<iconv_t>(-1))
+      throw std::system_error(errno, std::generic_category(),
+                              std::string("iconv from ") + iconv_name(encoding));
+    converter.reset(opened);
+  }
+  return converter.get();
 }
 }  // namespace
 
@@ -33,41 +54,28 @@ Encoding encoding_by_start(std::string_view start) {
 
 std::string Utf8From::convert(std::string_view piece, bool last) {
   if (encoding_ == Encoding::utf8) return std::string(piece);
-  if (encoding_ == Encoding::utf16_little || encoding_ == Encoding::utf16_big) {
-    rest_ += piece;
-    return from_utf16(last);
-  }
+  constexpr std::string_view replacement = "\uFFFD";
+  const std::size_t unit = encoding_ == Encoding::utf16_little || encoding_ == Encoding::utf16_big ? 2 : 1;
+  iconv_t converter = converter_from(encoding_);
+  rest_ += piece;
+  char* in = rest_.data();
+  std::size_t in_left = rest_.size();
+  std::array<char, 16'384> buffer;
   std::string text;
-  text.reserve(piece.size() + piece.size() / 8);
-  for (const char c : piece) {
-    const auto byte = static_cast<unsigned char>(c);
-    append_utf8(text, encoding_ == Encoding::windows ? of_windows(byte) : of_latin9(byte));
-  }
-  return text;
-}
-
-std::string Utf8From::from_utf16(bool last) {
-  const std::size_t high = encoding_ == Encoding::utf16_big ? 0 : 1;
-  const auto unit = [&](std::size_t at) {
-    return static_cast<char32_t>(static_cast<unsigned char>(rest_[at + high]) << 8U |
-                                 static_cast<unsigned char>(rest_[at + 1 - high]));
-  };
-  std::string text;
-  std::size_t at = 0;
-  for (; at + 2 <= rest_.size(); at += 2) {
-    char32_t c = unit(at);
-    if (c >= 0xD800 && c < 0xDC00) {
-      if (at + 4 > rest_.size()) break;
-      if (const char32_t low = unit(at + 2); low >= 0xDC00 && low < 0xE000) {
-        c = 0x10000 + ((c - 0xD800) << 10U) + (low - 0xDC00);
-        at += 2;
-      }
+  for (int error = 0; in_left > 0 && error != EINVAL;) {  // EINVAL: the piece ends inside a character
+    char* out = buffer.data();
+    std::size_t out_left = buffer.size();
+    error = iconv(converter, &in, &in_left, &out, &out_left) == static_cast<std::size_t>(-1) ? errno : 0;
+    text.append(buffer.data(), out);
+    if (error == EILSEQ) {
+      text += replacement;
+      in += unit;
+      in_left -= unit;
     }
-    append_utf8(text, c >= 0xD800 && c < 0xE000 ? replacement_character : c);
   }
-  rest_.erase(0, at);
+  rest_.erase(0, rest_.size() - in_left);
   if (last && !rest_.empty()) {
-    append_utf8(text, replacement_character);
+    text += replacement;
     rest_.clear();
   }
   return text;

@@ -22,14 +22,13 @@ Encoding encoding_by_start(std::string_view start);
 class Utf8From {
  public:
   explicit Utf8From(Encoding encoding) : encoding_(encoding) {}
-  /// Half a character at the end of the `last` piece becomes U+FFFD. Bytes that are said to be UTF-8 are not
-  /// checked.
+  /// What is no character becomes U+FFFD, and so does half a character at the end of the `last` piece. Bytes
+  /// that are said to be UTF-8 are not checked.
   std::string convert(std::string_view piece, bool last = true);
 
  private:
-  std::string from_utf16(bool last);
   Encoding encoding_;
-  std::string rest_;
+  std::string rest_;  // the start of a character, at the end of the piece before
 };
 
 /// The text itself if it is UTF-8. Otherwise it is read as Windows-1252, which older spreadsheets write.

@@ -2,7 +2,12 @@
 
 #include "text/encoding/plain_text.hpp"
 
+#include <simdjson.h>
+
 #include <algorithm>
+#include <array>
+#include <span>
+#include <utf8proc.h>
 
 namespace settled {
 namespace {
@@ -10,69 +15,47 @@ bool control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F;
 
 /// A letter goes before it, because hidden_in refuses a text of blanks only.
 bool cannot_be_shown(std::string_view character) { return !hidden_in('x' + std::string(character)).empty(); }
+
+struct Utf8Character {
+  char32_t code_point = 0;
+  std::size_t length = 0;  // 0: the bytes are not UTF-8
+};
+
+/// REQUIRES: !bytes.empty().
+Utf8Character decode_first(std::string_view bytes) {
+  const auto* first = reinterpret_cast<const utf8proc_uint8_t*>(bytes.data());
+  if (*first < 0x80) return {*first, 1};  // most text is ASCII, and a call costs more than this check
+  utf8proc_int32_t code_point = 0;
+  const auto length = utf8proc_iterate(first, std::ssize(bytes), &code_point);
+  if (length < 0) return {};
+  return {static_cast<char32_t>(code_point), static_cast<std::size_t>(length)};
+}
 }  // namespace
 
 std::size_t utf8_length(std::string_view bytes, std::size_t at) {
-  const auto byte = [&](std::size_t i) {
-    return at + i < bytes.size() ? static_cast<unsigned char>(bytes[at + i]) : 0U;
-  };
-  const auto follows = [&](std::size_t i, unsigned least = 0x80, unsigned most = 0xBF) {
-    return byte(i) >= least && byte(i) <= most;
-  };
-  const unsigned lead = byte(0);
-  if (lead < 0x80) return at < bytes.size() ? 1 : 0;
-  if (lead >= 0xC2 && lead <= 0xDF) return follows(1) ? 2 : 0;
-  if (lead >= 0xE0 && lead <= 0xEF)  // E0: no overlong form; ED: no surrogate
-    return follows(1, lead == 0xE0 ? 0xA0 : 0x80, lead == 0xED ? 0x9F : 0xBF) && follows(2) ? 3 : 0;
-  if (lead >= 0xF0 && lead <= 0xF4)
-    return follows(1, lead == 0xF0 ? 0x90 : 0x80, lead == 0xF4 ? 0x8F : 0xBF) && follows(2) && follows(3) ? 4
-                                                                                                          : 0;
-  return 0;
+  return at < bytes.size() ? decode_first(bytes.substr(at)).length : 0;
 }
 
-bool valid_utf8(std::string_view bytes) {
-  for (std::size_t at = 0; at < bytes.size();) {
-    const auto length = utf8_length(bytes, at);
-    if (length == 0) return false;
-    at += length;
-  }
-  return true;
-}
+bool valid_utf8(std::string_view bytes) { return simdjson::validate_utf8(bytes.data(), bytes.size()); }
 
 std::optional<std::u32string> decode_utf8(std::string_view bytes) {
   std::u32string out;
   out.reserve(bytes.size());
-  for (std::size_t at = 0; at < bytes.size();) {
-    const auto length = utf8_length(bytes, at);
+  while (!bytes.empty()) {
+    const auto [code_point, length] = decode_first(bytes);
     if (length == 0) return std::nullopt;
-    const auto byte = [&](std::size_t i) {
-      return static_cast<char32_t>(static_cast<unsigned char>(bytes[at + i]));
-    };
-    char32_t c = length == 1 ? byte(0) : byte(0) & (0x7FU >> length);
-    for (std::size_t i = 1; i < length; ++i) c = c << 6 | (byte(i) & 0x3F);
-    out.push_back(c);
-    at += length;
+    out.push_back(code_point);
+    bytes.remove_prefix(length);
   }
   return out;
 }
 
-void append_utf8(std::string& out, char32_t c) {
-  const auto put = [&out](char32_t bits) {
-    out.push_back(static_cast<char>(static_cast<unsigned char>(bits)));
-  };
-  if (c < 0x80) return put(c);
-  if (c < 0x800) {
-    put(0xC0 | c >> 6);
-  } else {
-    if (c < 0x10000) {
-      put(0xE0 | c >> 12);
-    } else {
-      put(0xF0 | c >> 18);
-      put(0x80 | (c >> 12 & 0x3F));
-    }
-    put(0x80 | (c >> 6 & 0x3F));
-  }
-  put(0x80 | (c & 0x3F));
+void append_utf8(std::string& out, char32_t code_point) {
+  if (code_point < 0x80) return out.push_back(static_cast<char>(code_point));
+  std::array<utf8proc_uint8_t, 4> bytes{};
+  const auto length = utf8proc_encode_char(static_cast<utf8proc_int32_t>(code_point), bytes.data());
+  for (const auto byte : std::span(bytes).first(static_cast<std::size_t>(length)))
+    out.push_back(static_cast<char>(byte));
 }
 
 std::size_t character_count(std::string_view text) {
