@@ -1,5 +1,5 @@
-# Which files the compiler reads as one (docs/decisions/0037-the-files-of-a-folder-are-compiled-together.md): those
-# of a folder, or of the folders in one line of this list.
+# Which files the compiler reads as one (docs/decisions/build.md): those of a folder, or of the folders in one line
+# of this list.
 option(CMAKE_UNITY_BUILD "compile the files of a folder together" ON)
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 24)
 

@@ -4,7 +4,7 @@
 // It is made of the client's name and the idempotency key, and of nothing that we choose. Suppose that an old
 // backup was restored, and the ledger has lost an order. If the client sends the order again, it gets the
 // same reference. The bank then reports what became of the payment instead of paying again
-// (docs/decisions/0020-our-reference-is-made-of-the-key.md).
+// (docs/decisions/idempotency.md).
 #pragma once
 #include "domain/ids.hpp"
 

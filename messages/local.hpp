@@ -1,5 +1,5 @@
 // Messages never leave this process. So CAF does not need to know how to write them as bytes
-// (docs/decisions/0025-messages-have-no-wire-form.md).
+// (docs/decisions/actors.md).
 #pragma once
 #include <caf/allowed_unsafe_message_type.hpp>
 

@@ -22,7 +22,7 @@
 // A transfer is dead, so that the settlement may get a new one, if the hub does not know its id (3208), and
 // still does not know it when the transfer would have expired. An SDK that accepts quotes by itself works as
 // well, but a payment whose first answer is lost then needs a person.
-// docs/decisions/0036-a-mojaloop-transfer-takes-two-sends.md has the reasons.
+// docs/decisions/rails.md has the reasons.
 #pragma once
 #include "connectors/connector_type.hpp"
 #include "connectors/mojaloop_sdk/sdk_answer.hpp"

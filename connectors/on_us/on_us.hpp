@@ -1,5 +1,5 @@
 // The connector "on_us": payer and payee both have their accounts with us. Nothing leaves: the ledger settles
-// the order in its first commit. See docs/decisions/0018-an-on-us-order-settles-in-one-commit.md.
+// the order in its first commit. See docs/decisions/settlements.md.
 #pragma once
 #include "connectors/connector_type.hpp"
 

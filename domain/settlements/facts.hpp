@@ -2,7 +2,7 @@
 //
 // Banks tell one event several times: in a report, in an advice, in the statement. Facts of one channel add
 // up. Channels are joined: the one that has told most counts. So no order of their arrival books anything
-// twice. docs/decisions/0053-what-happened-outside-is-a-list-of-facts.md has the reasons.
+// twice. docs/decisions/attempts.md has the reasons.
 #pragma once
 #include "domain/settlements/settlement.hpp"
 

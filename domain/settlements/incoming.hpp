@@ -1,5 +1,5 @@
-// Payments that another house begins (docs/decisions/0059-an-incoming-payment-is-a-settlement.md). The
-// `obligation_id` of their order is the rail's id.
+// Payments that another house begins (docs/decisions/settlements.md). The `obligation_id` of their order is
+// the rail's id.
 #pragma once
 
 #include "domain/settlements/settlement.hpp"

@@ -2,7 +2,7 @@
 // key are settlements of their own. Each names the first try, so the ledger can read all of them.
 //
 // A new try is judged by what is known of the others. What becomes known later stops the tries that have not
-// left: Settlement::stopped. docs/decisions/0054-one-obligation-many-tries.md has the reasons.
+// left: Settlement::stopped. docs/decisions/attempts.md has the reasons.
 #pragma once
 #include "domain/settlements/facts.hpp"
 

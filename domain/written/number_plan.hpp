@@ -1,4 +1,4 @@
-// What the phone numbers of each country look like (docs/decisions/0028-phone-numbers.md).
+// What the phone numbers of each country look like (docs/decisions/texts.md).
 #pragma once
 #include "domain/records/record.hpp"
 

@@ -11,7 +11,7 @@
 //   WAITING   Nothing is written yet: the batch before is not durable, or the batch is small. next_durable()
 //             writes a small batch itself, because that is faster than to wake another thread.
 //   AHEAD     A second connection writes the batch's new rows while the first one commits the batch before.
-//             They become visible only with their own COMMIT (decision 0024).
+//             They become visible only with their own COMMIT (docs/decisions/ledger-writer.md).
 //   WRITING   The batch before is durable. The rest of the rows and COMMIT are on their way. The store waits
 //             for a database that is away, and finds out what became of a COMMIT whose answer was lost.
 //

@@ -139,7 +139,7 @@ struct NettedBefore {
 };
 
 /// The part of the store that GroupCommit uses. Two batches can be on their way at once, each in a lane of
-/// its own: a connection that writes (decision 0024).
+/// its own: a connection that writes (docs/decisions/ledger-writer.md).
 class BatchStore {
  public:
   virtual ~BatchStore() = default;

@@ -1,6 +1,6 @@
 // Keeps outside the database which event of the ledger this node has seen last. A database that ends before
 // this event, or has another event in its place, is an older copy. Payments that were sent since then must
-// not be sent again (docs/decisions/0017-how-far-the-books-went-is-kept-outside.md).
+// not be sent again (docs/decisions/recovery.md).
 #pragma once
 #include "domain/digest.hpp"
 #include "storage/installation.hpp"

@@ -1,5 +1,5 @@
 // NSS holds all private keys that sign, because xmlsec reaches a PKCS#11 token only through it
-// (docs/decisions/0045-nss-signs.md). For this folder only.
+// (docs/decisions/build.md). For this folder only.
 #pragma once
 #include "security/openssl_owner.hpp"
 #include "security/signing/signer.hpp"

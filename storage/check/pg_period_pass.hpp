@@ -1,5 +1,5 @@
 // Proves a period in one pass: its rows are read once, and the rules, the chain of events and the tree of the
-// seal are computed from that reading (docs/decisions/0056).
+// seal are computed from that reading (docs/decisions/history.md).
 //
 // The pass can only say "right". It may be stricter than the rules of pg_verify.hpp, and never milder. If it
 // has a doubt, those rules decide, and name the fault.

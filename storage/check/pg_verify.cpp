@@ -139,7 +139,7 @@ constexpr SqlCheck checks[] = {
              s.status
       from settlement_transactions s
       where (s.status in ('COMPLETED','FAILED','ROLLED_BACK')) <> (s.finalized_at is not null))"},
-    // Rows that foreign keys would refuse (docs/decisions/0006).
+    // Rows that foreign keys would refuse (docs/decisions/postgresql.md).
     {"orphan entry", R"(
       select 'acc:' || e.account_id || ' entry ' || e.version, 'its account and its journal entry',
              case when a.id is null then 'no such account' else 'no journal entry jrn:' || e.journal_id end
@@ -245,7 +245,7 @@ constexpr SqlCheck checks[] = {
 #undef OPEN
 
 constexpr SqlCheck audits[] = {
-    // The later order should have been refused (docs/decisions/0030). The event log has the order of the two.
+    // The later order should have been refused. The event log has the order of the two.
     // Not reported: a later order of a release that did not record allow_repeat; money that went back; and an
     // earlier order that had ended unpaid when the later one came, and that people have booked late.
     {"paid twice", R"(

@@ -189,7 +189,7 @@ void compare_one(const pqxx::row& row, KnownBanks& banks, Verdict& verdict) {
   const std::string currency = row["currency"].c_str();
   const std::string creditor = row[collected ? "from_bank" : "to_bank"].c_str();
   const bool on_us = row["on_us"].as<bool>();
-  // Rows from before docs/decisions/0020 have a reference made of their id. Their bank knows them by it.
+  // The oldest rows have a reference made of their id. Their bank knows them by it.
   if (const auto expected = bank_reference_of(row["caller"].c_str(), row["idem_key"].c_str());
       reference != expected && reference != bank_reference_of(id))
     report(verdict, {"reference", id.text(), expected, reference});

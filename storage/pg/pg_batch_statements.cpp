@@ -5,8 +5,8 @@
 namespace settled {
 namespace {
 constexpr char as_array = 'a', as_single_value = '1';
-/// Each shape is a statement with a plan of its own (docs/decisions/0039). A few rows agree in a column by
-/// chance, and would make ever new shapes.
+/// Each shape is a statement with a plan of its own (docs/decisions/postgresql.md). A few rows agree in a
+/// column by chance, and would make ever new shapes.
 constexpr std::size_t rows_for_a_shape_min = 32, statements_max = 200;
 }  // namespace
 
