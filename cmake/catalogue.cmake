@@ -27,6 +27,8 @@ endfunction()
 # settled_write_catalogue_headers(SOURCE_DIR OUT_DIR): a header for each catalogue, and text/catalogue/all.hpp.
 function(settled_write_catalogue_headers from to)
   file(GLOB_RECURSE sources RELATIVE ${from} ${from}/text/catalogue/*.cpp)
+  set(includes "")
+  set(catalogues "")
   foreach(source ${sources})
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${from}/${source})
     settled_read_catalogue(${from}/${source})
