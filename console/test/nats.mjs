@@ -4,7 +4,8 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { connect } from "nats";
+import { jetstream, jetstreamManager } from "@nats-io/jetstream";
+import { connect } from "@nats-io/transport-node";
 import { until } from "./night.mjs";
 
 export class Nats {
@@ -41,7 +42,7 @@ export class Nats {
   async with(work) {
     const connection = await connect({ servers: this.url });
     try {
-      return await work(connection, (await connection.jetstreamManager()).streams);
+      return await work(connection, (await jetstreamManager(connection)).streams);
     } finally {
       await connection.close();
     }
@@ -51,7 +52,7 @@ export class Nats {
   messages = () =>
     this.with(async (connection) => {
       const all = [];
-      const consumer = await connection.jetstream().consumers.get("SETTLED");
+      const consumer = await jetstream(connection).consumers.get("SETTLED");
       for await (const one of await consumer.consume({ max_messages: 5_000 })) {
         all.push({ subject: one.subject, id: one.headers?.get("Nats-Msg-Id"), event: one.json() });
         if (one.info.pending === 0) break;
