@@ -101,14 +101,7 @@ class FileSenderCalls {
 };
 
 caf::behavior file_sender_actor(caf::event_based_actor* self, const FileSenderSettings& settings) {
-  const auto calls = std::make_shared<FileSenderCalls>(self->system(), settings);
-  FileSenderLinks links = settings.links;
-  links.wake = std::bind_front(&FileSenderCalls::wake, calls);
-  links.tell_facts = std::bind_front(&FileSenderCalls::tell_facts, calls);
-  links.compare_again = std::bind_front(&FileSenderCalls::compare_again, calls);
-  links.import_statement = std::bind_front(&FileSenderCalls::import_statement, calls);
-  links.tell_run = std::bind_front(&FileSenderCalls::tell_run, calls);
-  links.announce = std::bind_front(&FileSenderCalls::announce, calls);
+  auto links = links_of_file_sender(self->system(), settings);
   self->send(self, FileSenderRound{});
   return {[self, channel = settings.channel,
            file_sender = std::make_shared<FileSender>(settings.open_store(), std::move(links))](
@@ -119,6 +112,18 @@ caf::behavior file_sender_actor(caf::event_based_actor* self, const FileSenderSe
 }
 
 }  // namespace
+
+FileSenderLinks links_of_file_sender(caf::actor_system& system, const FileSenderSettings& settings) {
+  const auto calls = std::make_shared<FileSenderCalls>(system, settings);
+  FileSenderLinks links = settings.links;
+  links.wake = std::bind_front(&FileSenderCalls::wake, calls);
+  links.tell_facts = std::bind_front(&FileSenderCalls::tell_facts, calls);
+  links.compare_again = std::bind_front(&FileSenderCalls::compare_again, calls);
+  links.import_statement = std::bind_front(&FileSenderCalls::import_statement, calls);
+  links.tell_run = std::bind_front(&FileSenderCalls::tell_run, calls);
+  links.announce = std::bind_front(&FileSenderCalls::announce, calls);
+  return links;
+}
 
 caf::actor spawn_file_sender(caf::actor_system& system, const FileSenderSettings& settings) {
   return system.spawn<caf::detached>(file_sender_actor, settings);

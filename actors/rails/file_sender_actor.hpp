@@ -24,5 +24,8 @@ struct FileSenderSettings {
   ReconcilerActor reconciler;
 };
 
+/// Returns `settings.links`, completed with those to the three actors.
+FileSenderLinks links_of_file_sender(caf::actor_system& system, const FileSenderSettings& settings);
+
 caf::actor spawn_file_sender(caf::actor_system& system, const FileSenderSettings& settings);
 }  // namespace settled
