@@ -146,6 +146,100 @@ class TestCommand(InATree):
         self.assertIn("Leave out -R", self.refusal("-R", "text_", "--changed"))
 
 
+class Machine(InATree):
+    """./dev on a Debian 12 without our packages. The programs of that machine are small scripts."""
+
+    def setUp(self):
+        super().setUp()
+        shutil.copy(TESTS.parent / "dev", self.root)
+        self.debian("12.4+deb12u11")
+        self.compiler("16.1.0")
+        self.program("uname", "echo x86_64")
+        self.program("cmake", "echo cmake version 4.10.0")
+        self.program("node", "echo v26.0.0")
+        self.program("sudo", 'exec "$@"')
+        self.apt("exit 100")
+
+    def program(self, name, script):
+        self.write(f"bin/{name}", f"#!/bin/sh\n{script}\n").chmod(0o755)
+
+    def debian(self, version):
+        self.program("dpkg-query", f'case $3 in base-files) echo {version} ;; postgresql-15) echo installed ;; *) exit 1 ;; esac')
+
+    def compiler(self, version, headers="/usr/include"):
+        self.program("c++", f'[ "$1" = -dumpversion ] && echo {version} || printf "search starts here:\\n {headers}\\nEnd" >&2')
+
+    def apt(self, script):
+        self.program("apt-get", f'echo "$*" >>apt.log\n{script}')
+
+    def dev(self, *words):
+        return self.call("./dev", *words, PATH=f"{self.root}/bin:{os.environ['PATH']}", CXX="")
+
+    def refusal(self, command="run"):
+        ended = self.dev(command)
+        self.assertEqual(ended.returncode, 69, ended.stderr)
+        self.assertFalse((self.root / "apt.log").exists())
+        return ended.stderr
+
+    def test_all_missing_tools_are_named_before_anything_is_installed(self):
+        self.compiler("12")
+        self.program("cmake", "echo cmake version 3.25.1")
+        self.program("node", "exit 127")
+        for command in ("run", "test", "setup", "pages", "package", "bench"):
+            said = self.refusal(command)
+            self.assertIn(f"GCC 16 is missing: {self.root}/bin/c++ is version 12.", said)
+            self.assertIn(f"CMake 4.4 is missing: {self.root}/bin/cmake is version 3.25.1.", said)
+            self.assertIn("Node.js 26 is missing: there is no working node on your PATH.", said)
+            self.assertIn("./dev tools", said)
+
+    def test_a_tool_that_is_new_enough_is_not_named(self):
+        self.program("node", "echo v18.19.0")
+        self.assertEqual([line.split()[0] for line in self.refusal().splitlines() if "is missing" in line], ["Node.js"])
+
+    def test_a_compiler_with_headers_of_its_own_is_refused(self):
+        self.compiler("16.1.0", headers="/opt/sysroot/usr/include")
+        self.assertIn("--sysroot=/", self.refusal())
+
+    def test_another_system_is_sent_to_the_container(self):
+        for version in ("13.8", "12ubuntu4"):
+            self.debian(version)
+            self.assertIn("docker compose up", self.refusal())
+
+    def test_another_processor_is_sent_to_the_container(self):
+        self.program("uname", "echo aarch64")
+        self.assertIn("docker compose up", self.refusal())
+
+    def test_the_help_needs_no_tools(self):
+        self.program("node", "exit 127")
+        self.assertIn("./dev tools", self.dev("help").stdout)
+
+    def test_fetched_tools_go_before_those_of_the_system(self):
+        self.write("build/toolchain/bin/node", "#!/bin/sh\necho v25.0.0\n").chmod(0o755)
+        self.assertIn("build/toolchain/bin/node is version 25.0.0", self.refusal())
+
+    def test_a_failed_fetch_of_the_tools_shows_its_reason(self):
+        self.program("micromamba", "echo no route to the channel >&2; exit 1")
+        self.assertIn("no route to the channel", self.refusal("tools"))
+
+    def test_a_package_that_apt_does_not_know_is_named_and_nothing_is_installed(self):
+        self.apt('[ "$1" = update ] || { echo "E: Unable to locate package libcaf-dev" >&2; exit 100; }')
+        ended = self.dev("run")
+        self.assertEqual(ended.returncode, 69)
+        self.assertIn("E: Unable to locate package libcaf-dev", ended.stderr)
+        self.assertEqual([line.split()[0] for line in (self.root / "apt.log").read_text().splitlines()], ["-s", "update", "-s"])
+
+    def test_old_lists_of_packages_are_renewed_even_if_one_source_fails(self):
+        self.apt('[ "$1" = update ] && touch renewed && exit 100; [ -e renewed ]')
+        ended = self.dev("setup")
+        self.assertEqual((ended.returncode, ended.stderr.splitlines()[-1]), (0, "setup: everything is installed."))
+
+    def test_a_failed_installation_shows_its_reason(self):
+        self.apt('[ "$1" != install ] || { echo "E: No space left on device" >&2; exit 100; }')
+        ended = self.dev("run")
+        self.assertEqual(ended.returncode, 69)
+        self.assertIn("E: No space left on device", ended.stderr)
+
+
 class Mutants(InATree):
     def result(self, name, says, code):
         self.write("bin/settled-drill", f"#!/bin/sh\necho '{says}'\nexit {code}\n").chmod(0o755)
