@@ -5,7 +5,7 @@ project(settled VERSION 0.6.0 LANGUAGES CXX)
 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "settled needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
-                      "See docs/start/install.md.")
+                      "See docs/start/install.md. Then remove ${CMAKE_BINARY_DIR}, where CMake remembers the compiler.")
 endif()
 
 set(CMAKE_CXX_STANDARD 23)
