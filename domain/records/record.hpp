@@ -4,8 +4,8 @@
 // kind of record, a change is a proposal until a second person has approved it.
 //
 // A new kind of record is a RecordType: a file such as domain/rules/wallet_limits.cpp, its fields in
-// record_fields.hpp, and its line in record_types.cpp. The API, the history, the approval and the storage
-// follow from it.
+// record_fields.hpp, and its line in domain/record_types.cpp. The API, the history, the approval and the
+// storage follow from it.
 #pragma once
 #include "domain/access/scope.hpp"
 #include "domain/digest.hpp"

@@ -1,5 +1,4 @@
-#include "domain/records/words.hpp"
-
+// The functions of domain/records/words.hpp.
 #include "domain/access/access.hpp"
 #include "domain/access/access_key.hpp"
 #include "domain/access/identity.hpp"
@@ -11,8 +10,10 @@
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/records/words.hpp"
 #include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/funding.hpp"
+#include "domain/settlements/action.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/wallets/fees.hpp"
 #include "text/catalogue/approvals.hpp"

@@ -11,6 +11,7 @@
 #include "domain/books/journal_entry.hpp"
 #include "domain/books/own_account.hpp"
 #include "domain/books/own_transfer.hpp"
+#include "domain/books/trial_balance.hpp"
 #include "domain/bulk/bulk_limits.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/merchants/merchant_plan.hpp"
