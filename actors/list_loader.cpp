@@ -1,6 +1,7 @@
 #include "actors/list_loader.hpp"
 
 #include "actors/blocking_asker.hpp"
+#include "domain/compliance/screening_list.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/lists/list_file.hpp"
 #include "text/catalogue/house/compliance.hpp"

@@ -2,6 +2,7 @@
 
 #include "actors/blocking_asker.hpp"
 #include "domain/access/access.hpp"
+#include "domain/nettings/gridlock.hpp"
 #include "text/catalogue/house/merchants.hpp"
 #include "text/catalogue/house/nettings.hpp"
 

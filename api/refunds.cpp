@@ -2,6 +2,7 @@
 
 #include "api/settlements.hpp"
 #include "api/transfers.hpp"
+#include "domain/written/written_amount.hpp"
 #include "text/catalogue/payments.hpp"
 
 namespace settled {

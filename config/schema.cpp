@@ -1,5 +1,6 @@
 #include "config/schema.hpp"
 
+#include "domain/rules/funding.hpp"
 #include "telemetry/database_url.hpp"
 
 #include <algorithm>

@@ -4,6 +4,7 @@
 #include "domain/bulk/file_bytes.hpp"
 #include "domain/bulk/file_choices.hpp"
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/compliance/customer.hpp"
 #include "domain/compliance/screening_lists.hpp"
 #include "domain/request_mark.hpp"
 #include "domain/rules/wallet_limits.hpp"

@@ -1,8 +1,7 @@
 // What actors/statements/reconciler asks of the ledger after a comparison. Each request is about one account
 // of ours at a bank, and changes nothing when it comes again.
 #pragma once
-#include "domain/payouts/payout.hpp"
-#include "domain/reconciliation/differences.hpp"
+#include "domain/reconciliation/consequences.hpp"
 #include "domain/settlements/facts.hpp"
 #include "messages/local.hpp"
 

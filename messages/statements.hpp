@@ -2,8 +2,11 @@
 // actors/statements/reconciler, and questions to storage/statements/pg_statement_reader.
 #pragma once
 #include "domain/access/caller.hpp"
-#include "domain/reconciliation/statement_store.hpp"
+#include "domain/bulk/file_bytes.hpp"
+#include "domain/reconciliation/reconciliation.hpp"
+#include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/words.hpp"
+#include "domain/statements/sheet_mapping.hpp"
 #include "messages/local.hpp"
 #include "messages/records.hpp"
 

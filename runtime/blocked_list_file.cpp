@@ -1,5 +1,8 @@
 #include "runtime/blocked_list_file.hpp"
 
+#include "domain/compliance/blocked_file.hpp"
+#include "domain/rules/screening.hpp"
+
 #include <fstream>
 #include <sstream>
 

@@ -12,6 +12,7 @@
 #pragma once
 #include "connectors/statement_source.hpp"
 #include "domain/clock.hpp"
+#include "domain/reconciliation/statement_store.hpp"
 #include "messages/actors.hpp"
 #include "messages/statements.hpp"
 

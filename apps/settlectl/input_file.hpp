@@ -2,8 +2,10 @@
 #pragma once
 #include "domain/bulk/file_bytes.hpp"
 #include "domain/bulk/file_choices.hpp"
+#include "domain/refusal.hpp"
 #include "formats/sheets/titles.hpp"
 #include "port/limits.hpp"
+#include "text/text.hpp"
 
 #include <string>
 #include <vector>

@@ -8,6 +8,7 @@
 #pragma once
 #include "connectors/bank_files/file_connector.hpp"
 #include "connectors/bank_files/poll_schedule.hpp"
+#include "domain/bank_files/bank_file_store.hpp"
 #include "domain/bank_files/bank_report.hpp"
 #include "domain/nettings/instruction_report.hpp"
 

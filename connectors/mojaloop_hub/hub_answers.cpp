@@ -1,5 +1,6 @@
 #include "connectors/mojaloop_hub/hub_answers.hpp"
 
+#include "domain/hub/hub_amount.hpp"
 #include "text/json/json_text.hpp"
 #include "text/json/json_value.hpp"
 

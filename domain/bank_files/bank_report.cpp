@@ -1,5 +1,6 @@
 #include "domain/bank_files/bank_report.hpp"
 
+#include "domain/bank_files/bank_file_store.hpp"
 #include "domain/payouts/bank_reasons.hpp"
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/statements/bank_amount.hpp"

@@ -1,7 +1,7 @@
 // What a bank says about our payments in a status report, a return or its answer to a recall.
 #pragma once
-#include "domain/bank_files/bank_file_store.hpp"
-#include "domain/payouts/payout.hpp"
+#include "domain/bank_files/bank_file.hpp"
+#include "domain/bank_files/reported_amount.hpp"
 #include "domain/settlements/facts.hpp"
 
 #include <set>
@@ -9,6 +9,8 @@
 #include <vector>
 
 namespace settled {
+
+class BankFileStore;
 
 /// All texts are as written, and may be empty.
 struct ReportedStatus {
@@ -21,10 +23,6 @@ struct ReportedStatus {
 FiledStatus meaning_of(const ReportedStatus& said);
 /// What a part says, completed by what its whole says.
 ReportedStatus within(ReportedStatus part, const ReportedStatus& whole);
-
-struct ReportedAmount {
-  std::string value = {}, currency = {};
-};
 
 struct ReportedPayment {
   std::string message_id = {};  // of our file
@@ -69,6 +67,4 @@ struct ReportFindings {
 /// order. A word counts for what it names, and a line that cannot be placed holds up no other.
 ReportFindings findings_of(const BankReport& report, BankFileStore& store);
 
-/// Nothing: it is no exact amount of a currency.
-std::optional<Money> money_of(const ReportedAmount& amount);
 }  // namespace settled

@@ -1,5 +1,6 @@
 #include "domain/books/closing.hpp"
 
+#include "domain/books/trial_balance.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/json/json_text.hpp"

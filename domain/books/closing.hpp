@@ -3,7 +3,10 @@
 // Payments are booked at the moment they happen, so only a journal entry could still change a day that has
 // ended.
 #pragma once
-#include "domain/books/trial_balance.hpp"
+#include "domain/calendars/calendar.hpp"
+#include "domain/money.hpp"
+#include "domain/records/record.hpp"
+#include "text/text.hpp"
 
 namespace settled {
 

@@ -2,6 +2,7 @@
 
 #include "domain/input.hpp"
 #include "domain/reconciliation/open_items.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "text/catalogue/house/books.hpp"
 #include "text/words.hpp"
 

@@ -6,8 +6,10 @@
 // So it leaves like any payment, and no payment can use its money before it is there.
 #pragma once
 #include "domain/calendars/calendar.hpp"
+#include "domain/ids.hpp"
+#include "domain/money.hpp"
 #include "domain/records/record.hpp"
-#include "domain/settlements/kinds.hpp"
+#include "domain/settlements/settlement.hpp"
 
 #include <span>
 

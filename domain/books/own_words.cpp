@@ -5,6 +5,7 @@
 #include "domain/books/own_account.hpp"
 #include "domain/books/own_transfer.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "text/catalogue/house/books.hpp"
 
 namespace settled {

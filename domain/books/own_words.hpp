@@ -1,6 +1,7 @@
 // What a second person reads about the house's own money.
 #pragma once
 #include "domain/records/words.hpp"
+#include "domain/settlements/settlement.hpp"
 
 namespace settled {
 

@@ -5,6 +5,8 @@
 #include "domain/beneficiaries/bank_account.hpp"
 #include "domain/bulk/row_payee.hpp"
 #include "domain/wallets/providers.hpp"
+#include "domain/written/written_amount.hpp"
+#include "domain/written/written_date.hpp"
 #include "domain/written/written_phone.hpp"
 #include "text/card_numbers.hpp"
 #include "text/catalogue/accounts.hpp"

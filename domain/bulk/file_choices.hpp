@@ -1,7 +1,6 @@
 // What a client says about its file, and what the reader has found in it.
 #pragma once
-#include "domain/written/written_amount.hpp"
-#include "domain/written/written_date.hpp"
+#include "domain/written/notation.hpp"
 #include "text/time.hpp"
 
 #include <cstdint>

@@ -1,5 +1,8 @@
 #include "domain/compliance/compliance_records.hpp"
 
+#include "domain/compliance/customer.hpp"
+#include "domain/compliance/list_entry.hpp"
+#include "domain/compliance/screening_lists.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/written/written_amount.hpp"
 #include "text/catalogue/house/compliance.hpp"

@@ -2,13 +2,13 @@
 // customers.
 #pragma once
 
-#include "domain/compliance/customer.hpp"
-#include "domain/compliance/list_entry.hpp"
-#include "domain/compliance/screening_lists.hpp"
 #include "domain/records/record.hpp"
 #include "domain/records/words.hpp"
 
 namespace settled {
+
+struct CustomerTerms;
+struct ScreenedName;
 
 extern const RecordType screening_list_type, namesake_type, freeze_type, customer_terms_type,
     refused_party_type;

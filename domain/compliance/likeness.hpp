@@ -6,9 +6,6 @@
 
 namespace settled {
 
-/// From this score on, two names may be those of one party.
-inline constexpr int alike_score = 80;
-
 struct Likeness {
   int score = 0;                 // 100: the same words
   bool joined = false;           // words are joined or split

@@ -11,6 +11,15 @@ namespace settled {
 inline constexpr std::size_t list_names_max = 600'000, entry_names_max = 1'000;
 inline constexpr std::size_t listed_name_max = 500;  // characters
 
+/// From this score on, two names may be those of one party.
+inline constexpr int alike_score = 80;
+
+enum class TextKind : std::uint8_t {
+  name,       // of a person or a company; only these have near matches
+  code,       // a BIC, a phone number or an account number
+  free_text,  // a purpose or an address; it matches a listed name that it contains whole
+};
+
 struct ListEntry {
   std::string reference;  // the list's own, such as "QDi.001"
   std::string name;

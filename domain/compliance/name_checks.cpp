@@ -2,6 +2,7 @@
 
 #include "domain/bulk/bulk.hpp"
 #include "domain/compliance/likeness.hpp"
+#include "domain/compliance/list_entry.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/json/json_text.hpp"

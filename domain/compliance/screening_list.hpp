@@ -12,12 +12,6 @@
 
 namespace settled {
 
-enum class TextKind : std::uint8_t {
-  name,       // of a person or a company; only these have near matches
-  code,       // a BIC, a phone number or an account number
-  free_text,  // a purpose or an address; it matches a listed name that it contains whole
-};
-
 /// The birth date of a screened party.
 struct Birth {
   std::optional<Date> known = {};   // from the institution's own file of the customer
@@ -89,6 +83,5 @@ class ScreeningList {
   std::vector<std::uint32_t> buckets_;  // where the hashes with the same first bits begin
   unsigned shift_ = 0;
 };
-using ListPtr = std::shared_ptr<const ScreeningList>;
 
 }  // namespace settled

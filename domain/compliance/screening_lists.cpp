@@ -1,5 +1,8 @@
 #include "domain/compliance/screening_lists.hpp"
 
+#include "domain/compliance/blocked_file.hpp"
+#include "domain/compliance/screening_list.hpp"
+#include "domain/rules/screening.hpp"
 #include "text/catalogue/house/compliance.hpp"
 #include "text/catalogue/orders.hpp"
 #include "text/encoding/utf8.hpp"
@@ -37,6 +40,8 @@ ListHit hit_of(const std::string& text, std::string_view name_of_list, const Lis
 }  // namespace
 
 BlockedFile::BlockedFile(BlockedList read) : list(std::move(read)), near(entries_of_file(list)) {}
+
+bool has_names(const BlockedFile& file) { return file.list.size() > 0; }
 
 std::vector<ListHit> ScreeningLists::hits(const ScreenedName& name) const {
   std::vector<ListHit> all;

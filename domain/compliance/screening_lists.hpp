@@ -1,23 +1,22 @@
 // All lists that are in force, and what they say of one name.
 #pragma once
 
-#include "domain/compliance/screening_list.hpp"
-#include "domain/rules/screening.hpp"
+#include "domain/compliance/list_entry.hpp"
 
 #include <map>
+#include <memory>
 
 namespace settled {
 
 /// What hits call the file of `compliance.blocked_list`.
 inline constexpr std::string_view blocked_list_name = "blocked_list";
 
-/// That file. Its whole words hold by rules of their own, and near matches as for any list.
-struct BlockedFile {
-  explicit BlockedFile(BlockedList read);
-  BlockedList list;
-  ScreeningList near;
-};
+struct BlockedFile;
+class ScreeningList;
+using ListPtr = std::shared_ptr<const ScreeningList>;
 using BlockedFilePtr = std::shared_ptr<const BlockedFile>;
+
+bool has_names(const BlockedFile& file);
 
 struct ListHit {
   std::string list;
@@ -47,7 +46,7 @@ struct ScreeningLists {
   std::map<std::string, ListPtr> loaded = {};
   BlockedFilePtr file = {};
 
-  bool empty() const { return loaded.empty() && (!file || file->list.size() == 0); }
+  bool empty() const { return loaded.empty() && (!file || !has_names(*file)); }
   /// The highest score first.
   std::vector<ListHit> hits(const ScreenedName& name) const;
   bool holds(const ScreenedName& name) const;

@@ -1,5 +1,6 @@
 #include "domain/hub/hub_settlement.hpp"
 
+#include "domain/hub/hub_amount.hpp"
 #include "text/catalogue/banks/hub.hpp"
 #include "text/words.hpp"
 

@@ -4,7 +4,7 @@
 //
 // These are the rules, without I/O. actors/hub/hub_settlement asks them what to do next.
 #pragma once
-#include "domain/hub/hub_amount.hpp"
+#include "domain/hub/hub_policy.hpp"
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
 #include "domain/settlements/payment_outcome.hpp"
@@ -105,24 +105,6 @@ bool refused_before(const std::vector<HubNotice>& all, const HubNotice& asked);
 /// hub_mismatch. If the hub's amount has a part of a minor unit, the notice may have it rounded up or down.
 Refusal check_notice(const HubSettlement& settlement, const std::vector<HubNotice>& earlier,
                      const HubNotice& notice);
-
-/// Whose notices close a settlement.
-enum class HubQuorum : std::uint8_t {
-  all,                  // of all that owe or get money
-  net_debtors,          // of all that owe money
-  amount,               // of so many that they have HubPolicy::percent of the money, in each currency
-  notice_and_evidence,  // all, and a bank's statement shows each payment
-};
-std::string_view to_string(HubQuorum quorum);
-
-struct HubPolicy {
-  HubQuorum quorum = HubQuorum::all;
-  int percent = 100;  // of HubQuorum::amount
-  /// The cut-off for notices: so long after the hub has made the settlement.
-  std::chrono::seconds notice_within{14'400};
-  /// So long before the cut-off, an event names those that are missing.
-  std::chrono::seconds remind_before{3'600};
-};
 
 /// What one participant has to settle in one currency.
 struct HubDue {

@@ -2,6 +2,7 @@
 
 #include "domain/access/caller.hpp"
 #include "domain/settlements/kinds.hpp"
+#include "domain/wallets/fees.hpp"
 
 namespace settled {
 namespace {

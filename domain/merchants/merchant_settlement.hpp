@@ -4,9 +4,10 @@
 #pragma once
 
 #include "domain/merchants/merchant_plan.hpp"
-#include "domain/wallets/fees.hpp"
 
 namespace settled {
+
+struct FeeSchedule;
 
 /// Of some entries of a wallet, in minor units.
 struct Takings {

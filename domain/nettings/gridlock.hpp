@@ -12,9 +12,6 @@
 
 namespace settled {
 
-/// What each bank can pay beyond what it receives, by its `short_bic`. A bank that is not listed has no
-/// limit.
-using Funds = std::map<std::string, std::int64_t, std::less<>>;
 Funds funds_of(const std::vector<Means>& means, Currency currency);
 
 /// The most urgent first. Equal ones keep their order.

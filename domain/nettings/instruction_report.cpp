@@ -1,5 +1,7 @@
 #include "domain/nettings/instruction_report.hpp"
 
+#include "domain/bank_files/bank_file.hpp"
+#include "domain/bank_files/bank_report.hpp"
 #include "domain/nettings/netting_run.hpp"
 #include "text/encoding/utf8.hpp"
 

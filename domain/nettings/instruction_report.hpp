@@ -1,9 +1,11 @@
 // What a report of a settlement bank says about our instructions.
 #pragma once
 
-#include "domain/bank_files/bank_report.hpp"
+#include "domain/bank_files/reported_amount.hpp"
 
 namespace settled {
+
+struct BankReport;
 
 struct InstructionWord {
   enum class Says : std::uint8_t { nothing, executed, refused, unclear };

@@ -1,6 +1,7 @@
 #include "domain/nettings/netting_decision.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/nettings/gridlock.hpp"
 #include "domain/records/json_fields.hpp"
 #include "domain/recovery/restored_nettings.hpp"
 #include "text/catalogue/general.hpp"

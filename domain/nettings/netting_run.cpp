@@ -2,6 +2,7 @@
 
 #include "domain/account.hpp"
 #include "domain/bank.hpp"
+#include "domain/nettings/gridlock.hpp"
 #include "domain/records/json_fields.hpp"
 #include "text/catalogue/house/nettings.hpp"
 #include "text/catalogue/windows.hpp"

@@ -7,7 +7,9 @@
 #pragma once
 
 #include "domain/ids.hpp"
-#include "domain/nettings/gridlock.hpp"
+#include "domain/settlements/netting.hpp"
+
+#include <span>
 
 namespace settled {
 

@@ -1,6 +1,8 @@
 // How a connector is set up, as people may see it. It has no secret.
 #pragma once
-#include "domain/rails/rail.hpp"
+
+#include "text/text.hpp"
+#include "text/time.hpp"
 
 #include <array>
 #include <vector>

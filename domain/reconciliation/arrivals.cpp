@@ -2,6 +2,7 @@
 // so what a bank has kept on the way is an ordinary difference afterwards.
 #include "domain/books/total.hpp"
 #include "domain/reconciliation/differences.hpp"
+#include "domain/settlements/kinds.hpp"
 
 #include <algorithm>
 

@@ -2,6 +2,7 @@
 
 #include "domain/bank.hpp"
 #include "domain/calendars/calendar.hpp"
+#include "domain/statements/bank_statement.hpp"
 #include "text/encoding/hex.hpp"
 #include "text/words.hpp"
 

@@ -3,7 +3,7 @@
 #pragma once
 #include "domain/ids.hpp"
 #include "domain/phone.hpp"
-#include "domain/statements/bank_statement.hpp"
+#include "domain/reconciliation/match_terms.hpp"
 
 #include <cstdint>
 #include <span>
@@ -13,10 +13,8 @@
 
 namespace settled {
 
-/// Days since 1970.
-using DayNumber = std::int32_t;
-/// "2026-11-20".
-std::string day_text(DayNumber day);
+struct BankEntry;
+struct EntryPart;
 
 /// A hash of the other party's bank or phone number. 0: it is not known.
 using PartyKey = std::uint64_t;

@@ -2,7 +2,7 @@
 #pragma once
 #include "domain/account.hpp"
 #include "domain/digest.hpp"
-#include "domain/reconciliation/matching.hpp"
+#include "domain/reconciliation/match_terms.hpp"
 #include "domain/statements/sheet_reading.hpp"
 #include "text/time.hpp"
 

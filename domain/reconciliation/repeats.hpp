@@ -3,6 +3,7 @@
 // docs/guides/reconciliation.md has the rules for users.
 #pragma once
 #include "domain/reconciliation/open_items.hpp"
+#include "domain/statements/bank_statement.hpp"
 
 #include <map>
 

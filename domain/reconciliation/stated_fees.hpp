@@ -2,8 +2,11 @@
 // two groups of them. The agreed fees are within their connector's price, and the ledger books their sum by
 // itself. The sum of the others is one break.
 #pragma once
-#include "domain/reconciliation/matching.hpp"
-#include "domain/settlements/settlement.hpp"
+#include "domain/ids.hpp"
+#include "domain/reconciliation/match_terms.hpp"
+
+#include <map>
+#include <span>
 
 namespace settled {
 

@@ -1,14 +1,16 @@
 // What a second person reads: the facts of a proposal as sentences, with the names that ids stand for. The
-// digest is that of the text `shown`, whose ids fix these facts.
+// digest is that of the text `shown`, whose ids fix these facts. The functions know all subjects, so they
+// stand in domain/proposal_words.cpp.
 #pragma once
 #include "domain/account.hpp"
 #include "domain/records/record.hpp"
-#include "domain/settlements/action.hpp"
-#include "domain/settlements/settlement.hpp"
 
 #include <functional>
 
 namespace settled {
+
+struct OperatorAction;
+struct Settlement;
 
 struct InWords {
   std::vector<Text> sentences = {};

@@ -1,5 +1,6 @@
 #include "domain/recovery/lost_item.hpp"
 
+#include "domain/recovery/recovery_records.hpp"
 #include "text/catalogue/approvals.hpp"
 #include "text/catalogue/house/recovery.hpp"
 

@@ -1,8 +1,9 @@
 // The one list of a recovery: everything that a restore has left unexplained.
 #pragma once
 #include "domain/records/words.hpp"
-#include "domain/recovery/recovery_records.hpp"
 #include "domain/recovery/seen_payment.hpp"
+
+#include <set>
 
 namespace settled {
 

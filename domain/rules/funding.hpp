@@ -4,6 +4,7 @@
 #include "domain/ids.hpp"
 #include "domain/money.hpp"
 #include "domain/records/record.hpp"
+#include "domain/rules/limits.hpp"
 
 #include <map>
 #include <optional>
@@ -27,8 +28,6 @@ std::string value_of(const Funding& funding);
 /// REQUIRES: the record is of the kind `funding`, and is not removed.
 Funding funding_from(const Record& record);
 
-/// A sum for each currency, in minor units.
-using FundingLimits = std::map<Currency, std::int64_t>;
 /// Reads "XOF=5000000" into the limits. Returns what is wrong.
 std::optional<Refusal> read_funding_limit(std::string_view setting, FundingLimits& limits);
 

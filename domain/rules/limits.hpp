@@ -59,4 +59,7 @@ class AmountLimits {
   std::map<Currency, OneCurrency> by_currency_;
 };
 
+/// The largest deposit that one person may record: a sum for each currency, in minor units.
+using FundingLimits = std::map<Currency, std::int64_t>;
+
 }  // namespace settled

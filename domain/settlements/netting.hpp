@@ -6,6 +6,7 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -87,6 +88,10 @@ Result<Netting> net(const std::vector<Obligation>& obligations);
 /// The obligations in which no participant of `excluded` is debtor or creditor.
 std::vector<Obligation> without(const std::vector<Obligation>& obligations,
                                 const std::vector<std::string>& excluded);
+
+/// What each bank can pay beyond what it receives, by its `short_bic`. A bank that is not listed has no
+/// limit.
+using Funds = std::map<std::string, std::int64_t, std::less<>>;
 
 /// What a participant can pay now, in minor units of `currency`.
 struct Means {

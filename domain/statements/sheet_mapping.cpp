@@ -2,6 +2,7 @@
 
 #include "domain/records/json_fields.hpp"
 #include "domain/records/record_fields.hpp"
+#include "domain/written/written_date.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/sheets.hpp"
 #include "text/closest_name.hpp"

@@ -1,9 +1,10 @@
 // The account that the reader of a sheet gives: what it has read as what, and what it has left out.
 #pragma once
 #include "domain/statements/sheet_mapping.hpp"
-#include "text/json/json_text.hpp"
 
 namespace settled {
+
+class JsonObject;
 
 struct SheetReading {
   static constexpr std::size_t rows_listed_max = 50;

@@ -2,6 +2,7 @@
 // share this reader. An amount is read as it was meant, or refused.
 #pragma once
 #include "domain/money.hpp"
+#include "domain/written/notation.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -9,12 +10,6 @@
 #include <string_view>
 
 namespace settled {
-
-/// Which sign stands before the decimals. It decides only what the amount itself leaves open: "1,500".
-enum class DecimalSign : std::uint8_t { unknown, point, comma };
-/// "point", "comma"; empty for `unknown`.
-std::string_view to_string(DecimalSign sign);
-std::optional<DecimalSign> decimal_sign_from(std::string_view text);
 
 struct WrittenAmount {
   std::string number;  // digits and at most one point. If it is `open`: with that sign as the point

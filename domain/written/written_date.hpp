@@ -1,16 +1,14 @@
 // Dates as spreadsheets write them. Whether "1/5/2027" is in May or in January is decided for its whole
 // column.
 #pragma once
+#include "domain/written/notation.hpp"
+
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 
 namespace settled {
-
-enum class DateOrder : std::uint8_t { unknown, day_first, month_first };
-/// Reads "day_first" or "month_first".
-std::optional<DateOrder> date_order_from(std::string_view text);
 
 /// Each reading is YYYY-MM-DD, or empty if the text is no calendar day in that order. Both are the same if
 /// the order does not matter: "2027-01-05", "5 janvier 2027", "5/5/2027".

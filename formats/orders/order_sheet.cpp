@@ -1,6 +1,7 @@
 #include "formats/orders/order_sheet.hpp"
 
 #include "domain/settlements/order_fields.hpp"
+#include "domain/written/written_date.hpp"
 #include "formats/file_kind.hpp"
 #include "text/catalogue/files.hpp"
 #include "text/closest_name.hpp"

@@ -3,6 +3,7 @@
 #include "domain/beneficiaries/bank_account.hpp"
 #include "domain/bulk/row_payee.hpp"
 #include "domain/wallets/providers.hpp"
+#include "domain/written/written_date.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/orders/pain001.hpp"
 #include "formats/sheets/rival_amounts.hpp"

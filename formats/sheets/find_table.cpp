@@ -1,5 +1,6 @@
 #include "formats/sheets/find_table.hpp"
 
+#include "domain/written/written_amount.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/sheets/decimal_sum.hpp"
 #include "formats/sheets/workbook.hpp"

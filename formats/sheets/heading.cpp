@@ -1,5 +1,6 @@
 #include "formats/sheets/heading.hpp"
 
+#include "domain/written/written_amount.hpp"
 #include "formats/file_kind.hpp"
 #include "text/catalogue/bulk.hpp"
 #include "text/catalogue/files.hpp"

@@ -1,6 +1,7 @@
 // The one reader of sheets: payrolls, files of orders and nettings. It gives the rows of the table, as people
 // save it: below headings, between empty rows, above a total. docs/reference/payment-files.md has the rules.
 #pragma once
+#include "domain/written/written_amount.hpp"
 #include "formats/sheets/decimal_sum.hpp"
 #include "formats/sheets/find_table.hpp"
 

@@ -3,6 +3,7 @@
 #include "domain/bank.hpp"
 #include "domain/payouts/beneficiary.hpp"
 #include "domain/recovery/recovery_records.hpp"
+#include "domain/rules/screening.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/order_fields.hpp"
 #include "domain/settlements/reasons.hpp"

@@ -3,6 +3,7 @@
 #include "domain/access/access_key.hpp"
 #include "domain/archived.hpp"
 #include "domain/books/own_words.hpp"
+#include "domain/reconciliation/differences.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/funding.hpp"

@@ -1,6 +1,7 @@
 #include "ledger/commit/run_decider.hpp"
 
 #include "domain/bank.hpp"
+#include "domain/nettings/gridlock.hpp"
 #include "ledger/bank_reference.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/accounts.hpp"

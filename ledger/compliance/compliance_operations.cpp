@@ -1,6 +1,7 @@
 #include "ledger/compliance/compliance_operations.hpp"
 
 #include "domain/access/access_key.hpp"
+#include "domain/compliance/screening_list.hpp"
 #include "domain/input.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/reasons.hpp"

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/compliance/customer.hpp"
 #include "domain/settlements/postings.hpp"
 #include "ledger/state/account_table.hpp"
 

@@ -1,7 +1,7 @@
 #include "ledger/operations/settlement_steps.hpp"
 
 #include "domain/merchants/merchant_settlement.hpp"
-#include "domain/reconciliation/differences.hpp"
+#include "domain/reconciliation/consequences.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/settlements/reasons.hpp"

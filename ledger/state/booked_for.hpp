@@ -1,6 +1,7 @@
 // Why the ledger has made a journal that is no settlement, and what that journal belongs to.
 #pragma once
-#include "domain/reconciliation/matching.hpp"
+#include "domain/ids.hpp"
+#include "domain/reconciliation/match_terms.hpp"
 
 namespace settled {
 

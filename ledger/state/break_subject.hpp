@@ -1,7 +1,7 @@
 // What a break is about: a settlement, a notice to the hub, a bank's file, or a difference that a statement
 // shows.
 #pragma once
-#include "domain/reconciliation/matching.hpp"
+#include "domain/reconciliation/match_terms.hpp"
 #include "domain/settlements/settlement.hpp"
 
 #include <cstdint>

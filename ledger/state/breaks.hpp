@@ -1,7 +1,7 @@
 // Open breaks: disagreements between our ledger and a bank, and payments that are in doubt for too long. A
 // subject has at most one open break of each kind.
 #pragma once
-#include "domain/reconciliation/differences.hpp"
+#include "domain/reconciliation/consequences.hpp"
 #include "ledger/commit/ledger_store.hpp"
 #include "ledger/state/ledger_core.hpp"
 

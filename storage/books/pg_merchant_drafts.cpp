@@ -2,6 +2,7 @@
 
 #include "domain/payouts/payout.hpp"
 #include "domain/rules/wallet_limits.hpp"
+#include "domain/wallets/fees.hpp"
 #include "storage/books/pg_merchants.hpp"
 #include "storage/pg/pg_array.hpp"
 #include "storage/pg/pg_results.hpp"

@@ -3,6 +3,7 @@
 #include "domain/access/access.hpp"
 #include "domain/compliance/compliance_records.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/wallets/fees.hpp"
 #include "storage/books/pg_merchant_drafts.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "storage/payouts/pg_payout_reader.hpp"

@@ -5,6 +5,7 @@
 #include "domain/rails/breaker.hpp"
 #include "domain/rails/connector_record.hpp"
 #include "domain/rails/connector_setup.hpp"
+#include "domain/rails/rail.hpp"
 #include "storage/database_url.hpp"
 
 #include <map>

@@ -1,6 +1,7 @@
 #include "storage/recovery/pg_lost_items.hpp"
 
 #include "domain/compliance/compliance_records.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "domain/recovery/references.hpp"
 #include "ledger/commit/ledger_store.hpp"
 #include "storage/recovery/pg_lost_payments.hpp"

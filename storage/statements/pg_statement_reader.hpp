@@ -4,6 +4,7 @@
 // Remembers    its connection.
 // On failure   answers the question with an error and goes on.
 #pragma once
+#include "domain/reconciliation/statement_store.hpp"
 #include "messages/statements.hpp"
 #include "storage/database_url.hpp"
 

@@ -3,6 +3,7 @@
 #include "domain/books/journal_entry.hpp"
 #include "domain/records/decisions.hpp"
 #include "domain/records/json_fields.hpp"
+#include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/funding.hpp"
 #include "storage/recovery/pg_lost_items.hpp"
 #include "storage/rows/pg_settlement_row.hpp"

@@ -1,5 +1,6 @@
 // The names here are invented. bench/sanctions.py measures the matcher with real lists.
 #include "domain/compliance/name_checks.hpp"
+#include "domain/compliance/screening_list.hpp"
 #include "domain/compliance/screening_lists.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -1,5 +1,6 @@
 #include "formats/lists/list_file.hpp"
 
+#include "domain/compliance/screening_list.hpp"
 #include "domain/compliance/screening_lists.hpp"
 #include "formats/zip_file.hpp"
 

@@ -1,5 +1,6 @@
 // Lists and payrolls in random layouts, with second sheets and rival columns. Each is read as it was meant,
 // or its reader asks, and the answer then gives what was meant. A failure prints its seed.
+#include "domain/compliance/screening_list.hpp"
 #include "domain/compliance/screening_lists.hpp"
 #include "formats/lists/list_file.hpp"
 #include "tests/formats/saved_files.hpp"

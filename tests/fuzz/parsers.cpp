@@ -8,6 +8,7 @@
 #include "domain/hub/hub_amount.hpp"
 #include "domain/reconciliation/open_items.hpp"
 #include "domain/rules/screening.hpp"
+#include "domain/written/written_date.hpp"
 #include "domain/written/written_phone.hpp"
 #include "formats/orders/order_sheet.hpp"
 #include "formats/orders/pain001.hpp"

@@ -1,6 +1,9 @@
 // Lists for a ledger under test.
 #pragma once
+#include "domain/compliance/blocked_file.hpp"
+#include "domain/compliance/screening_list.hpp"
 #include "domain/compliance/screening_lists.hpp"
+#include "domain/rules/screening.hpp"
 #include "messages/compliance.hpp"
 #include "security/digest.hpp"
 #include "text/encoding/hex.hpp"

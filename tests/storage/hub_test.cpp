@@ -1,5 +1,6 @@
 #include "text/catalogue/banks/hub.hpp"
 
+#include "domain/hub/hub_amount.hpp"
 #include "storage/hub/pg_hub.hpp"
 #include "tests/database_fixture.hpp"
 

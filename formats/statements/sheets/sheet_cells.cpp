@@ -1,5 +1,6 @@
 #include "formats/statements/sheets/sheet_cells.hpp"
 
+#include "domain/written/written_amount.hpp"
 #include "formats/sheets/rival_amounts.hpp"
 #include "formats/statements/field_values.hpp"
 #include "formats/statements/sheets/sheet_unread.hpp"

@@ -2,6 +2,7 @@
 // decided by all the others.
 #pragma once
 #include "domain/statements/sheet_mapping.hpp"
+#include "domain/written/written_date.hpp"
 #include "formats/sheets/find_table.hpp"
 #include "formats/statements/sheets/sheet_form.hpp"
 #include "formats/statements/sheets/sheet_proof.hpp"

@@ -1,5 +1,6 @@
 #include "formats/statements/sheets/sheet_form.hpp"
 
+#include "domain/written/written_date.hpp"
 #include "formats/statements/sheets/known_exports.hpp"
 
 #include <array>

@@ -1,5 +1,7 @@
 #include "formats/statements/sheets/sheet_reader.hpp"
 
+#include "domain/money.hpp"
+#include "domain/written/written_amount.hpp"
 #include "formats/file_kind.hpp"
 #include "formats/statements/field_values.hpp"
 #include "formats/statements/sheets/known_exports.hpp"

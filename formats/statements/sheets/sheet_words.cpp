@@ -1,5 +1,7 @@
 #include "formats/statements/sheets/sheet_words.hpp"
 
+#include "domain/written/written_amount.hpp"
+#include "domain/written/written_date.hpp"
 #include "formats/sheets/titles.hpp"
 #include "text/encoding/unicode.hpp"
 #include "text/words.hpp"

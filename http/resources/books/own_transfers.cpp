@@ -4,6 +4,7 @@
 #include "api/access/admission.hpp"
 #include "api/compare_again.hpp"
 #include "domain/rules/funding.hpp"
+#include "domain/settlements/kinds.hpp"
 #include "domain/settlements/reasons.hpp"
 #include "http/answers.hpp"
 #include "http/call.hpp"

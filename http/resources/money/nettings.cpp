@@ -1,6 +1,7 @@
 // Nettings: book the net positions of a set of obligations, or show what would happen. Every figure names the
 // obligations that it was made of.
 #include "api/idempotency.hpp"
+#include "domain/nettings/gridlock.hpp"
 #include "http/call.hpp"
 #include "http/json/json_in_operating.hpp"
 #include "http/resources/operating/work_lists.hpp"

@@ -1,5 +1,6 @@
 #include "http/resources/settling/netting_json.hpp"
 
+#include "domain/nettings/gridlock.hpp"
 #include "http/json/json_words.hpp"
 #include "security/digest.hpp"
 #include "text/catalogue/house/nettings.hpp"

@@ -1,4 +1,5 @@
 // screening: one name, transfers, and a million wallets, against the UN's and OFAC's lists.
+#include "domain/compliance/screening_list.hpp"
 #include "domain/compliance/screening_lists.hpp"
 #include "formats/lists/list_file.hpp"
 #include "formats/zip_file.hpp"
