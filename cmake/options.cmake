@@ -39,6 +39,7 @@ elseif(SETTLED_SANITIZE STREQUAL "fuzzer")
   execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
   cmake_path(GET libgcc PARENT_PATH gcc_folder)
   string(APPEND CMAKE_CXX_FLAGS " --gcc-install-dir=${gcc_folder}")
+  list(APPEND CMAKE_BUILD_RPATH ${gcc_folder})
   # Warnings are the business of g++.
   target_compile_options(settled_options INTERFACE -O1 -w -fno-omit-frame-pointer
     -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=vptr -fno-sanitize-recover=undefined)
