@@ -8,6 +8,7 @@
 #include "storage/pg/pg_results.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
+#include "text/json/json_text.hpp"
 
 #include <fmt/format.h>
 
