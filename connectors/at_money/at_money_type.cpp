@@ -4,7 +4,7 @@
 namespace settled {
 namespace {
 
-std::vector<Setting<AtMoneySettings>> settings() {
+std::vector<Setting<AtMoneySettings>> settings_of_at_money() {
   using S = AtMoneySettings;
   using setting::text;
   const auto path = [](const char* name, std::string S::*place, const char* meaning) {
@@ -32,12 +32,12 @@ std::vector<Setting<AtMoneySettings>> settings() {
   };
 }
 
-std::vector<std::string> problems(const AtMoneySettings& settings, const std::string& who,
-                                  Environment environment) {
+std::vector<std::string> problems_of_at_money(const AtMoneySettings& settings, const std::string& who,
+                                              Environment environment) {
   return settings.problems(who, environment);
 }
 
-std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
+std::shared_ptr<Connector> connector_to_at_money(const std::any& own, ConnectorContext context) {
   auto settings = std::any_cast<AtMoneySettings>(own);
   settings.line = OperatorLine(context);
   return std::make_shared<AtMoney>(std::move(settings), std::move(context.http));
@@ -56,12 +56,12 @@ std::vector<std::string> AtMoneySettings::problems(const std::string& who, Envir
 }
 
 ConnectorType at_money_type() {
-  auto schema = connector_schema<AtMoneySettings>("at_money", settings(), problems);
+  auto schema = connector_schema<AtMoneySettings>("at_money", settings_of_at_money(), problems_of_at_money);
   schema.not_found_final_after = std::chrono::seconds(30);
   return {.schema = std::move(schema),
           .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
-          .make = make};
+          .make = connector_to_at_money};
 }
 
 }  // namespace settled

@@ -31,7 +31,7 @@ std::string trouble_of(const HttpResponse& response) {
 }
 
 /// For metrics, which need few different words.
-std::string code_of(const HttpResponse& response) {
+std::string hub_code_of(const HttpResponse& response) {
   return response.kind == Kind::answered ? "http_" + std::to_string(response.status) : response.code;
 }
 
@@ -86,7 +86,7 @@ struct MojaloopHub::Shared {
                .outcome = useful                            ? Outcome::completed
                           : response.kind == Kind::not_sent ? Outcome::not_sent
                                                             : Outcome::unknown,
-               .code = useful ? "" : code_of(response),
+               .code = useful ? "" : hub_code_of(response),
                .http_status = response.status,
                .duration = response.duration});
       done(response);

@@ -7,7 +7,7 @@
 namespace settled {
 namespace {
 
-std::vector<Setting<MojaloopSdkSettings>> settings() {
+std::vector<Setting<MojaloopSdkSettings>> settings_of_mojaloop_sdk() {
   using S = MojaloopSdkSettings;
   auto url = setting::text<S>("url", &S::base_url, "https://… (http:// in development, to this machine)");
   url.variables = {"MOJALOOP_SDK_URL"};
@@ -42,8 +42,8 @@ std::vector<Setting<MojaloopSdkSettings>> settings() {
   };
 }
 
-std::vector<std::string> problems(const MojaloopSdkSettings& settings, const std::string& who,
-                                  Environment environment) {
+std::vector<std::string> problems_of_mojaloop_sdk(const MojaloopSdkSettings& settings, const std::string& who,
+                                                  Environment environment) {
   std::vector<std::string> out;
   if (auto problem = problem_of_bank_url(settings.base_url); !problem.empty())
     out.push_back(who + ": " + problem);
@@ -62,7 +62,7 @@ std::vector<std::string> problems(const MojaloopSdkSettings& settings, const std
   return out;
 }
 
-std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
+std::shared_ptr<Connector> connector_to_mojaloop_sdk(const std::any& own, ConnectorContext context) {
   auto settings = std::any_cast<MojaloopSdkSettings>(own);
   if (context.has_production_rules && settings.cache_url.empty())
     throw WrongSetting("cache_url",
@@ -80,7 +80,8 @@ std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
 }  // namespace
 
 ConnectorType mojaloop_sdk_type() {
-  auto schema = connector_schema<MojaloopSdkSettings>("mojaloop_sdk", settings(), problems);
+  auto schema = connector_schema<MojaloopSdkSettings>("mojaloop_sdk", settings_of_mojaloop_sdk(),
+                                                      problems_of_mojaloop_sdk);
   const MojaloopSdkSettings usual;
   schema.banks = {"MOJA-CI", "MOJA-GH"};
   schema.send_timeout = usual.send_max;
@@ -92,7 +93,7 @@ ConnectorType mojaloop_sdk_type() {
                          .names_payments_itself = true},
           .wallets = true,
           .services = [](const std::any&) { return WalletServices{.collects = false, .any_party = true}; },
-          .make = make};
+          .make = connector_to_mojaloop_sdk};
 }
 
 }  // namespace settled

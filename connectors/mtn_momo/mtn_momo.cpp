@@ -57,7 +57,7 @@ CodeMeaning meaning_of_reason(const std::string& code, const OperatorCodes& code
   return meaning == completed || meaning == not_found ? unknown : meaning;
 }
 
-std::optional<AccessToken> token_in(const std::string& body) {
+std::optional<AccessToken> momo_token_in(const std::string& body) {
   const OperatorAnswer said(body);
   const auto lasts = said.at("expires_in");
   std::int64_t seconds = 0;
@@ -197,7 +197,7 @@ TokenSettings MtnMomo::tokens_of(std::string_view product, const MomoProduct& ke
                                   "Ocp-Apim-Subscription-Key: " + keys.subscription_key.reveal()},
                       .body = {},
                       .total_max = settings_.line.inquiry_max};
-  return {.request = [request = std::move(request)] { return request; }, .read = token_in};
+  return {.request = [request = std::move(request)] { return request; }, .read = momo_token_in};
 }
 
 MtnMomo::Product MtnMomo::product_for(const Settlement& settlement) const {

@@ -18,7 +18,7 @@ void add_product(std::vector<Setting<MtnMomoSettings>>& all, const std::string& 
       setting::secret<S>(name + "_key", in_product(&MomoProduct::key)).means("the API key of this user"));
 }
 
-std::vector<Setting<MtnMomoSettings>> settings() {
+std::vector<Setting<MtnMomoSettings>> settings_of_mtn_momo() {
   using S = MtnMomoSettings;
   std::vector<Setting<S>> all{
       operator_url<S>(&S::base_url),
@@ -36,8 +36,8 @@ std::vector<Setting<MtnMomoSettings>> settings() {
   return all;
 }
 
-std::vector<std::string> problems(const MtnMomoSettings& settings, const std::string& who,
-                                  Environment environment) {
+std::vector<std::string> problems_of_mtn_momo(const MtnMomoSettings& settings, const std::string& who,
+                                              Environment environment) {
   return settings.problems(who, environment);
 }
 
@@ -45,7 +45,7 @@ std::vector<std::string> problems(const MtnMomoSettings& settings, const std::st
 std::vector<std::string> problems_with_market(const std::any& own, const std::string& who,
                                               Environment environment, ConnectorStatus status) {
   const auto& settings = std::any_cast<const MtnMomoSettings&>(own);
-  auto out = problems(settings, who, environment);
+  auto out = problems_of_mtn_momo(settings, who, environment);
   if (environment == Environment::production && status == ConnectorStatus::active &&
       settings.target_environment == "sandbox")
     out.push_back(who +
@@ -59,7 +59,7 @@ WalletServices services(const std::any& own) {
   return {.collects = settings.collection.given(), .pays = settings.disbursement.given()};
 }
 
-std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
+std::shared_ptr<Connector> connector_to_mtn_momo(const std::any& own, ConnectorContext context) {
   auto settings = std::any_cast<MtnMomoSettings>(own);
   settings.line = OperatorLine(context);
   settings.own_callback_url = std::move(context.callback_url);
@@ -90,7 +90,7 @@ std::vector<std::string> MtnMomoSettings::problems(const std::string& who, Envir
 }
 
 ConnectorType mtn_momo_type() {
-  auto schema = connector_schema<MtnMomoSettings>("mtn_momo", settings(), problems);
+  auto schema = connector_schema<MtnMomoSettings>("mtn_momo", settings_of_mtn_momo(), problems_of_mtn_momo);
   schema.problems = problems_with_market;
   // MTN promises no time, and may find a new payment only after minutes.
   schema.not_found_final_after = std::chrono::minutes(5);
@@ -98,7 +98,7 @@ ConnectorType mtn_momo_type() {
           .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
           .services = services,
-          .make = make};
+          .make = connector_to_mtn_momo};
 }
 
 }  // namespace settled

@@ -6,7 +6,7 @@
 
 namespace settled {
 namespace {
-constexpr std::size_t longest = 512;
+constexpr std::size_t longest_word = 512;
 
 /// Null if there is no such member, or if there are two.
 const JsonValue* only_member(const JsonValue& object, std::string_view name) {
@@ -45,7 +45,8 @@ std::string OperatorAnswer::at(std::string_view path) const {
   const JsonValue* value = find(path);
   const bool simple =
       value && (value->kind == JsonValue::Kind::text || value->kind == JsonValue::Kind::number);
-  return simple && value->text.size() <= longest && !has_control(value->text) ? value->text : std::string();
+  return simple && value->text.size() <= longest_word && !has_control(value->text) ? value->text
+                                                                                   : std::string();
 }
 
 std::optional<std::vector<OperatorAnswer>> OperatorAnswer::list(std::string_view name) const {

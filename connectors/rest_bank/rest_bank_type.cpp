@@ -6,7 +6,7 @@
 namespace settled {
 namespace {
 
-std::vector<Setting<RestBankSettings>> settings() {
+std::vector<Setting<RestBankSettings>> settings_of_rest_bank() {
   using S = RestBankSettings;
   auto url = setting::text<S>("url", &S::base_url, "https://… (http:// in development, to this machine)");
   // An address with an @ is refused, but the table of settings is printed all the same.
@@ -31,8 +31,8 @@ std::vector<Setting<RestBankSettings>> settings() {
   return all;
 }
 
-std::vector<std::string> problems(const RestBankSettings& settings, const std::string& who,
-                                  Environment environment) {
+std::vector<std::string> problems_of_rest_bank(const RestBankSettings& settings, const std::string& who,
+                                               Environment environment) {
   auto out = settings.problems();
   for (auto& problem : out) problem.insert(0, who + ": ");
   auto plain = problem_of_plain_http(settings.base_url, who, environment);
@@ -40,7 +40,7 @@ std::vector<std::string> problems(const RestBankSettings& settings, const std::s
   return out;
 }
 
-std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
+std::shared_ptr<Connector> connector_to_rest_bank(const std::any& own, ConnectorContext context) {
   auto settings = std::any_cast<RestBankSettings>(own);
   settings.name = std::move(context.name);
   settings.send_max = context.send_max;
@@ -56,14 +56,15 @@ std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
 }  // namespace
 
 ConnectorType rest_bank_type() {
-  auto schema = connector_schema<RestBankSettings>("rest_bank", settings(), problems);
+  auto schema =
+      connector_schema<RestBankSettings>("rest_bank", settings_of_rest_bank(), problems_of_rest_bank);
   schema.always_on = {"sends_beneficiary"};
   return {
       .schema = std::move(schema),
       .capability = {.idempotent_by_reference = true, .status_by_reference = true},
       .terms =
           [](const std::any& own) { return RailTerms{std::any_cast<const RestBankSettings&>(own).payouts}; },
-      .make = make};
+      .make = connector_to_rest_bank};
 }
 
 }  // namespace settled

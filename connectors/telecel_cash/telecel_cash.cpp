@@ -12,7 +12,8 @@
 
 namespace settled {
 namespace {
-constexpr std::string_view code_at = "output_ResponseCode", state_at = "output_ResponseTransactionStatus";
+constexpr std::string_view telecel_code_at = "output_ResponseCode",
+                           telecel_state_at = "output_ResponseTransactionStatus";
 
 std::string locked(const std::string& text, const std::string& public_key) {
   return public_key.empty() ? text : rsa_encrypted(text, public_key);
@@ -20,7 +21,7 @@ std::string locked(const std::string& text, const std::string& public_key) {
 
 /// HTTP 401 is also the status of payments that a customer has refused.
 bool refuses_session(const HttpResponse& response) {
-  return response.status == 401 && OperatorAnswer(response.body).at(code_at) == "INS-2";
+  return response.status == 401 && OperatorAnswer(response.body).at(telecel_code_at) == "INS-2";
 }
 
 TokenSettings sessions_of(const TelecelCashSettings& settings) {
@@ -42,7 +43,7 @@ TokenSettings sessions_of(const TelecelCashSettings& settings) {
   return {.request = request, .read = read, .refuses_token = refuses_session};
 }
 
-const Declines& declines() {
+const Declines& telecel_declines() {
   using enum Decline;
   static const Declines table{
       {"INS-2006", no_funds},
@@ -111,20 +112,21 @@ const OperatorCodes& TelecelCash::usual_codes() {
 
 RailAnswer TelecelCash::read_send(const HttpResponse& response, const OperatorCodes& codes) {
   const OperatorAnswer said(response.body);
-  auto code = said.at(code_at);
+  auto code = said.at(telecel_code_at);
   if (code.empty() && is_turned_away(response)) return turned_away(response);
   const auto meaning = meaning_of(codes, code);
   if (meaning == CodeMeaning::unknown || meaning == CodeMeaning::not_found) return not_understood(response);
   // No code of the first answer says more than this.
   if (meaning == CodeMeaning::accepted || meaning == CodeMeaning::completed)
     return operator_says(Outcome::accepted, "", "", said.at("output_TransactionID"));
-  return with_decline(answer_for(meaning, std::move(code), said.at("output_ResponseDesc")), declines());
+  return with_decline(answer_for(meaning, std::move(code), said.at("output_ResponseDesc")),
+                      telecel_declines());
 }
 
 RailAnswer TelecelCash::read_inquiry(const HttpResponse& response, const OperatorCodes& codes) {
   const OperatorAnswer said(response.body);
-  auto state = said.at(state_at);
-  auto code = said.at(code_at);
+  auto state = said.at(telecel_state_at);
+  auto code = said.at(telecel_code_at);
   if (code.empty() && is_about_us(response)) return as_inquiry(turned_away(response));
   if (meaning_of(codes, code) == CodeMeaning::about_us)
     return as_inquiry(answer_for(CodeMeaning::about_us, std::move(code), said.at("output_ResponseDesc")));
@@ -133,7 +135,7 @@ RailAnswer TelecelCash::read_inquiry(const HttpResponse& response, const Operato
   const bool good = meaning == CodeMeaning::completed || meaning == CodeMeaning::accepted;
   return with_decline(
       answer_for(meaning, good ? std::string() : std::move(state), "", said.at("output_TransactionID")),
-      declines());
+      telecel_declines());
 }
 
 TelecelCash::TelecelCash(TelecelCashSettings settings, std::shared_ptr<HttpClient> client)

@@ -5,7 +5,7 @@
 namespace settled {
 namespace {
 
-std::vector<Setting<TelecelCashSettings>> settings() {
+std::vector<Setting<TelecelCashSettings>> settings_of_telecel_cash() {
   using S = TelecelCashSettings;
   using setting::text;
   const auto path = [](const char* name, std::string S::*place, const char* meaning) {
@@ -34,12 +34,12 @@ std::vector<Setting<TelecelCashSettings>> settings() {
   };
 }
 
-std::vector<std::string> problems(const TelecelCashSettings& settings, const std::string& who,
-                                  Environment environment) {
+std::vector<std::string> problems_of_telecel_cash(const TelecelCashSettings& settings, const std::string& who,
+                                                  Environment environment) {
   return settings.problems(who, environment);
 }
 
-std::shared_ptr<Connector> make(const std::any& own, ConnectorContext context) {
+std::shared_ptr<Connector> connector_to_telecel_cash(const std::any& own, ConnectorContext context) {
   auto settings = std::any_cast<TelecelCashSettings>(own);
   settings.line = OperatorLine(context);
   return std::make_shared<TelecelCash>(std::move(settings), std::move(context.http));
@@ -65,12 +65,13 @@ std::vector<std::string> TelecelCashSettings::problems(const std::string& who,
 }
 
 ConnectorType telecel_cash_type() {
-  auto schema = connector_schema<TelecelCashSettings>("telecel_cash", settings(), problems);
+  auto schema = connector_schema<TelecelCashSettings>("telecel_cash", settings_of_telecel_cash(),
+                                                      problems_of_telecel_cash);
   schema.not_found_final_after = std::chrono::seconds(30);
   return {.schema = std::move(schema),
           .capability = {.idempotent_by_reference = true, .status_by_reference = true, .answers_later = true},
           .wallets = true,
-          .make = make};
+          .make = connector_to_telecel_cash};
 }
 
 }  // namespace settled
