@@ -38,7 +38,7 @@ function(settled_library name)
     return()
   endif()
   add_library(settled_${name} STATIC ${sources})
-  settled_compile_by_folder(settled_${name})
+  settled_compile_by_unit(settled_${name})
   target_include_directories(settled_${name} PUBLIC ${CMAKE_SOURCE_DIR})
   target_link_libraries(settled_${name} PUBLIC settled_options ${arg_LINK})
 endfunction()
@@ -82,15 +82,8 @@ target_link_libraries(settled_runtime PRIVATE ${ZLIB_LIBRARIES})
 settled_library(sandbox DIR tools/sandbox LINK settled_formats settled_security Boost::headers CURL::libcurl fmt::fmt
                 simdjson::simdjson nlohmann_json::nlohmann_json)
 
-# The linker takes one copy of an inline function for all callers, so the shipped server has no code with -Og. And the
-# benchmark shares its cores with the sandbox.
-if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  target_compile_options(settled_sandbox PRIVATE -O1)
-else()
-  foreach(name config runtime sandbox)
-    target_link_libraries(settled_${name} PRIVATE settled_little_optimised)
-  endforeach()
-endif()
+# The sandbox need only keep up with the benchmark.
+target_compile_options(settled_sandbox PRIVATE -O1)
 
 include(cmake/programs.cmake)
 add_subdirectory(apps)

@@ -1,10 +1,9 @@
 settled_program(settled SOURCES settled.cpp init LINK ${allocator} settled_runtime)
+settled_compile_by_unit(settled)
+settled_link_hot_first(settled ${server_libraries})
 settled_program(settlectl SOURCES settlectl LINK settled_formats settled_delivery ${client_libraries})
-settled_compile_by_folder(settlectl)
-target_link_libraries(settlectl PRIVATE settled_little_optimised)
-if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
-  target_link_libraries(settled PRIVATE settled_little_optimised)
-endif()
+settled_compile_by_unit(settlectl)
+settled_link_hot_first(settlectl text domain formats)
 
 # The search for leaks is a third of a command's time, and only those of the server would harm anybody.
 if(SETTLED_SANITIZE STREQUAL "address")
@@ -27,7 +26,7 @@ if(with_hooks)
   list(TRANSFORM with_hooks PREPEND ${CMAKE_SOURCE_DIR}/)
   settled_program(settled-mutant SOURCES ${CMAKE_SOURCE_DIR}/apps/settled.cpp ${CMAKE_SOURCE_DIR}/apps/init ${with_hooks}
                   LINK settled_runtime)
-  settled_compile_by_folder(settled-mutant)
+  settled_compile_by_unit(settled-mutant)
   target_compile_definitions(settled-mutant PRIVATE SETTLED_MUTANTS)
   set_target_properties(settled-mutant PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()

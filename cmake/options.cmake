@@ -18,6 +18,8 @@ target_compile_options(settled_options INTERFACE
   # An object file does not name the folder of its clone, so ccache serves each clone of the machine.
   -ffile-prefix-map=${CMAKE_SOURCE_DIR}=.
   -fstack-protector-strong -fstack-clash-protection -fcf-protection)
+# Left alone, GCC spends a tenth of its time on collecting garbage. With this, a compiler still needs less than 2 GB.
+target_compile_options(settled_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=716800>)
 target_compile_definitions(settled_options INTERFACE BOOST_TEST_DYN_LINK)
 target_link_libraries(settled_options INTERFACE Threads::Threads)
 # LLVM's linker takes a fifth of the time of GNU's.
@@ -55,7 +57,8 @@ elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
   target_link_options(settled_options INTERFACE -Wl,-z,relro,-z,now)
 endif()
 
-# For code that no order passes through. Linked last, so that this option wins.
+# For a whole program that no order passes through; units.cmake says the same of single units.
+# Linked last, so that this option wins.
 add_library(settled_little_optimised INTERFACE)
 target_compile_options(settled_little_optimised INTERFACE -Og)
 

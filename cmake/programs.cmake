@@ -20,4 +20,6 @@ endfunction()
 if(NOT SETTLED_SANITIZE)
   set(allocator mimalloc)
 endif()
+set(server_libraries text domain formats security telemetry ledger storage connectors delivery actors port api http rpc
+    cluster runtime)
 set(client_libraries settled_storage PkgConfig::HTTPLIB CLI11::CLI11 nlohmann_json::nlohmann_json)

@@ -142,6 +142,11 @@ set_tests_properties(alerts PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${time_limit}
 add_custom_target(dev_tests)
 add_test(NAME dev_scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/dev/dev_tests)
 
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_UNITY_BUILD)
+  add_custom_target(link_tests DEPENDS settled)
+  add_test(NAME link_order COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/dev/link_tests ${CMAKE_BINARY_DIR})
+endif()
+
 # settled with one more migration, for the test of a rolling upgrade.
 settled_embed_migrations(next_migrations OBJECT ${CMAKE_CURRENT_SOURCE_DIR}/upgrade/next/9000_next_release.sql)
 add_executable(settled-next $<TARGET_OBJECTS:settled>)

@@ -1,5 +1,6 @@
 settled_program(settled-sandbox SOURCES settled_sandbox.cpp LINK ${allocator} settled_sandbox settled_telemetry settled_version
-                CLI11::CLI11)
+                CLI11::CLI11 settled_little_optimised)
+settled_link_hot_first(settled-sandbox sandbox)
 # What starts a real settled, for the drill, the bench and the tests.
 file(GLOB harness CONFIGURE_DEPENDS harness/*.cpp)
 add_library(settled_harness STATIC ${harness})
@@ -9,7 +10,7 @@ target_link_libraries(settled_harness PUBLIC settled_postgres settled_security f
 settled_program(settled-cluster SOURCES settled_cluster.cpp LINK settled_harness)
 
 settled_program(settled-drill SOURCES drill LINK settled_harness settled_sandbox ${client_libraries})
-settled_compile_by_folder(settled-drill)
+settled_compile_by_unit(settled-drill)
 target_compile_definitions(settled-drill PRIVATE SETTLED_MOJALOOP_SDK="${CMAKE_SOURCE_DIR}/tests/peers/mojaloop/sdk.sh"
                            SETTLED_SSHD="${CMAKE_SOURCE_DIR}/tests/peers/openssh/sshd.sh")
 add_dependencies(settled-drill settled settled-sandbox)
@@ -17,6 +18,7 @@ add_dependencies(settled-drill settled settled-sandbox)
 # The benchmark, and the slow disk that it preloads into PostgreSQL.
 settled_program(settled-bench SOURCES bench
                 LINK ${allocator} settled_harness settled_runtime settled_sandbox settled_proto ${client_libraries})
+settled_link_hot_first(settled-bench ${server_libraries})
 target_compile_definitions(settled-bench PRIVATE SETTLED_BENCH_FOLDER="${CMAKE_SOURCE_DIR}/bench")
 enable_language(C)
 add_library(settled-slow-sync MODULE ${CMAKE_SOURCE_DIR}/bench/slow_sync.c)
@@ -24,13 +26,12 @@ set_target_properties(settled-slow-sync PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CM
 target_link_libraries(settled-slow-sync PRIVATE ${CMAKE_DL_LIBS})
 add_dependencies(settled-bench settled settlectl settled-sandbox settled-slow-sync)
 
-target_link_libraries(settled-cluster PRIVATE settled_little_optimised)
+foreach(target settled-cluster settled_harness)
+  target_link_libraries(${target} PRIVATE settled_little_optimised)
+endforeach()
 
 # In a build for the tests, the drill is one of them. The benchmark is only compiled, so that it follows the code.
 if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
-  foreach(target settled-sandbox settled_harness)
-    target_link_libraries(${target} PRIVATE settled_little_optimised)
-  endforeach()
   target_link_libraries(settled-drill PRIVATE settled_test_options)
   target_link_libraries(settled-bench PRIVATE settled_test_options)
   target_compile_definitions(settled-bench PRIVATE _GLIBCXX_NO_ASSERTIONS)
