@@ -106,7 +106,28 @@ void VirtualActors::run(std::size_t job) {
   note(jobs[0]);
   if (trace) trace_next(jobs[0]);
   ++steps_;
+  if (const auto* actor = blocking_.empty() ? nullptr : actor_of(jobs[0]);
+      actor && blocking_.contains(actor->id()))
+    return run_blocking([this] { scheduler_->try_run_once(); });
   scheduler_->try_run_once();
+}
+
+void VirtualActors::settle_after_next_send() {
+  scheduler_->after_next_enqueue([this] {
+    settle();
+    settle_after_next_send();
+  });
+}
+
+void VirtualActors::run_blocking(const std::function<void()>& work) {
+  settle_after_next_send();
+  try {
+    work();
+  } catch (...) {
+    scheduler_->after_next_enqueue(nullptr);
+    throw;
+  }
+  scheduler_->after_next_enqueue(nullptr);
 }
 
 bool VirtualActors::paused(const caf::resumable* job) const {

@@ -59,6 +59,13 @@ class VirtualActors {
   /// Handles messages until there are none. The time does not move.
   void settle();
 
+  /// Runs code that blocks until an actor answers it. Each message that it sends is handled at once.
+  /// REQUIRES: no message waits.
+  void run_blocking(const std::function<void()>& work);
+  /// Runs each turn of this actor in that way. The program spawns such an actor detached.
+  /// REQUIRES: it gets a message only while no other message waits.
+  void note_blocking(caf::actor_id who) { blocking_.insert(who); }
+
   template <class Handle>
   void kill(const Handle& who) {
     end_actor(caf::actor_cast<caf::strong_actor_ptr>(who), caf::exit_reason::kill);
@@ -85,6 +92,7 @@ class VirtualActors {
     Config();
   };
   void run(std::size_t job);
+  void settle_after_next_send();
   std::size_t next_job();
   bool paused(const caf::resumable* job) const;
   void note(caf::resumable* job);
@@ -104,7 +112,7 @@ class VirtualActors {
   std::int64_t wall_offset_ = wall_right;
   std::multimap<Micros, std::function<void()>> world_;
   std::map<caf::actor_id, caf::actor_addr> known_;
-  std::set<caf::actor_id> paused_;
+  std::set<caf::actor_id> paused_, blocking_;
   std::size_t steps_ = 0;
   std::uint64_t ids_ = 0;
 };
