@@ -295,6 +295,7 @@ PaymentHistory MemoryBooks::history_of(SettlementId id) const {
   const auto known = facts.find(id);
   return {.may_be_paid = had("late_success") || had("no_verdict"),
           .may_be_unpaid = had("late_refusal"),
+          .at_its_bank = is_at_its_bank(id),
           .facts = known == facts.end() ? std::vector<PaymentFact>() : known->second};
 }
 

@@ -105,6 +105,9 @@ struct MemoryBooks {
     AfterRestore after_restore;
     LostItems lost_items;
   } statements;
+  /// True if a bank's file has said that the bank has this payment. PostgreSQL reads that from the store of
+  /// files.
+  std::function<bool(SettlementId)> is_at_its_bank = [](SettlementId) { return false; };
 
  private:
   void check_accounts(const LedgerBatch& batch) const;
