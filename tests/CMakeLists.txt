@@ -83,10 +83,12 @@ settled_tests(ledger LINK settled_memory_store settled_storage)
 settled_tests(storage LINK settled_memory_store settled_storage settled_http)
 
 # The actors under virtual time and seeded order, with a ledger in memory and a simulated bank.
-add_library(settled_sim STATIC sim/virtual_actors.cpp sim/sim_bank.cpp sim/lossy_rail.cpp sim/sim_process.cpp
-            sim/sim_books.cpp sim/sim_clients.cpp sim/sim_payroll.cpp sim/sim_statements.cpp sim/sim_treasury.cpp sim/sim_compliance.cpp sim/sim_file_bank.cpp
+add_library(settled_virtual_actors STATIC sim/virtual_actors.cpp sim/sim_books.cpp)
+target_link_libraries(settled_virtual_actors PUBLIC settled_memory_store settled_actors)
+add_library(settled_sim STATIC sim/sim_bank.cpp sim/lossy_rail.cpp sim/sim_process.cpp
+            sim/sim_clients.cpp sim/sim_payroll.cpp sim/sim_statements.cpp sim/sim_treasury.cpp sim/sim_compliance.cpp sim/sim_file_bank.cpp
             sim/sim_nettings.cpp sim/sim_merchant.cpp sim/scenario.cpp)
-target_link_libraries(settled_sim PUBLIC settled_memory_store settled_runtime settled_sandbox)
+target_link_libraries(settled_sim PUBLIC settled_virtual_actors settled_runtime settled_sandbox)
 add_executable(settled-sim sim/main.cpp)
 target_link_libraries(settled-sim PRIVATE settled_sim)
 add_test(NAME sim COMMAND settled-sim --seeds 2000 --jobs 2)
@@ -94,8 +96,26 @@ set_tests_properties(sim PROPERTIES LABELS smoke)
 settled_tests(actors LINK settled_sim)
 settled_tests(runtime
               LINK settled_sim settled_storage PkgConfig::HTTPLIB nlohmann_json::nlohmann_json)
+
+# One CTest entry for each table of rules. The runner needs neither http/ nor runtime/, so it is soon built again.
+file(GLOB runner CONFIGURE_DEPENDS rules/runner/*.cpp)
+add_executable(rules_tests ${runner})
+target_link_libraries(rules_tests PRIVATE settled_virtual_actors settled_storage settled_test_options)
+file(GLOB tables CONFIGURE_DEPENDS rules/*.table)
+if(SETTLED_SANITIZE STREQUAL "thread")
+  set(tables)  # They run on one thread.
+endif()
+foreach(table ${tables})
+  get_filename_component(name ${table} NAME_WE)
+  add_test(NAME rules_${name} COMMAND rules_tests ${table})
+  set_tests_properties(rules_${name} PROPERTIES TIMEOUT ${time_limit} LABELS unit ENVIRONMENT "${test_environment}")
+endforeach()
+add_test(NAME wrong_rules COMMAND rules_tests ${CMAKE_CURRENT_SOURCE_DIR}/rules/runner/wrong.table)
+set_tests_properties(wrong_rules PROPERTIES LABELS unit ENVIRONMENT "${test_environment}" FAIL_REGULAR_EXPRESSION "(^|\n)ok "
+                     PASS_REGULAR_EXPRESSION "wrong.table:7: [^\n]*\n  expected 5\n  found    100\n")
+
 # Without optimisation, the C++ library checks its pointers. CAF's headers fail that for an actor without arguments.
-foreach(name actors runtime)
+foreach(name actors runtime rules)
   target_compile_definitions(${name}_tests PRIVATE _GLIBCXX_NO_ASSERTIONS)
 endforeach()
 
@@ -203,7 +223,7 @@ endforeach()
 # A data folder with a migrated database. A test copies it, and saves two seconds for each server.
 set(prepared ${CMAKE_BINARY_DIR}/prepared)
 get_directory_property(with_database TESTS)
-list(FILTER with_database INCLUDE REGEX "^(e2e|install|ledger|storage|runtime)_|^mojaloop_peer$")
+list(FILTER with_database INCLUDE REGEX "^(e2e|install|ledger|rules|storage|runtime)_|^mojaloop_peer$")
 set_tests_properties(${with_database} ${console_tests} PROPERTIES FIXTURES_REQUIRED prepared
                      ENVIRONMENT_MODIFICATION SETTLED_PREPARED=set:${prepared})
 add_executable(settled-prepare prepare.cpp)

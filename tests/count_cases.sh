@@ -9,7 +9,8 @@ count() { # the line that begins a case, the files
   git -c safe.directory='*' grep -hE -e "$1" "$where" -- "${@:2}" | wc -l
 }
 cpp=$(count '^BOOST_[A-Z]+_TEST_CASE\(' 'tests/*.cpp')
+tables=$(count '^case ' ':(glob)tests/rules/*.table' || true) # An older commit has none.
 shell=$(count '^test_[a-z_0-9]+\(\) \{$' 'tests/*_test.sh')
 python=$(count '^ *def test_' 'tests/*.py')
 node=$(count '^ *(test|it)\(' '*.test.mjs')
-echo "$((cpp + shell + python + node)) test cases ($cpp in C++, $shell in shell, $python in Python, $node in JavaScript)"
+echo "$((cpp + tables + shell + python + node)) test cases ($cpp in C++, $tables in tables, $shell in shell, $python in Python, $node in JavaScript)"
