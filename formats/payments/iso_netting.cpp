@@ -1,4 +1,5 @@
 // The instructions of a netting for its settlement bank.
+#include "domain/reconciliation/open_items.hpp"
 #include "formats/payments/iso_format.hpp"
 #include "formats/payments/iso_xml.hpp"
 #include "text/reference.hpp"

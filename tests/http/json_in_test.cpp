@@ -2,6 +2,7 @@
 #include "http/json/json_in.hpp"
 
 #include "api/idempotency.hpp"
+#include "domain/rules/screening.hpp"
 #include "http/json/account_fields.hpp"
 #include "http/json/body.hpp"
 #include "text/json/json_text.hpp"
