@@ -1,5 +1,6 @@
 // For a detached actor whose work is a row of questions to other actors.
 #pragma once
+#include "messages/transport/local.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/scoped_actor.hpp>

@@ -10,6 +10,7 @@
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
 #include "messages/concerns.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

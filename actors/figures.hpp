@@ -11,6 +11,7 @@
 #pragma once
 #include "messages/actors.hpp"
 #include "messages/reader.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -8,6 +8,7 @@
 #include "messages/actors.hpp"
 #include "messages/hub.hpp"
 #include "messages/reader.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/stateful_actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

@@ -9,6 +9,7 @@
 
 #include "domain/concerns.hpp"
 #include "messages/actors.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 

@@ -5,6 +5,7 @@
 // On failure   the next one goes on from the stored place. NATS drops what it has already.
 #pragma once
 #include "delivery/nats/publisher.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/actor_system.hpp>
 

@@ -1,5 +1,6 @@
 #include "actors/scheduler.hpp"
 
+#include "messages/transport/errors.hpp"
 #include "text/catalogue/accounts.hpp"
 #include "text/catalogue/jobs.hpp"
 #include "text/json/json_text.hpp"

@@ -24,6 +24,7 @@
 #include "messages/books/settler.hpp"
 #include "messages/history.hpp"
 #include "messages/statements.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

@@ -26,6 +26,7 @@
 #include "domain/backoff.hpp"
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

@@ -9,6 +9,7 @@
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
 #include "messages/books/settler.hpp"
+#include "messages/transport/local.hpp"
 
 namespace settled {
 

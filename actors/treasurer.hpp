@@ -10,6 +10,7 @@
 #include "messages/actors.hpp"
 #include "messages/reader.hpp"
 #include "messages/statements.hpp"
+#include "messages/transport/local.hpp"
 
 namespace settled {
 

@@ -5,6 +5,7 @@
 // On failure   the next one goes on from the stored cursors, and makes those calls again.
 #pragma once
 #include "delivery/webhooks/dispatcher.hpp"
+#include "messages/transport/local.hpp"
 
 namespace settled {
 

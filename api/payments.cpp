@@ -21,10 +21,9 @@ void follow_leg(const FrontContext& context, const RequesterPtr& requester, Sett
     then(&payment);
   };
   context.await_after(parent, leg, until, [=] {
-    const auto& state = context.self->state;
-    context.self->request(state.actors.reader, state.limits.answer_max, ReadPayment{leg})
-        .then([=](const PaymentPage& found) { guarded(requester, [&] { go_on(found); }); },
-              [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
+    context.ask_besides<PaymentPage>(
+        &FrontActors::reader, ReadPayment{leg}, requester,
+        [=](Requester&, const PaymentPage* found) { found ? go_on(*found) : then(nullptr); });
   });
 }
 

@@ -30,10 +30,9 @@ void follow_slice(const FrontContext& context, const RequesterPtr& requester, Se
     follow_slice(context, requester, open->settlement().order.parent, open->settlement().id, until, then);
   };
   context.await_after(parent, slice, until, [=] {
-    const auto& state = context.self->state;
-    context.self->request(state.actors.payouts, state.limits.answer_max, ListPayouts{slice.uuid})
-        .then([=](const PayoutPage& found) { guarded(requester, [&] { go_on(found.items.at(0)); }); },
-              [=](caf::error&) { guarded(requester, [&] { then(nullptr); }); });
+    context.ask_besides<PayoutPage>(
+        &FrontActors::payouts, ListPayouts{slice.uuid}, requester,
+        [=](Requester&, const PayoutPage* found) { found ? go_on(found->items.at(0)) : then(nullptr); });
   });
 }
 

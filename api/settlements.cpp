@@ -53,18 +53,13 @@ void await_settlement(const FrontContext& context, const RequesterPtr& requester
                       const SettlementPtr& recorded, std::chrono::milliseconds patience,
                       const WithSettlement& then) {
   if (final_status(recorded->status)) return then(recorded, {});
-  const auto answer = [=](const Settlement& s, const Aftermath& after) {
-    guarded(requester, [&] { then(s, after); });
-  };
   context.await(recorded->id, patience, [=](const SettlementPtr* now) {
-    if (now) return answer(*now, {});
-    const auto& state = context.self->state;
-    context.self->request(state.actors.reader, state.limits.answer_max, ReadSettlement{recorded->id})
-        .then(
-            [=](const SettlementFound& found) {
-              answer(found.found ? found.settlement : recorded, found.after);
-            },
-            [=](caf::error&) { answer(recorded, {}); });
+    if (now) return guarded(requester, [&] { then(*now, {}); });
+    context.ask_besides<SettlementFound>(&FrontActors::reader, ReadSettlement{recorded->id}, requester,
+                                         [=](Requester&, const SettlementFound* found) {
+                                           if (!found) return then(recorded, {});
+                                           then(found->found ? found->settlement : recorded, found->after);
+                                         });
   });
 }
 

@@ -3,8 +3,6 @@
 #include "api/access/admission.hpp"
 #include "text/json/json_text.hpp"
 
-#include <caf/send.hpp>
-
 namespace settled {
 
 std::vector<std::string> event_parties_of(const Client& client) {
@@ -37,8 +35,7 @@ void note_webhook(const FrontContext& context, const Caller& caller, const char*
                            .text("origin", origin_of(changed))
                            .text("state", to_string(changed.state))
                            .done();
-  caf::anon_send(context.self->state.actors.ledger,
-                 NoteEvent{.kind = kind, .payload = payload, .caller = caller});
+  context.state.actors.ledger.tell(NoteEvent{.kind = kind, .payload = payload, .caller = caller});
 }
 
 void change_webhook(const FrontContext& context, const RequesterPtr& requester, const Caller& caller,

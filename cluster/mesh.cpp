@@ -2,7 +2,7 @@
 
 #include "cluster/dial.hpp"
 #include "cluster/link.hpp"
-#include "messages/local.hpp"
+#include "messages/transport/local.hpp"
 #include "security/tls.hpp"
 #include "telemetry/log.hpp"
 
@@ -101,7 +101,7 @@ class Mesh::Broker {
     auto& clock = self_->clock();
     clock.schedule_message(
         clock.now() + pause, caf::actor_cast<caf::strong_actor_ptr>(handle_),
-        caf::make_mailbox_element(nullptr, caf::make_message_id(), {}, MeshWork{std::move(work)}));
+        make_mailbox_element(nullptr, caf::make_message_id(), {}, MeshWork{std::move(work)}));
   }
 
   void close_and_quit() {

@@ -5,8 +5,6 @@
 #include "http/answers.hpp"
 #include "http/resources/money/orders.hpp"
 
-#include <caf/send.hpp>
-
 namespace settled {
 
 PendingRequest::PendingRequest(const Request& request, Responder responder,
@@ -37,11 +35,10 @@ PendingRequest::PendingRequest(const PendingRequest& before, Responder responder
 }
 
 std::function<void(Responder)> PendingRequest::continued(const FrontContext& context, Task next) {
-  return [before = shared_from_this(), front = caf::actor_cast<FrontActor>(context.self),
-          next = std::move(next)](Responder responder) {
+  return [before = shared_from_this(), front = context.front(), next = std::move(next)](Responder responder) {
     const auto asker = std::make_shared<PendingRequest>(*before, std::move(responder));
     asker->task = next;
-    caf::anon_send(front, RequesterPtr(asker));
+    front.tell(RequesterPtr(asker));
   };
 }
 

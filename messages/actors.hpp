@@ -15,8 +15,7 @@
 #include "messages/reading.hpp"
 #include "messages/records.hpp"
 #include "messages/recovery.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 
@@ -81,8 +80,8 @@ using ConnectorActor = caf::typed_actor<caf::replies_to<SendPayment>::with<RailA
 
 /// actors/rails/circuit_breaker: stands before a connector. Settlements and health talk to it, not to the
 /// connector.
-using RailActor = ConnectorActor::extend<caf::replies_to<AwaitRail>::with<RailAnswer>,
-                                         caf::replies_to<ReadHealth>::with<HealthReport>>;
+using RailActor = Extended<ConnectorActor, caf::replies_to<AwaitRail>::with<RailAnswer>,
+                           caf::replies_to<ReadHealth>::with<HealthReport>>;
 
 /// The same actor, for those who look after the connection.
 using WatchedRailActor = caf::typed_actor<caf::replies_to<ReadRail>::with<RailStatus>,

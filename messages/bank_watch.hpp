@@ -7,7 +7,6 @@
 #include "domain/rails/connector_setup.hpp"
 #include "domain/rails/incident.hpp"
 #include "domain/settlements/settlement.hpp"
-#include "messages/local.hpp"
 #include "messages/page.hpp"
 
 #include <optional>

@@ -9,10 +9,8 @@
 #include "domain/request_mark.hpp"
 #include "domain/rules/wallet_limits.hpp"
 #include "domain/settlements/settlement.hpp"
-#include "messages/local.hpp"
 #include "messages/records.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

@@ -2,6 +2,7 @@
 #pragma once
 #include "domain/concerns.hpp"
 #include "messages/actors.hpp"
+#include "messages/transport/interface.hpp"
 
 #include <chrono>
 

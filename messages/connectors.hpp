@@ -3,10 +3,8 @@
 #include "domain/access/caller.hpp"
 #include "domain/rails/exchange.hpp"
 #include "domain/refusal.hpp"
-#include "messages/local.hpp"
 #include "messages/page.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

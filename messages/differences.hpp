@@ -3,7 +3,6 @@
 #pragma once
 #include "domain/reconciliation/consequences.hpp"
 #include "domain/settlements/facts.hpp"
-#include "messages/local.hpp"
 
 #include <vector>
 

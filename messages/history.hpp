@@ -1,10 +1,8 @@
 // What actors/scheduler asks storage/history/pg_archivist to do.
 #pragma once
 #include "domain/clock.hpp"
-#include "messages/local.hpp"
+#include "messages/transport/interface.hpp"
 #include "text/text.hpp"
-
-#include <caf/typed_actor.hpp>
 
 namespace settled {
 

@@ -3,11 +3,9 @@
 #pragma once
 #include "domain/access/caller.hpp"
 #include "domain/hub/hub_settlement.hpp"
-#include "messages/local.hpp"
 #include "messages/operating.hpp"
 #include "messages/reading.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 #include <cstdint>
 #include <string>
@@ -74,8 +72,8 @@ using HubSettlementActor = caf::typed_actor<caf::replies_to<SubmitHubNotice>::wi
                                             caf::replies_to<ReadHubCase>::with<HubCasesFound>>;
 
 /// actors/hub/hub_supervisor: finds or starts the actor of a settlement, and looks for new ones at the hub.
-using HubSupervisorActor = HubSettlementActor::extend<caf::replies_to<ListHubCases>::with<HubCasesFound>,
-                                                      caf::replies_to<ReadHealth>::with<HealthReport>>;
+using HubSupervisorActor = Extended<HubSettlementActor, caf::replies_to<ListHubCases>::with<HubCasesFound>,
+                                    caf::replies_to<ReadHealth>::with<HealthReport>>;
 
 /// storage/hub/pg_hub: keeps what is known of the hub's settlements.
 using HubBooksActor = caf::typed_actor<

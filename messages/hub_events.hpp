@@ -2,6 +2,7 @@
 #pragma once
 #include "messages/hub.hpp"
 #include "messages/notes.hpp"
+#include "messages/transport/interface.hpp"
 
 #include <cstdint>
 #include <vector>
@@ -18,7 +19,7 @@ struct HubEventsFound {
   std::vector<One> events;
 };
 /// storage/hub/pg_hub, as the recorder knows it.
-using HubBooksWithEvents = HubBooksActor::extend<caf::replies_to<ReadHubEvents>::with<HubEventsFound>>;
+using HubBooksWithEvents = Extended<HubBooksActor, caf::replies_to<ReadHubEvents>::with<HubEventsFound>>;
 
 /// The books may have new events. It has no answer.
 struct RecordHubEvents {};

@@ -8,9 +8,6 @@
 #include "messages/accounts.hpp"
 #include "messages/page.hpp"
 
-#include <caf/allowed_unsafe_message_type.hpp>
-#include <caf/sec.hpp>
-
 #include <set>
 
 namespace settled {
@@ -343,9 +340,6 @@ struct CheckInvariants {
   bool at_once = false;  // the caller waits for the result; otherwise the check makes pauses, to leave CPU
                          // time to payments
 };
-inline constexpr auto database_away = caf::sec::cannot_connect_to_node;
-/// An error of ledger/commit/ledger_writer: this request fails by itself, and the writer goes on.
-inline constexpr auto not_recorded = caf::sec::invalid_argument;
 /// Asks for the last check. Answered by actors/scheduler with InvariantReport.
 struct ReadInvariants {};
 struct InvariantReport {

@@ -4,8 +4,7 @@
 #include "domain/payouts/payout_state.hpp"
 #include "messages/page.hpp"
 #include "messages/reading.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

@@ -4,7 +4,6 @@
 #pragma once
 #include "domain/rails/rail.hpp"
 #include "domain/settlements/settlement.hpp"
-#include "messages/local.hpp"
 
 namespace settled {
 

@@ -6,8 +6,7 @@
 #include "messages/operating.hpp"
 #include "messages/payments.hpp"
 #include "messages/records.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

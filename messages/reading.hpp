@@ -8,8 +8,6 @@
 #include "messages/settling.hpp"
 #include "messages/views.hpp"
 
-#include <caf/sec.hpp>
-
 #include <map>
 
 namespace settled {
@@ -112,12 +110,6 @@ struct StatementFound {
 struct SettlementPage : Page<Settlement> {
   std::map<SettlementId, Aftermath> aftermaths = {};  // of those that have one
 };
-/// The error of a search that would have to read too many rows. Searches are all questions about many rows.
-inline constexpr auto search_too_long = caf::sec::unavailable_or_would_block;
-/// The error of a question about rows that have left for the archive.
-inline constexpr auto in_archive = caf::sec::end_of_stream;
-/// The error of a question that the database has refused, and will refuse again.
-inline constexpr auto query_is_faulty = caf::sec::invalid_argument;
 /// The events of one subject, oldest first. `after` is the cursor: only events with a higher number.
 struct ReadTimeline {  // answer: EventPage
   Uuid subject;

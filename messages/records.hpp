@@ -5,7 +5,6 @@
 #include "domain/access/theft.hpp"
 #include "domain/hub/hub_settlement.hpp"
 #include "domain/records/record.hpp"
-#include "messages/local.hpp"
 
 #include <string>
 #include <vector>

@@ -10,7 +10,6 @@
 #include "domain/settlements/allowed.hpp"
 #include "domain/settlements/incoming.hpp"
 #include "domain/settlements/settlement.hpp"
-#include "messages/local.hpp"
 #include "messages/views.hpp"
 
 #include <chrono>

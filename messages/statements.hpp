@@ -7,10 +7,8 @@
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/words.hpp"
 #include "domain/statements/sheet_mapping.hpp"
-#include "messages/local.hpp"
 #include "messages/records.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

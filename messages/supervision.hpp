@@ -2,10 +2,8 @@
 #pragma once
 #include "domain/refusal.hpp"
 #include "domain/supervision.hpp"
-#include "messages/local.hpp"
+#include "messages/transport/interface.hpp"
 #include "text/time.hpp"
-
-#include <caf/typed_actor.hpp>
 
 #include <string>
 #include <vector>

@@ -9,6 +9,7 @@
 #include "messages/page.hpp"
 #include "messages/payments.hpp"
 #include "messages/payouts.hpp"
+#include "messages/transport/interface.hpp"
 
 #include <variant>
 

@@ -1,9 +1,7 @@
 // The work queue and the requests for approval (domain/work/work_item.hpp).
 #pragma once
 #include "domain/work/work_item.hpp"
-#include "messages/local.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 
@@ -30,6 +28,6 @@ struct ReadApprovals {
 using ApprovalDeskActor = caf::typed_actor<caf::replies_to<ReadApprovals>::with<WorkFound>>;
 
 /// storage/work/pg_work: the part of both answers that the database and the records have.
-using WorkReaderActor = WorkQueueActor::extend_with<ApprovalDeskActor>;
+using WorkReaderActor = Extended<WorkQueueActor, caf::replies_to<ReadApprovals>::with<WorkFound>>;
 
 }  // namespace settled

@@ -6,8 +6,6 @@
 #include "security/access_key.hpp"
 #include "text/catalogue/access.hpp"
 
-#include <caf/send.hpp>
-
 namespace settled::rpc {
 namespace {
 constexpr std::array methods{Method{"/settlement.SettlementService/ExecuteSettlement",
@@ -100,7 +98,7 @@ Response answer_without_owner(const Request& request, bool sent) {
 }
 
 void ask_readiness(const SharedFront& shared, const std::function<void(bool)>& tell) {
-  caf::anon_send(shared.actor, RequesterPtr(std::make_shared<ReadinessProbe>(tell)));
+  shared.actor.tell(RequesterPtr(std::make_shared<ReadinessProbe>(tell)));
 }
 
 void take_call(const Request& request, const Responder& responder, SharedFront& shared) {
@@ -128,7 +126,7 @@ void take_call(const Request& request, const Responder& responder, SharedFront& 
       return call->refuse(problem_of(
           call->errors, method.doubt == MoneyState::none ? MoneyState::none : MoneyState::untouched));
     shared.let_in(*call, call->viewer.owner, call->orders);
-    caf::anon_send(shared.actor, RequesterPtr(call));
+    shared.actor.tell(RequesterPtr(call));
   });
 }
 }  // namespace settled::rpc

@@ -11,7 +11,6 @@
 #include "telemetry/log.hpp"
 #include "text/catalogue/requests.hpp"
 
-#include <caf/send.hpp>
 #include <fmt/format.h>
 
 #include <grpcpp/ext/proto_server_reflection_plugin.h>

@@ -20,6 +20,7 @@
 #include "formats/orders/payroll.hpp"
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

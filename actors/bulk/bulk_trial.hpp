@@ -6,6 +6,7 @@
 #pragma once
 #include "messages/actors.hpp"
 #include "messages/bulk.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

@@ -7,6 +7,7 @@
 // On failure   of the books or of the ledger writer, it tries again after `retry_after`.
 #pragma once
 #include "messages/hub_events.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 

@@ -19,6 +19,7 @@
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
 #include "messages/hub_events.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

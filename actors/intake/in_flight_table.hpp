@@ -3,6 +3,7 @@
 #pragma once
 #include "domain/supervision.hpp"
 #include "messages/actors.hpp"
+#include "messages/transport/local.hpp"
 
 #include <array>
 #include <cstddef>

@@ -14,6 +14,7 @@
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
 #include "messages/reader.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 

@@ -23,6 +23,7 @@
 #include "domain/rails/breaker.hpp"
 #include "domain/rails/suspects.hpp"
 #include "messages/actors.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

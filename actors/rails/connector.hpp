@@ -9,6 +9,7 @@
 #include "connectors/connector.hpp"
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

@@ -9,6 +9,7 @@
 #include "connectors/bank_files/file_sender.hpp"
 #include "messages/actors.hpp"
 #include "messages/statements.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/actor.hpp>
 

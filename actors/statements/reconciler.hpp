@@ -15,6 +15,7 @@
 #include "domain/reconciliation/statement_store.hpp"
 #include "messages/actors.hpp"
 #include "messages/statements.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 

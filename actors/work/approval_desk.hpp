@@ -7,6 +7,7 @@
 #pragma once
 #include "messages/actors.hpp"
 #include "messages/statements.hpp"
+#include "messages/transport/local.hpp"
 #include "messages/work.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

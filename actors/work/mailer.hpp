@@ -8,6 +8,7 @@
 #include "domain/clock.hpp"
 #include "domain/concerns.hpp"
 #include "domain/work/reminders.hpp"
+#include "messages/transport/local.hpp"
 #include "messages/work.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

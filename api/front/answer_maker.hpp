@@ -4,20 +4,13 @@
 // Remembers    nothing; answers are made one after the other.
 // On failure   it catches what is thrown, and the client learns of the fault.
 #pragma once
-#include "api/front/requester.hpp"
+#include "api/front/front_state.hpp"
+#include "messages/transport/local.hpp"
 
-#include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/typed_event_based_actor.hpp>
-
-#include <functional>
 
 namespace settled {
 
-struct MakeAnswer {
-  RequesterPtr requester;
-  std::function<void()> make;
-};
-using AnswerMaker = caf::typed_actor<caf::reacts_to<MakeAnswer>>;
 AnswerMaker::behavior_type answer_maker(AnswerMaker::pointer self);
 
 }  // namespace settled

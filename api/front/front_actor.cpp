@@ -1,5 +1,6 @@
 #include "api/front/front_actor.hpp"
 
+#include "api/front/answer_maker.hpp"
 #include "api/front/gathering.hpp"
 #include "text/time.hpp"
 
@@ -14,7 +15,7 @@ constexpr int bank_history_ticks = BankHistory::every / 1'000'000;
 /// For the pictures of the console.
 void note_banks(Self self) {
   if (!self->state.actors.banks) return;
-  self->request(self->state.actors.banks, self->state.limits.answer_max, ReadConnectors{})
+  self->request(self->state.actors.banks.handle(), self->state.limits.answer_max, ReadConnectors{})
       .then(
           [self](const ConnectorsFound& found) {
             self->state.bank_history.note(wall_time(), found.connectors);
@@ -31,7 +32,7 @@ FrontActor::behavior_type front_actor(Self self, const FrontActorSettings& setti
   self->state.keys = settings.keys;
   self->state.feed = std::make_unique<EventFeed>(
       [self](std::uint64_t reader, std::int64_t after, int limit, bool with_banks) {
-        self->request(self->state.actors.reader, self->state.limits.answer_max,
+        self->request(self->state.actors.reader.handle(), self->state.limits.answer_max,
                       ReadEvents{0, after, limit, with_banks})
             .then([self, reader](const EventPage& page) { self->state.feed->page(reader, page.items); },
                   [self, reader](caf::error&) { self->state.feed->page_failed(reader); });

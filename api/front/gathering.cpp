@@ -1,5 +1,6 @@
 #include "api/front/gathering.hpp"
 
+#include "api/front/front_actor.hpp"
 #include "telemetry/failpoint.hpp"
 
 namespace settled {
@@ -42,7 +43,7 @@ void hand_gathered(FrontContext::Self self) {
     asked->since = std::chrono::steady_clock::now();
     state.asked.push_back(asked);
     // The time limit is `give_up_waiting`: one look a second at all of them.
-    self->request(state.actors.intake, caf::infinite, std::move(asked->question))
+    self->request(state.actors.intake.handle(), caf::infinite, std::move(asked->question))
         .then(
             [=](Submissions& answer) {
               std::erase(self->state.asked, asked);

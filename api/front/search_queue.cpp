@@ -4,7 +4,7 @@
 
 namespace settled {
 
-void SearchQueue::add(RequesterPtr requester, std::function<void()> begin) {
+void SearchQueue::add(RequesterPtr requester, std::move_only_function<void()> begin) {
   waiting_.push_back({std::move(requester), std::move(begin), Clock::now()});
   next();
 }
@@ -19,7 +19,7 @@ void SearchQueue::next() {
   under_way_ = true;
   const auto search = turns_.next_in(
       waiting_, [](const Search& one) -> const std::string& { return one.requester->viewer.owner; });
-  const auto begin = std::move(search->begin);
+  auto begin = std::move(search->begin);
   waiting_.erase(search);
   begin();
 }

@@ -14,7 +14,7 @@ class SearchQueue {
   using Clock = std::chrono::steady_clock;
 
   /// `begin` asks the reader. When the answer is there, `ended` must be called.
-  void add(RequesterPtr requester, std::function<void()> begin);
+  void add(RequesterPtr requester, std::move_only_function<void()> begin);
   void ended();
   /// Answers those that have waited longer than `most` for their turn: overloaded.
   void turn_away(Clock::duration most);
@@ -22,7 +22,7 @@ class SearchQueue {
  private:
   struct Search {
     RequesterPtr requester;
-    std::function<void()> begin;
+    std::move_only_function<void()> begin;
     Clock::time_point since;
   };
   void next();

@@ -2,7 +2,7 @@
 #pragma once
 #include "api/access/rates.hpp"
 #include "api/access/tokens.hpp"
-#include "api/front/front_actor.hpp"
+#include "api/front/front_state.hpp"
 #include "api/problem.hpp"
 
 #include <atomic>
@@ -22,7 +22,7 @@ using OnRequest = std::function<void(const RequestSeen&)>;
 
 /// For all threads, once it is set up.
 struct SharedFront {
-  FrontActor actor;
+  ActorRef<FrontActor> actor;
   FrontLimits limits;
   std::shared_ptr<KeyRing> keys;
   TokenRules tokens;

@@ -3,17 +3,15 @@
 #include "text/catalogue/accounts.hpp"
 #include "text/time.hpp"
 
-#include <caf/send.hpp>
-
 namespace settled {
 
 std::shared_ptr<void> take_stream_place(const FrontContext& context, Requester& requester) {
-  const auto& streams = context.self->state.streams;
-  if (*streams >= context.self->state.limits.streams_max) {
+  const auto& streams = context.state.streams;
+  if (*streams >= context.state.limits.streams_max) {
     requester.decline({Errc::overloaded, "", say_account("no_stream_left")});
     return nullptr;
   }
-  const Shares& shares = context.self->state.stream_shares;
+  const Shares& shares = context.state.stream_shares;
   if (!shares.has_room(requester.viewer.owner)) {
     requester.decline({Errc::overloaded, "", say_request("share_of_streams")});
     return nullptr;
@@ -24,18 +22,18 @@ std::shared_ptr<void> take_stream_place(const FrontContext& context, Requester& 
 }
 
 StreamSignals keep_stream_place(const FrontContext& context, std::shared_ptr<void> place) {
-  auto& state = context.self->state;
+  auto& state = context.state;
   const auto reader = ++state.last_reader;
   state.stream_places.emplace(reader, std::move(place));
-  const auto signal = [front = caf::actor_cast<FrontActor>(context.self), reader](bool closed) {
-    return [=] { caf::anon_send(front, FeedSignal{reader, closed}); };
+  const auto signal = [front = context.front(), reader](bool closed) {
+    return [=] { front.tell(FeedSignal{reader, closed}); };
   };
   return {reader, signal(false), signal(true)};
 }
 
 std::function<bool()> while_allowed(const FrontContext& context, const Credential& shown, Scope scope,
                                     const Viewer& viewer) {
-  return [keys = context.self->state.keys, shown, scope, bank = viewer.bank] {
+  return [keys = context.state.keys, shown, scope, bank = viewer.bank] {
     const Micros now = wall_time();
     const auto client = keys->find(shown.key, now).client;
     return now < shown.ends_at && client && client->scopes.has(scope) && client->bank == bank;
@@ -57,10 +55,10 @@ void follow_events(const FrontContext& context, const RequesterPtr& requester, c
                                 say_account("event_to_come", event_id(0, *wanted.after), event_id(0, last)),
                                 say_account("events_up_to", event_id(0, last))});
         const auto signals = keep_stream_place(context, place);
-        context.self->state.feed->open(signals.reader, open(signals), wanted.after.value_or(last), last,
-                                       wanted.kind, parties_of(asker.viewer),
-                                       while_allowed(context, wanted.shown, Scope::events_read, asker.viewer),
-                                       asker.viewer.sees_freezes());
+        context.state.feed->open(signals.reader, open(signals), wanted.after.value_or(last), last,
+                                 wanted.kind, parties_of(asker.viewer),
+                                 while_allowed(context, wanted.shown, Scope::events_read, asker.viewer),
+                                 asker.viewer.sees_freezes());
       });
 }
 

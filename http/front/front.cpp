@@ -129,7 +129,7 @@ std::optional<Response> Front::Impl::note_failed_sign_in(const Request& request,
                                  .done(),
                   .caller = request.client ? request.client->acting : Caller()};
   const std::lock_guard lock(known->mutex);
-  caf::anon_send(known->actors.ledger, std::move(event));
+  known->actors.ledger.tell(std::move(event));
   return std::nullopt;
 }
 
@@ -261,7 +261,7 @@ void Front::Impl::handle(Request request, Responder responder) {
       const auto still_there = front.lock();
       return still_there ? still_there->note_failed_sign_in(request, problem) : std::nullopt;
     };
-  caf::anon_send(shared.actor, RequesterPtr(std::move(asker)));
+  shared.actor.tell(RequesterPtr(std::move(asker)));
 }
 
 Front::Front(caf::actor_system& system, FrontSettings settings) : impl_(std::make_shared<Impl>()) {
@@ -311,7 +311,7 @@ void Front::connect(FrontActors actors) {
     const std::lock_guard lock(impl.known->mutex);
     impl.known->actors = actors;
   }
-  caf::anon_send(impl.shared.actor, FrontConnected{std::move(actors)});
+  impl.shared.actor.tell(FrontConnected{std::move(actors)});
 }
 
 void Front::start(FrontActors actors) {
@@ -365,8 +365,8 @@ void Front::stop(std::chrono::milliseconds grace) {
   if (!impl_->shared.actor) return;
   drain();
   if (impl_->server) impl_->server->stop(grace);
-  caf::anon_send_exit(impl_->shared.actor, caf::exit_reason::user_shutdown);
-  impl_->shared.actor = nullptr;
+  caf::anon_send_exit(impl_->shared.actor.handle(), caf::exit_reason::user_shutdown);
+  impl_->shared.actor = {};
 }
 
 AnsweredBy who_answers(const Request& request) {

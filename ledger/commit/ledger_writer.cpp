@@ -4,6 +4,7 @@
 #include "ledger/commit/in_halves.hpp"
 #include "ledger/commit/pending_operation.hpp"
 #include "ledger/compliance/stopped_payments.hpp"
+#include "messages/transport/errors.hpp"
 #include "telemetry/mutant.hpp"
 #include "text/catalogue/accounts.hpp"
 

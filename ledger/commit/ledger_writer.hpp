@@ -14,6 +14,7 @@
 #include "ledger/commit/request_batch.hpp"
 #include "ledger/ledger_book_settings.hpp"
 #include "messages/actors.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 

@@ -1,6 +1,7 @@
 // A request of any operation in the queue of the ledger writer. A new operation needs no class of its own.
 #pragma once
 #include "ledger/commit/decider.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/sec.hpp>
 #include <caf/typed_response_promise.hpp>

@@ -2,8 +2,7 @@
 #pragma once
 #include "messages/books/daily.hpp"
 #include "messages/operating.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

@@ -2,7 +2,6 @@
 // asks storage/check/pg_books_checker to keep the report of the day that has ended.
 #pragma once
 #include "domain/money.hpp"
-#include "messages/local.hpp"
 #include "text/time.hpp"
 
 #include <cstdint>

@@ -6,10 +6,8 @@
 #include "domain/books/journal_entry.hpp"
 #include "domain/recovery/lost_item.hpp"
 #include "messages/history.hpp"
-#include "messages/local.hpp"
 #include "messages/page.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

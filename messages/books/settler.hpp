@@ -10,8 +10,7 @@
 #include "messages/operating.hpp"
 #include "messages/page.hpp"
 #include "messages/reading.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

@@ -2,8 +2,7 @@
 #pragma once
 #include "domain/refusal.hpp"
 #include "messages/reading.hpp"
-
-#include <caf/typed_actor.hpp>
+#include "messages/transport/interface.hpp"
 
 namespace settled {
 

@@ -86,7 +86,7 @@ void Node::answer_open_requests(PartContext& owner) {
   wait_for_none(&OwnerGate::open_transfers, 30s);
   gate_.close();
   mesh_.gate_changed();
-  caf::anon_send(owner.front->shared().actor, EndWaits{});
+  owner.front->shared().actor.tell(EndWaits{});
   wait_for_none(&OwnerGate::unanswered, owner.front->shared().limits.answer_max);
   gate_.cut_ties();
 }

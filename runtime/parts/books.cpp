@@ -197,7 +197,7 @@ void start_readers(PartContext& context) {
 void wait_for_the_books(PartContext& context) {
   caf::scoped_actor self{context.supervision.system()};
   std::string why;
-  self->request(context.actors.ledger, 60s, ReadInFlight{})
+  self->request(context.actors.ledger.handle(), 60s, ReadInFlight{})
       .receive([](const InFlight&) {},
                [&](const caf::error& e) { why = context.supervision.system().render(e); });
   if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the books cannot be opened: " + why + '.');
@@ -231,7 +231,7 @@ void wait_for_the_books(PartContext& context) {
   note_whether_backups_are_encrypted(context.database_url.text(),
                                      !context.config.storage.encrypt_for.empty());
   // Before the rails start, so that nothing leaves on an older list.
-  self->request(context.actors.ledger, 60s, ScreenAgain{})
+  self->request(context.actors.ledger.handle(), 60s, ScreenAgain{})
       .receive([](const Count&) {},
                [&](const caf::error& e) { why = context.supervision.system().render(e); });
   if (!why.empty()) throw StartFailure(EX_UNAVAILABLE, "the open payments cannot be screened: " + why + '.');

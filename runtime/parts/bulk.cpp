@@ -131,7 +131,7 @@ void start_bulk(PartContext& context) {
   context.supervision.add_children(ActorKind::bulk_supervisor, ActorKind::bulk_job);
   // From then on, no row of a file is sent.
   context.before_stop.emplace_back(
-      [slot = context.actors.bulk] { caf::anon_send_exit(slot, caf::exit_reason::user_shutdown); });
+      [slot = context.actors.bulk.handle()] { caf::anon_send_exit(slot, caf::exit_reason::user_shutdown); });
 }
 
 }  // namespace settled

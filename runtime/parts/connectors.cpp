@@ -39,7 +39,7 @@ void start_bank_watch(PartContext& context) {
       .hold = [&context](const std::string& connector) { return context.connectors.holds.of(connector); },
       // People may have decided payments while the bank was away. This job asks it whether they were right.
       .on_back =
-          [jobs = context.actors.scheduler] {
+          [jobs = context.actors.scheduler.handle()] {
             caf::anon_send(jobs, RunJob{"bank_watch", "retry"});
           },
       .on_look = [&context](const std::string& connector,

@@ -107,7 +107,7 @@ ArchivistActor start_archivist(PartContext& context, const char* name) {
       .seals = context.process.seals,
       .quarantined = [&context] { return context.books.quarantined(); },
       .note =
-          [writer = context.actors.ledger](const std::string& kind, const std::string& payload) {
+          [writer = context.actors.ledger.handle()](const std::string& kind, const std::string& payload) {
             caf::anon_send(writer, NoteEvent{.kind = kind, .payload = payload});
           }};
   return context.supervision.start<caf::detached>({ActorKind::archivist, name}, pg_archivist, settings);
@@ -162,7 +162,7 @@ void start_scheduler(PartContext& context) {
 
   if (settings.check_every > std::chrono::hours(1))
     return;  // whoever puts the check off for so long puts off sealing, too
-  const std::function<void()> check_now = [jobs = context.actors.scheduler] {
+  const std::function<void()> check_now = [jobs = context.actors.scheduler.handle()] {
     caf::anon_send(jobs, RunJob{.name = "check_invariants"});
   };
   context.supervision.start<caf::detached>({ActorKind::books_checker, "sealer"}, pg_sealer, sealing,

@@ -30,7 +30,7 @@ void start_hub(PartContext& context) {
   const HubRecorderSettings recording{
       .books = hub_books,
       .ledger = context.actors.ledger,
-      .on_event = [&context, statements = context.actors.reconciler](
+      .on_event = [&context, statements = context.actors.reconciler.handle()](
                       std::string_view kind, std::int64_t settlement, const std::string& payload) {
         context.metrics.hub_event(kind);
         // Its line may be there already.

@@ -93,7 +93,7 @@ void let_in_flight_end(PartContext& context) {
   const auto until = std::chrono::steady_clock::now() + context.sends_grace();
   caf::scoped_actor self{context.supervision.system()};
   for (std::int64_t left = 1; left > 0 && std::chrono::steady_clock::now() < until;) {
-    self->request(context.actors.intake, 500ms, ReadHealth{})
+    self->request(context.actors.intake.handle(), 500ms, ReadHealth{})
         .receive([&](const HealthReport& report) { left = report.in_flight; },
                  [&](const caf::error&) { left = 0; });
     // Clients wait for a hand-over. So it waits only for sends, and leaves the inquiries to the next owner.
@@ -145,7 +145,7 @@ void start_rails(PartContext& context) {
                   context.metrics.breaker(rail.name(),
                                           as_metric(context.connectors.health.breaker_of(rail.name())));
                 // Payments may be parked because this name was gone.
-                if (context.actors.intake) caf::anon_send(context.actors.intake, RetryParked{});
+                context.actors.intake.tell(RetryParked{});
               },
           .start_file_sender =
               std::bind_front(start_file_sender, std::ref(context), std::make_shared<std::mutex>())});
@@ -180,7 +180,7 @@ void hold_rails_after_restore(PartContext& context) {
                   : rail->capability.takes_files
                       ? "restored backup: import the bank's statements up to today first"
                       : "restored backup: compare the open payments with the scheme's report first"};
-    self->request(context.actors.ledger, 60s, hold)
+    self->request(context.actors.ledger.handle(), 60s, hold)
         .receive([](const RecordsFound&) {}, [](const caf::error&) {});
     if (!context.connectors.holds.of(name).held())
       throw StartFailure(EX_UNAVAILABLE, name + " cannot be held.");
@@ -256,7 +256,7 @@ void start_intake(PartContext& context) {
 void wait_for_the_rules(PartContext& context) {
   caf::scoped_actor self{context.supervision.system()};
   for (bool known = false; !known && context.goes_on(); std::this_thread::sleep_for(known ? 0ms : 5ms))
-    self->request(context.actors.intake, 5s, ReadHealth{})
+    self->request(context.actors.intake.handle(), 5s, ReadHealth{})
         .receive(
             [&](const HealthReport& report) {
               for (const auto& item : report.items) known = known || (item.name == "rules" && item.ok);

@@ -5,6 +5,8 @@
 // limits are cancelled long before they are due. So this clock collects them. It wakes its thread only for a
 // limit that is due before the thread's next look, or when there are a thousand entries.
 #pragma once
+#include "messages/transport/local.hpp"
+
 #include <caf/detail/thread_safe_actor_clock.hpp>
 #include <caf/policy/work_sharing.hpp>
 #include <caf/scheduler/coordinator.hpp>

@@ -5,6 +5,7 @@
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
 #include "messages/supervision.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/actor.hpp>
 #include <caf/typed_event_based_actor.hpp>

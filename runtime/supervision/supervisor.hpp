@@ -6,6 +6,7 @@
 // child: each message gets an error until `wake`.
 #pragma once
 #include "domain/supervision.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/actor.hpp>
 #include <caf/actor_system.hpp>

@@ -7,6 +7,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/books/own_books.hpp"
+#include "messages/transport/local.hpp"
 #include "security/evidence/seal_key.hpp"
 #include "storage/database_url.hpp"
 

@@ -9,6 +9,7 @@
 // On failure   answers the question with an error and goes on.
 #pragma once
 #include "messages/bulk.hpp"
+#include "messages/transport/local.hpp"
 #include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

@@ -1,5 +1,6 @@
 #include "storage/check/pg_books_checker.hpp"
 
+#include "messages/transport/errors.hpp"
 #include "storage/check/pg_debts.hpp"
 #include "storage/pg/pg_connect.hpp"
 #include "storage/read/pg_daily.hpp"

@@ -13,6 +13,7 @@
 #pragma once
 #include "messages/actors.hpp"
 #include "messages/books/books_checker.hpp"
+#include "messages/transport/local.hpp"
 #include "storage/check/pg_books_check.hpp"
 #include "storage/database_url.hpp"
 

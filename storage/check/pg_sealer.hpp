@@ -6,6 +6,7 @@
 // On failure   lets orders go, and tries again later. A period that it cannot prove is left to the books
 //              checker, which names the fault and stops the sends. `on_fault` has it run at once.
 #pragma once
+#include "messages/transport/local.hpp"
 #include "storage/check/pg_sealing.hpp"
 #include "storage/check/seal_gap.hpp"
 

@@ -7,6 +7,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/connectors.hpp"
+#include "messages/transport/local.hpp"
 #include "storage/connectors/exchange_queue.hpp"
 #include "storage/database_url.hpp"
 

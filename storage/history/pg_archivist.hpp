@@ -5,6 +5,7 @@
 // On failure   answers the question with an error and goes on. The next run begins again.
 #pragma once
 #include "messages/history.hpp"
+#include "messages/transport/local.hpp"
 #include "storage/history/pg_archive_files.hpp"
 #include "storage/history/pg_seal_guard.hpp"
 

@@ -8,6 +8,7 @@
 // On failure   answers with an error and goes on. The senders try again.
 #pragma once
 #include "messages/hub_events.hpp"
+#include "messages/transport/local.hpp"
 #include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

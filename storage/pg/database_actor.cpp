@@ -1,6 +1,7 @@
 #include "storage/pg/database_actor.hpp"
 
 #include "messages/reading.hpp"
+#include "messages/transport/errors.hpp"
 #include "storage/history/pg_partitions.hpp"
 #include "telemetry/log.hpp"
 

@@ -1,6 +1,7 @@
 // The frame of an actor that answers from the database. A subject writes a function for each question, and
 // says which policy it has. Spawn it detached, because it blocks.
 #pragma once
+#include "messages/transport/local.hpp"
 #include "storage/pg/actor_session.hpp"
 
 #include <caf/expected.hpp>

@@ -8,6 +8,7 @@
 #pragma once
 #include "messages/actors.hpp"
 #include "messages/reader.hpp"
+#include "messages/transport/local.hpp"
 #include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

@@ -6,6 +6,7 @@
 #pragma once
 #include "domain/reconciliation/statement_store.hpp"
 #include "messages/statements.hpp"
+#include "messages/transport/local.hpp"
 #include "storage/database_url.hpp"
 
 #include <caf/typed_event_based_actor.hpp>

@@ -4,6 +4,7 @@
 // Remembers    its connection.
 // On failure   answers the question with an error and goes on.
 #pragma once
+#include "messages/transport/local.hpp"
 #include "messages/work.hpp"
 #include "storage/database_url.hpp"
 

@@ -1,5 +1,6 @@
 #include "actors/scheduler.hpp"
 
+#include "messages/transport/errors.hpp"
 #include "tests/sim/virtual_actors.hpp"
 
 #include <boost/test/unit_test.hpp>

@@ -5,6 +5,8 @@
 #include "domain/settlements/reasons.hpp"
 #include "messages/actors.hpp"
 #include "messages/reader.hpp"
+#include "messages/transport/errors.hpp"
+#include "messages/transport/local.hpp"
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 #include "text/catalogue/windows.hpp"

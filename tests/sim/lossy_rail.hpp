@@ -1,6 +1,7 @@
 // A rail that loses answers, so that the requester reaches its time limit.
 #pragma once
 #include "messages/actors.hpp"
+#include "messages/transport/local.hpp"
 
 #include <caf/typed_event_based_actor.hpp>
 #include <caf/typed_response_promise.hpp>

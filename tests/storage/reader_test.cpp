@@ -1,6 +1,7 @@
 // The reader and its lists over a real PostgreSQL: pages, searches among many rows, and what the API's
 // document says of them.
 #include "http/openapi/openapi.hpp"
+#include "messages/transport/errors.hpp"
 #include "storage/read/pg_reader.hpp"
 #include "tests/storage/books.hpp"
 

@@ -11,6 +11,7 @@
 #include <regex>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace fs = std::filesystem;
@@ -129,6 +130,27 @@ BOOST_AUTO_TEST_CASE(the_use_cases_know_no_protocol) {
   check("A front calls api/, never the other way round.", [](const Include& i) {
     return i.folder == "api" && (our_folder(i.included) == "http" || our_folder(i.included) == "port" ||
                                  i.included.starts_with("boost/beast"));
+  });
+}
+
+BOOST_AUTO_TEST_CASE(use_cases_and_handlers_compile_without_caf) {
+  // These two only declare the names with which an actor's interface is written.
+  static const Folders declarations{"caf/fwd.hpp", "caf/replies_to.hpp"};
+  std::set<std::string> with_caf;  // the files that include it, directly or through other headers
+  const auto brings_caf = [&](const Include& i) {
+    return with_caf.contains(i.included) ||
+           (i.included.starts_with("caf/") && !declarations.contains(i.included));
+  };
+  for (bool has_grown = true; std::exchange(has_grown, false);)
+    for (const auto& i : all_includes())
+      if (brings_caf(i) && with_caf.insert(i.file).second) has_grown = true;
+  BOOST_TEST(with_caf.contains("api/front/front_actor.cpp"));
+
+  check("Ask an actor through api/front/front_context.hpp.", [&](const Include& i) {
+    const bool runs_the_front_actor =
+        i.file.starts_with("api/front/") || i.file.starts_with("http/front/front.");
+    return (i.folder == "api" || i.folder == "http" || i.folder == "rpc") && !runs_the_front_actor &&
+           brings_caf(i);
   });
 }
 

@@ -19,8 +19,6 @@
 #include "text/catalogue/decisions.hpp"
 #include "text/catalogue/general.hpp"
 
-#include <caf/send.hpp>
-
 #include <algorithm>
 
 namespace settled {
@@ -172,8 +170,7 @@ Task progress(Call& call) {
     context.ask<BulkFound>(&FrontActors::bulk, ReadBulk{id}, asker, [=](PendingRequest& t, BulkFound& found) {
       if (!found.found) return show_now(t, found);
       auto writer = open_event_stream(t, keep_stream_place(context, place));
-      context.self->send(context.self->state.actors.bulk,
-                         FollowBulk{id, Progress(std::move(writer), may_read, t.lang)});
+      context.state.actors.bulk.tell(FollowBulk{id, Progress(std::move(writer), may_read, t.lang)});
     });
   };
 }

@@ -49,8 +49,8 @@ Task receive(Call& call) {
   return [id = *id, proof = std::string(call.slot(1)), claimed = amount_in(call.request.body)](
              FrontContext context, const PendingPtr& asker) {
     // Anybody can call this. So only a few at a time may ask the reader, which others need, too.
-    const auto& under_way = context.self->state.callbacks;
-    if (*under_way >= context.self->state.limits.callbacks_max)
+    const auto& under_way = context.state.callbacks;
+    if (*under_way >= context.state.limits.callbacks_max)
       return asker->refuse(problem_of({Errc::overloaded, "", say_account("busy")}, MoneyState::none));
     ++*under_way;
     const std::shared_ptr<void> place(nullptr, [under_way](void*) { --*under_way; });

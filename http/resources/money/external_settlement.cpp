@@ -34,7 +34,7 @@ std::optional<std::int64_t> hub_number_in_path(Call& call) {
 template <class Answer, class Question, class Show>
 Task ask_hub(Question question, Show show) {
   return [=](FrontContext context, const PendingPtr& asker) {
-    if (!context.self->state.actors.hub)
+    if (!context.state.actors.hub)
       return asker->refuse(
           problem_of({Errc::not_found, "", say_hub("no_hub"), say_hub("a_hub_url")}, MoneyState::none));
     context.ask<Answer>(&FrontActors::hub, question, asker, show);
@@ -115,7 +115,7 @@ Task notify(Call& call) {
   // The house speaks in a participant's name: the ledger says whether one client may do that alone.
   return [submit, asked = RecordNotice{call.acting(), std::move(*notice)}, now = call.now](
              FrontContext context, const PendingPtr& asker) {
-    if (!context.self->state.actors.hub) return submit(context, asker);
+    if (!context.state.actors.hub) return submit(context, asker);
     context.ask<RecordsFound>(&FrontActors::ledger, asked, asker,
                               [=](PendingRequest& t, const RecordsFound& found) {
                                 if (!found.refusals.empty())

@@ -30,7 +30,7 @@ void series_row(Shape out, Shape::Name name, const std::deque<Moment>& moments, 
 Task show_bank_history(Call& call) {
   query_of(call);
   return [](FrontContext context, const PendingPtr& asker) {
-    answer_with(*asker, 200, history_shape, context.self->state.bank_history);
+    answer_with(*asker, 200, history_shape, context.state.bank_history);
   };
 }
 }  // namespace

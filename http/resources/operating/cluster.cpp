@@ -49,7 +49,7 @@ void show_cluster(PendingRequest& asker, const ClusterView& cluster) {
 
 Task read_cluster(Call&) {
   return [](FrontContext context, const PendingPtr& asker) {
-    if (!context.self->state.actors.cluster) return show_cluster(*asker, {});
+    if (!context.state.actors.cluster) return show_cluster(*asker, {});
     context.ask<ClusterView>(&FrontActors::cluster, ReadCluster{}, asker, show_cluster);
   };
 }
@@ -69,7 +69,7 @@ Task hand_over(Call& call) {
   const auto request = read_body<hand_over_body>(call);
   if (!request) return {};
   return [request = *request, by = call.acting()](FrontContext context, const PendingPtr& asker) {
-    if (!context.self->state.actors.cluster)
+    if (!context.state.actors.cluster)
       return asker->decline({Errc::illegal_transition, "", say_cluster("cluster_none")});
     context.ask<HandingOver>(
         &FrontActors::cluster, request, asker, [=](PendingRequest&, const HandingOver& begun) {

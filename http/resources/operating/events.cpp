@@ -72,7 +72,7 @@ Task resend_to_nats(Call& call) {
   const auto request = read_body<nats_resend_body>(call);
   if (!request) return {};
   return [request = *request, caller = call.acting()](FrontContext context, const PendingPtr& asker) {
-    if (!context.self->state.actors.nats)
+    if (!context.state.actors.nats)
       return asker->decline({Errc::not_found, "", say_access("nats_not_set"), verbatim("NATS_URL")});
     context.ask<EventsResent>(
         &FrontActors::nats, request, asker, [=](PendingRequest& t, const EventsResent& resent) {

@@ -14,12 +14,12 @@ namespace {
 template <class Show>
 Task ask_health(Show show) {
   return [show](FrontContext context, const PendingPtr& asker) {
-    const auto silent = [=] { guarded(asker, [&] { show(*asker, silent_health()); }); };
-    const auto& state = context.self->state;
-    if (!state.actors.health) return silent();
-    context.self->request(state.actors.health, state.limits.health_max, ReadHealth{})
-        .then([=](const HealthReport& report) { guarded(asker, [&] { show(*asker, report); }); },
-              [=](caf::error&) { silent(); });
+    context.ask_besides<HealthReport>(
+        &FrontActors::health, ReadHealth{}, asker,
+        [show](PendingRequest& t, const HealthReport* report) {
+          show(t, report ? *report : silent_health());
+        },
+        &FrontLimits::health_max);
   };
 }
 
@@ -102,16 +102,13 @@ HealthReport with_grave_concerns(const ConcernList& list) {
 
 Task in_detail(Call&) {
   return [](FrontContext context, const PendingPtr& asker) {
-    const auto& state = context.self->state;
-    const auto without_concerns = [=](const caf::error&) { ask_health(show_in_detail)(context, asker); };
-    if (!state.actors.concerns) return without_concerns({});
-    context.self
-        ->request(state.actors.concerns, state.limits.health_max, ReadConcerns{.asks_database = false})
-        .then(
-            [=](const ConcernList& list) {
-              guarded(asker, [&] { show_in_detail(*asker, with_grave_concerns(list)); });
-            },
-            without_concerns);
+    context.ask_besides<ConcernList>(
+        &FrontActors::concerns, ReadConcerns{.asks_database = false}, asker,
+        [=](PendingRequest& t, const ConcernList* list) {
+          if (!list) return ask_health(show_in_detail)(context, asker);
+          show_in_detail(t, with_grave_concerns(*list));
+        },
+        &FrontLimits::health_max);
   };
 }
 
@@ -148,7 +145,7 @@ Task node_serves(Call&) {
                 cluster.serves ? R"({"status":"ready"})" : R"({"status":"not_ready"})");
   };
   return [show](FrontContext context, const PendingPtr& asker) {
-    if (!context.self->state.actors.cluster) return show(*asker, {});
+    if (!context.state.actors.cluster) return show(*asker, {});
     context.ask<ClusterView>(&FrontActors::cluster, ReadCluster{}, asker, show, &FrontLimits::health_max);
   };
 }

@@ -182,7 +182,7 @@ Task show_hub_netting(Call& call) {
   };
   return [show, number = whole_number_in<std::int64_t>(call.slot()).value_or(0)](FrontContext context,
                                                                                  const PendingPtr& asker) {
-    if (number <= 0 || !context.self->state.actors.hub)
+    if (number <= 0 || !context.state.actors.hub)
       return asker->refuse(nothing_here(say_netting("hub_has_no_positions")));
     ask_for_much<HubCasesFound>(&FrontActors::hub, ReadHubCase{number}, show)(context, asker);
   };

@@ -150,7 +150,7 @@ class ChecklistReading : public std::enable_shared_from_this<ChecklistReading> {
   }
 
   void answer() {
-    facts_.has_two_people = context_.self->state.keys->has_two_people(facts_.now);
+    facts_.has_two_people = context_.state.keys->has_two_people(facts_.now);
     answer_with(*asker_, 200, checklist_shape, setup_checklist(facts_), gate_, asker_->lang);
   }
 

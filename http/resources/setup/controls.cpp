@@ -29,22 +29,22 @@ void controls_shape(Shape out, std::string_view environment, const std::vector<C
 
 Task show_controls(Call& call) {
   query_of(call);
-  return [environment = call.gate.environment, now = call.now](FrontContext context,
-                                                               const PendingPtr& asker) {
-    const auto answer = [=, keys = context.self->state.keys](PendingRequest& t, const GroupSums& play_money) {
-      std::vector<ControlFinding> findings;
-      if (!keys->has_two_people(now)) findings.push_back({"people", "", say_control("too_few_people")});
-      if (environment == "production")
-        for (const GroupSum& sum : play_money.rows) {
-          const std::string currency(sum.currency.code());
-          findings.push_back(
-              {"play_money", currency, say_control("play_money", sum.amount + ' ' + currency, sum.count)});
-        }
-      if (environment == "development") findings.clear();
-      answer_with(t, 200, controls_shape, environment, findings, t.lang);
-    };
-    context.search<GroupSums>(SumPlayMoney{}, asker, answer, {});
-  };
+  return
+      [environment = call.gate.environment, now = call.now](FrontContext context, const PendingPtr& asker) {
+        const auto answer = [=, keys = context.state.keys](PendingRequest& t, const GroupSums& play_money) {
+          std::vector<ControlFinding> findings;
+          if (!keys->has_two_people(now)) findings.push_back({"people", "", say_control("too_few_people")});
+          if (environment == "production")
+            for (const GroupSum& sum : play_money.rows) {
+              const std::string currency(sum.currency.code());
+              findings.push_back({"play_money", currency,
+                                  say_control("play_money", sum.amount + ' ' + currency, sum.count)});
+            }
+          if (environment == "development") findings.clear();
+          answer_with(t, 200, controls_shape, environment, findings, t.lang);
+        };
+        context.search<GroupSums>(SumPlayMoney{}, asker, answer, {});
+      };
 }
 }  // namespace
 

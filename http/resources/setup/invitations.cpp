@@ -94,7 +94,7 @@ Task invite(Call& call) {
 }
 
 std::vector<Invitation> invitations_seen_by(const Caller& caller, const FrontContext& context, Micros now) {
-  auto all = context.self->state.keys->passkeys().pending_invitations(now);
+  auto all = context.state.keys->passkeys().pending_invitations(now);
   std::erase_if(all, [&](const Invitation& one) {
     return !caller.participant.empty() && one.participant != caller.participant;
   });

@@ -101,7 +101,7 @@ Task list_keys(Call& call) {
   return [=, caller = call.acting(), now = call.now](FrontContext context, const PendingPtr& asker) {
     context.ask<RecordsFound>(
         &FrontActors::ledger, all_keys(), asker,
-        [=, keys = context.self->state.keys](PendingRequest& t, const RecordsFound& found) {
+        [=, keys = context.state.keys](PendingRequest& t, const RecordsFound& found) {
           const auto all = keys_seen_by(caller, found.records, true);
           answer_list(
               t, client.empty() ? all : keys_of(client, all),

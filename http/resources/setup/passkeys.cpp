@@ -48,7 +48,7 @@ void invitee_shape(Shape out, const Invitation& invitation) {
 Task open_invitation(Call& call) {
   const auto token = read_body<invitation_token_body>(call);
   return [token = token.value_or(""), now = call.now](FrontContext context, const PendingPtr& asker) {
-    const auto invitation = context.self->state.keys->passkeys().invitation_of(token, now);
+    const auto invitation = context.state.keys->passkeys().invitation_of(token, now);
     if (!invitation) return asker->decline(invitation.refusal());
     answer_with(*asker, 200, invitee_shape, *invitation);
   };
@@ -93,7 +93,7 @@ Task register_passkey(Call& call) {
   if (!in) return {};
   in->passkey.origin = own_origin(call.request);
   return [asked = *in, now = call.now](FrontContext context, const PendingPtr& asker) {
-    const auto invitation = context.self->state.keys->passkeys().invitation_of(asked.token, now);
+    const auto invitation = context.state.keys->passkeys().invitation_of(asked.token, now);
     if (!invitation) return asker->decline(invitation.refusal());
     const auto challenge = challenge_of_registration(asked.passkey, asked.answer);
     if (!challenge) return asker->decline(challenge.refusal());
@@ -128,7 +128,7 @@ Task sign_in_with_passkey(Call& call) {
   if (!in) return {};
   return
       [asked = *in, request = call.request, now = call.now](FrontContext context, const PendingPtr& asker) {
-        const KeyRing& keys = *context.self->state.keys;
+        const KeyRing& keys = *context.state.keys;
         const auto passkey = keys.passkeys().check(asked.id, asked.assertion, "", now);
         if (!passkey) return asker->decline(passkey.refusal());
         if (auto holder = keys.find(passkey->digest, now); !holder.client)

@@ -156,7 +156,7 @@ Task end_sign_in(Call& call) {
     const auto provider = weak.lock();
     if (!provider) return asker->fail(NoAnswer::away);
     provider->redeem(*browser.facts, code, browser.secret.verifier,
-                     [browser, asker, keys = context.self->state.keys](const Result<std::string>& id_token) {
+                     [browser, asker, keys = context.state.keys](const Result<std::string>& id_token) {
                        guarded(asker, [&] { browser.answer(*asker, id_token, *keys); });
                      });
   };
