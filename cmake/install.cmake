@@ -11,7 +11,12 @@ file(CREATE_LINK ${CMAKE_SOURCE_DIR}/deploy/settled-standby ${CMAKE_BINARY_DIR}/
 set(programs settled settlectl settled-sandbox)
 install(TARGETS ${programs} RUNTIME DESTINATION bin)
 # Debian 12's C++ runtime is older than the compiler, so the programs bring theirs.
-set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/../lib/settled")
+set(runtime_folder "$ORIGIN/../lib/settled")
+set_target_properties(${programs} PROPERTIES INSTALL_RPATH ${runtime_folder})
+# conda-forge's GCC appends its own folder to that path, and CMake would leave it in the installed programs.
+foreach(program ${programs})
+  install(CODE "file(RPATH_SET FILE \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/bin/${program}\" NEW_RPATH [[${runtime_folder}]])")
+endforeach()
 foreach(library libstdc++.so.6 libgcc_s.so.1)
   execute_process(COMMAND ${CMAKE_CXX_COMPILER} -print-file-name=${library} OUTPUT_VARIABLE file
                   OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
