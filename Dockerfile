@@ -1,7 +1,25 @@
-# The image installs the Debian package, so it needs no compiler:
-#   ./dev package && docker build -t settled .
+# The stage `build` makes the Debian package, and the last stage installs it. So the image has no compiler.
+#   docker build -t settled .
+#   ./dev package && docker build --build-context package=build/package -t settled .      without compiling again
+FROM docker.io/mambaorg/micromamba:2 AS micromamba
+
+FROM debian:bookworm-slim AS build
+ENV LANG=C.UTF-8
+RUN apt-get update -q && apt-get install -y -q --no-install-recommends ca-certificates
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
+WORKDIR /src
+COPY dev ./
+RUN ./dev tools
+COPY . ./
+# The commit that `settled --version` names. Git's history is not copied.
+ARG SETTLED_COMMIT
+RUN --mount=type=cache,target=/ccache CCACHE_DIR=/ccache ./dev package
+
+FROM scratch AS package
+COPY --from=build /src/build/package/ /
+
 FROM debian:bookworm-slim
-COPY build/package/ /tmp/package/
+COPY --from=package / /tmp/package/
 # A fixed user id, for volumes. Debian's PostgreSQL shall make no cluster of its own.
 RUN groupadd --gid 10001 settled \
     && useradd --uid 10001 --gid 10001 --home-dir /var/lib/settled --no-create-home --shell /usr/sbin/nologin settled \

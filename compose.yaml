@@ -1,5 +1,5 @@
 # settled with its sandbox and a PostgreSQL, for a trial. All ports are open to this machine only.
-#   ./dev package && docker compose up --build
+#   docker compose up                           the first run compiles settled; --build compiles it again
 #   docker compose exec settled settlectl demo
 #   docker compose --profile monitoring up      also Prometheus and Grafana
 name: settled
@@ -8,6 +8,7 @@ services:
   settled:
     build: .
     image: settled
+    platform: linux/amd64
     init: true
     environment:
       DATABASE_URL: postgresql://settled:${POSTGRES_PASSWORD:-settled}@postgres/settled

@@ -92,15 +92,20 @@ check_clone() {
   (cd "$work/desk" && env -i PATH="$work/prefix/bin:/usr/bin:/bin" bash -c "$demo")
 }
 
+# Nothing is pulled: the images that the Dockerfile starts from are made here.
 # BUILDAH_OPTIONS is for a network that needs more, such as a volume with the settings of apt.
-check_image() {
+try_dockerfile() { # more arguments for buildah bud
   local buildah=(buildah --root "$work/images" --runroot "$work/run" --storage-driver vfs) container options
-  ./dev package >/dev/null
   read -ra options <<<"${BUILDAH_OPTIONS:-}"
   container=$("${buildah[@]}" from scratch)
   "${buildah[@]}" add -q "$container" "$(bare_debian)" /
   "${buildah[@]}" commit -q --rm "$container" debian:bookworm-slim
-  "${buildah[@]}" bud --isolation chroot --pull-never --format docker "${options[@]}" -t settled . >"$cache/image.log" 2>&1 || {
+  if command -v micromamba >/dev/null; then
+    container=$("${buildah[@]}" from scratch)
+    "${buildah[@]}" copy -q "$container" "$(realpath "$(command -v micromamba)")" /bin/micromamba
+    "${buildah[@]}" commit -q --rm "$container" docker.io/mambaorg/micromamba:2
+  fi
+  "${buildah[@]}" bud --isolation chroot --pull-never --format docker "${options[@]}" "$@" -t settled . >"$cache/image.log" 2>&1 || {
     tail -n 30 "$cache/image.log"
     return 1
   }
@@ -108,6 +113,20 @@ check_image() {
   container=$("${buildah[@]}" from --pull-never settled)
   "${buildah[@]}" run --isolation chroot --env SETTLED_SERVER_HTTP_HOST=127.0.0.1 "$container" -- \
     bash -ec "id; ((EUID != 0)); settled --version; test ! -e /usr/bin/cc; cd /tmp; $demo"
+}
+
+check_image() {
+  ./dev package >/dev/null
+  try_dockerfile --build-context package=build/package
+}
+
+# It compiles the product once more, so it runs only if it is named.
+check_stages() {
+  command -v micromamba >/dev/null || {
+    echo "The check stages needs micromamba on your PATH." >&2
+    return 69
+  }
+  try_dockerfile
 }
 
 check_compose() {
@@ -121,7 +140,7 @@ check_compose() {
 (($#)) || set -- rules package clone image compose
 for name in "$@"; do
   declare -F "check_$name" >/dev/null || {
-    echo "install-check takes some of: rules package clone image compose. Not $name" >&2
+    echo "install-check takes some of: rules package clone image compose stages. Not $name" >&2
     exit 64
   }
   echo "== $name"
