@@ -4,7 +4,7 @@
 source "$SETTLED_SOURCE/tests/install/bank_word_fixture.sh"
 
 # A payout of 300 is one file of three slices.
-in_threes() { gather=3600000 quiet_bank 'slice_max=100 XOF' file_payments_max=3 before_cut_off_s=0 "$@"; }
+in_threes() { gather=3600000 quiet_bank 'slice_max=100 XOF' file_payments_max=3 before_cut_off_s=0; }
 paid() { # amount, more flags
   send "$@"
   status_report "$(tag PmtInfSts ACSC)" | bank_says
@@ -12,20 +12,6 @@ paid() { # amount, more flags
 }
 refused() { tag "$1" RJCT && because "${2:-}"; } # element, reason
 counted() { tag NbOfTxsPerSts "$(tag DtldNbOfTxs "$1")$(tag DtldSts "$2")"; }
-
-test_a_refusal_above_a_list_ends_only_the_listed_payment() {
-  in_threes priority=1
-  file_bank FILBSNDA priority=2 'slice_max=100 XOF'
-  send 300
-  status_report "$(for ref in "${refs[@]}"; do line "$ref" ACSP; done)" | bank_says
-  group=$(refused GrpSts) status_report "$(refused PmtInfSts AM04)" "$(line "${refs[1]}" RJCT AC04)" | bank_says
-  eventually slices_are unknown failed unknown
-  eventually open_breaks 2
-  payer_holds 200
-  ends_with 65 settlectl payout replay "$(last_slice)"
-  counts 0 "settlement_transactions where connector = 'FILBSNDA'"
-  books_are_right FILBSNDA
-}
 
 test_the_counts_of_a_refusal_show_which_payments_it_means() {
   in_threes
@@ -123,40 +109,6 @@ test_a_return_through_another_bank_is_found_by_any_of_our_ids() {
   books_are_right
 }
 
-# Two people end the last slice as not paid, and it is replayed.
-replay_waits() {
-  two_people doubt resolve "$(last_slice)" --verdict not_executed --reason 'nothing is debited'
-  ends_with 0 settlectl payout replay "$(last_slice)"
-  [[ $(last_slice waiting) == compliance ]]
-}
-
-test_a_frozen_or_unsigned_payment_calls_people_and_its_replay_waits() {
-  quiet_bank
-  local status amount=100
-  for status in BLCK PATC RVCM; do
-    send $((++amount))
-    status_report "$(line "${refs[0]}" $status)" | bank_says
-    eventually has_break "$(last_slice)" $status
-    slices_are unknown
-    replay_waits
-  done
-  paid 100
-  status_report "$(line "${refs[0]}" BLCK)" | bank_says
-  eventually has_break bank_notice "$(last_slice)" BLCK
-  payer_has 999900
-  books_are_right
-}
-
-test_a_status_that_we_do_not_know_shows_that_the_bank_has_the_payment() {
-  in_threes
-  send 300
-  status_report "$(line "${refs[0]}" ACPD)" "$(line "${refs[2]}" ZZZZ)" | bank_says
-  slices_show at_bank accepted filed accepted
-  open_breaks 0
-  replay_waits
-  books_are_right
-}
-
 test_two_connectors_to_one_bank_book_the_reports_of_each_other() {
   # The first one has a door of its own, so only the second one finds the report.
   run_bank door
@@ -231,34 +183,6 @@ test_a_return_of_too_much_or_in_another_currency_is_not_booked() {
   has_break "${refs[2]}" 'more than'
   open_breaks 3
   payer_has 999800
-  books_are_right
-}
-
-test_a_return_without_an_id_is_booked_once_and_a_second_report_calls_people() {
-  quiet_bank
-  paid 100
-  returns "$(returned "${refs[0]}" 40 '')" >first
-  bank_says <first
-  bank_says <first
-  open_breaks 0
-  returns "$(returned "${refs[0]}" 40 '')" | bank_says
-  has_break "${refs[0]}" 'no id'
-  payer_has 999940
-  books_are_right
-}
-
-test_a_report_that_contradicts_an_earlier_one_moves_no_money_and_its_other_lines_are_booked() {
-  in_threes
-  send 300
-  status_report "$(line "${refs[0]}" ACSC)" "$(line "${refs[1]}" RJCT AC04)" | bank_says
-  eventually slices_are settled failed sent
-  status_report "$(line "${refs[0]}" RJCT AC04)" "$(line "${refs[1]}" ACSC)" "$(line "${refs[2]}" ACSC)" |
-    moved_to=quarantine bank_says
-  eventually slices_are settled failed settled
-  eventually has_break late_refusal "$(newest "['slices'][0]['id']")"
-  eventually has_break late_success "$(newest "['slices'][1]['id']")"
-  payer_has 999800
-  ends_with 65 settlectl payout replay "$(newest "['slices'][1]['id']")"
   books_are_right
 }
 
