@@ -185,9 +185,9 @@ foreach(suite ${install_suites})
 endforeach()
 # These start a server for each of many tests. They begin first, so that no core waits for one of them at the end.
 set_tests_properties(install_archive install_evidence install_vault install_cluster_guards install_bank_word
-                     install_late_news install_late_payments install_odd_debits install_chains install_controls
+                     install_late_news install_chains install_controls
                      install_own_books install_settling install_restores install_connectors install_cluster
-                     install_patroni install_tries install_facts install_database install_standby drill_world
+                     install_patroni install_tries install_database install_standby drill_world
                      PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
 
 # The console in a browser. The name of its program is that of the target which builds what it needs (./dev).

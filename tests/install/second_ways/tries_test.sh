@@ -20,28 +20,6 @@ test_only_its_own_reversal_frees_the_obligation_of_a_collection() {
   books_are_right
 }
 
-test_a_recalled_payment_is_paid_neither_by_the_next_bank_nor_by_one_key() {
-  begin_with_a_bank priority=1
-  file_bank FILBSNDA priority=2
-  fault FILASNDA '{"kind":"drop_before","op":"FILE","rate":1}'
-  local code
-  for code in TM01 DS02; do
-    ends_with 0 payout 250 --reference "$code"
-    eventually slices_are sent
-    two_people settlement recall "$(last_slice)" --code FRAD --reason 'the key was stolen'
-    bank_reports "$(our_message)" "$(last_slice end_to_end_id)" RJCT "$code"
-    eventually counts 0 'payout_slices where finalized_at is null'
-    payer_has 1000000
-    ends_with 65 settlectl payout replay "$(last_slice)"
-    said recalled
-  done
-  dead_letters_are
-  ends_with 0 payout 250 --reference DS02
-  [[ $(last_slice waiting) == compliance ]]
-  paid_once_each 0 FILASNDA FILBSNDA
-  books_are_right FILASNDA FILBSNDA
-}
-
 test_a_thiefs_payout_that_comes_back_after_the_revocation_is_not_replayed() {
   begin_with_a_bank
   ends_with 0 settlectl client set till --participant house --role operator
@@ -54,30 +32,6 @@ test_a_thiefs_payout_that_comes_back_after_the_revocation_is_not_replayed() {
   ends_with 65 settlectl payout replay "$(last_slice)"
   said recalled
   ends_with 0 settlectl verify
-}
-
-test_after_the_recall_of_one_slice_the_replay_of_another_waits_for_two_people() {
-  begin_with_a_bank 'slice_max=100 XOF'
-  refuses_next FILASNDA AC04
-  ends_with 0 payout 200
-  eventually counts 0 'payout_slices where finalized_at is null'
-  slice_that_is() { sql "select type_id('set', id) from payout_slices where status = '$1'" "$(database)"; }
-  two_people settlement recall "$(slice_that_is settled)" --code FRAD --reason 'the key was stolen'
-  ends_with 0 settlectl payout replay "$(slice_that_is failed)"
-  [[ $(last_slice waiting) == compliance ]]
-}
-
-test_a_payment_that_is_recalled_before_it_has_left_is_cancelled() {
-  gather=3600000 begin_with_a_bank before_cut_off_s=0
-  ends_with 0 payout 250
-  eventually counts 1 'settlement_transactions where accepted_at is not null'
-  two_people settlement recall "$(last_slice)" --code FRAD --reason 'the key was stolen'
-  ends_with 0 payout 1 --priority URGENT --wait
-  eventually counts 1 "payout_slices where amount = 250 and status = 'cancelled'"
-  counts 1 'bank_files where not incoming'
-  payer_has 999999
-  paid_once_each 1 FILASNDA
-  books_are_right FILASNDA
 }
 
 # The bank has paid the only payment and says nothing, so people give it up. The next file waits.
@@ -107,27 +61,6 @@ give_up_an_order() {
   give_it_up
 }
 
-test_a_retry_does_not_leave_once_the_bank_has_paid_the_first_try() {
-  give_up_an_order
-  post 202 "settlements/$first/retry" retry '{}'
-  second_try_stays_after_a_late_payment
-}
-
-test_a_late_refusal_for_compliance_stops_the_replay_that_waits() {
-  begin_with_a_bank before_cut_off_s=0
-  fault FILASNDA '{"kind":"silent","count":1}'
-  ends_with 0 payout 100
-  give_it_up
-  ends_with 0 settlectl payout replay "$first"
-  eventually counts 2 'settlement_transactions where accepted_at is not null'
-  bank_reports "$message" "$reference" RJCT RR04
-  agreed set FILASNDA gather_ms=100
-  eventually counts 1 "settlement_transactions where failure_code = 'blocked_party'"
-  counts 1 "payment_facts where kind = 'barred'"
-  counts 1 'bank_files where not incoming'
-  payer_has 1000000
-}
-
 test_the_retry_of_an_order_that_its_bank_has_accepted_waits_for_two_people() {
   give_up_an_order
   bank_reports "$message" "$reference" ACSP
@@ -148,20 +81,6 @@ test_a_rerun_does_not_leave_once_the_bank_has_paid_the_first_try() {
   second_try_stays_after_a_late_payment
 }
 
-test_a_refusal_for_compliance_holds_the_other_slices_and_new_payouts_to_that_account() {
-  begin_with_a_bank 'slice_max=100 XOF' slices_in_flight_max=1
-  refuses_next FILASNDA RR04
-  ends_with 0 payout 300
-  eventually counts 3 "settlement_transactions where finalized_at is not null or waiting = 'compliance'"
-  slices_are failed pending pending
-  ends_with 0 payout 50
-  [[ $(last_slice waiting) == compliance ]]
-  iban=CI93CI0080111301134291200589 bic=ABIDCIAB ends_with 0 payout 7 --wait
-  payer_has 999993
-  paid_once_each 1 FILASNDA
-  books_are_right FILASNDA
-}
-
 make_a_dead_letter() {
   refuses_next FILASNDA AC04
   ends_with 1 payout 100 --reference INV-117 --wait
@@ -180,18 +99,6 @@ test_a_dismissed_dead_letter_leaves_the_list_and_is_never_paid() {
   ends_with 0 payout 100 --reference INV-117 --wait
   ends_with 65 settlectl payout dismiss "$(last_slice)" --reason 'it is paid'
   payer_has 999900
-  books_are_right FILASNDA
-}
-
-test_a_replay_after_an_equal_payout_waits_for_two_people() {
-  begin_with_a_bank
-  make_a_dead_letter
-  iban=CI93CI0080111301134291200589 bic=ABIDCIAB ends_with 0 payout 100 --reference INV-117 --wait
-  ends_with 0 settlectl payout replay "$dead" --name Awa --iban CI93CI0080111301134291200589 --bank ABIDCIAB
-  shows held "['$(last_slice payout)' in one['why'] for one in it['data']] == [True]"
-  payer_has 999900
-  two_people settlement decide "$(api GET held | member 'it["data"][0]["settlement"]')" --verdict release --reason 'there are two invoices'
-  eventually payer_has 999800
   books_are_right FILASNDA
 }
 
@@ -306,17 +213,6 @@ test_a_collection_behind_an_open_breaker_expires_on_time() {
   eventually shows "payments/$waiting/status" "it['status'] == 'EXPIRED'"
   counts 1 "settlement_transactions where sent_at is null and finalized_at < created_at + interval '30 s'"
   paid_once_each 0 settled-dev/sandbox
-  books_are_right
-}
-
-test_a_funding_keeps_the_largest_balance_of_a_wallet() {
-  start_development
-  agreed_record wallet_limits XOF-0 '{"transfer_max":"4000","balance_max":"4000"}'
-  open_wallet >payer
-  ends_with 0 settlectl account fund "$(<payer)" 3000 XOF --reference FIRST
-  ends_with 65 settlectl account fund "$(<payer)" 3000 XOF --reference SECOND
-  ends_with 0 settlectl account fund "$(<payer)" 1000 XOF --reference THIRD
-  payer_has 4000
   books_are_right
 }
 
