@@ -91,7 +91,7 @@ constexpr const char* how_to_get_them = R"(<!doctype html>
 <h1>The web pages are not installed</h1>
 <p>If <code>./dev run</code> has just started for the first time, it is building them. That takes about a minute. This
 page reloads itself.</p>
-<p>Otherwise, run <code>./dev pages</code> in the folder with the source of settled. It also installs npm if that is
+<p>Otherwise, run <code>./dev pages</code> in the folder with the source of settled. It says if a tool is
 missing.</p>
 <p>The API works without them. <a href="/openapi.json">/openapi.json</a> describes it.</p>
 <h2 lang="fr">Les pages web ne sont pas installées</h2>
