@@ -141,7 +141,7 @@ int run_table(const std::string& file, const std::vector<std::string>& chosen) {
   const auto cases = read_table(file);
   for (const std::string& name : chosen)
     if (!std::ranges::contains(cases, name, &Case::name))
-      throw std::runtime_error(file + " has no case " + name);
+      throw std::runtime_error("the table has no case " + name);
   int failed = 0;
   for (const Case& one : cases) {
     if (!chosen.empty() && !std::ranges::contains(chosen, one.name)) continue;
