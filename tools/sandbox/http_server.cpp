@@ -12,11 +12,10 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
+#include <boost/beast/core/read_size.hpp>
 #include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
-#include <boost/beast/http/write.hpp>
 #include <curl/curl.h>
 #include <nlohmann/json.hpp>
 
@@ -35,23 +34,34 @@ namespace http = boost::beast::http;
 using asio::ip::tcp;
 using Parser = http::request_parser<http::string_body>;
 
-/// What Beast reads from and writes to: the stream itself, or TLS over it.
+/// A connection: the stream itself, or TLS over it. It gives Beast's parser the bytes by itself, because
+/// Beast's own reading and writing would be compiled for each kind of buffer and of stream.
 struct MaybeTls {
-  using executor_type = beast::tcp_stream::executor_type;
   using Tls = asio::ssl::stream<beast::tcp_stream&>;
   beast::tcp_stream& plain;
   std::unique_ptr<Tls> tls;
+  beast::flat_buffer unread{};
 
-  executor_type get_executor() { return plain.get_executor(); }
-  template <class Buffers, class Handler>
-  void async_read_some(const Buffers& room, Handler&& done) {
-    if (tls) return tls->async_read_some(room, std::forward<Handler>(done));
-    plain.async_read_some(room, std::forward<Handler>(done));
+  /// Reads until the parser `has_enough`, or there is an error.
+  asio::awaitable<void> read(Parser& parser, bool (Parser::*has_enough)() const, beast::error_code& error) {
+    while (!error && !(parser.*has_enough)()) {
+      if (unread.size() > 0) {
+        unread.consume(parser.put(unread.data(), error));
+        if (error != http::error::need_more) continue;
+      }
+      const asio::mutable_buffer room = unread.prepare(beast::read_size(unread, 64 * 1024));
+      auto token = asio::redirect_error(asio::use_awaitable, error);
+      auto reading = tls ? tls->async_read_some(room, token) : plain.async_read_some(room, token);
+      unread.commit(co_await std::move(reading));
+    }
   }
-  template <class Buffers, class Handler>
-  void async_write_some(const Buffers& bytes, Handler&& done) {
-    if (tls) return tls->async_write_some(bytes, std::forward<Handler>(done));
-    plain.async_write_some(bytes, std::forward<Handler>(done));
+
+  asio::awaitable<void> write(asio::const_buffer bytes, beast::error_code& error) {
+    while (!error && bytes.size() > 0) {
+      auto token = asio::redirect_error(asio::use_awaitable, error);
+      auto writing = tls ? tls->async_write_some(bytes, token) : plain.async_write_some(bytes, token);
+      bytes += co_await std::move(writing);
+    }
   }
 };
 
@@ -93,6 +103,22 @@ Request request_from(http::request<http::string_body>& in) {
       out.query[decoded(part.substr(0, equals))] = decoded(part.substr(std::min(equals + 1, part.size())));
   }
   return out;
+}
+
+/// The bytes of an answer. `last`: the connection is closed after it.
+std::string text_of(Answer reply, bool last) {
+  http::response<http::string_body> response(static_cast<http::status>(reply.status), 11);
+  response.set(http::field::content_type, reply.content_type);
+  for (const auto& [name, value] : reply.headers) response.set(name, value);
+  response.keep_alive(!last);
+  response.body() = std::move(reply.body);
+  response.prepare_payload();
+  std::string text = "HTTP/1.1 " + std::to_string(reply.status) + ' ';
+  text.append(response.reason()).append("\r\n");
+  for (const auto& field : response)
+    text.append(field.name_string()).append(": ").append(field.value()).append("\r\n");
+  text.append("\r\n").append(response.body());
+  return text;
 }
 
 /// Refuses unusual framing before the body is read, and closes the connection. The bytes that follow might be
@@ -204,10 +230,9 @@ struct HttpServer::Impl {
       idle.erase(&stream);
       if (error) co_return;
     }
-    beast::flat_buffer buffer;
     bool last = false;
     while (!stopping && !last) {
-      std::optional<Answer> reply = co_await next_answer(wire, buffer, last);
+      std::optional<Answer> reply = co_await next_answer(wire, last);
       if (!reply) co_return;
       while (reply->wait) reply = co_await later(*reply);
       if (reply->drop) {
@@ -223,14 +248,14 @@ struct HttpServer::Impl {
 
   /// Reads a request and lets its handler answer it. No answer: the connection is over. `last`: close it
   /// after this answer.
-  asio::awaitable<std::optional<Answer>> next_answer(MaybeTls& wire, beast::flat_buffer& buffer, bool& last) {
+  asio::awaitable<std::optional<Answer>> next_answer(MaybeTls& wire, bool& last) {
     auto& stream = wire.plain;
     beast::error_code error;
     Parser parser;
     parser.body_limit(settings.file_max);
     idle.insert(&stream);
     stream.expires_after(settings.idle_max);
-    co_await http::async_read_header(wire, buffer, parser, asio::redirect_error(asio::use_awaitable, error));
+    co_await wire.read(parser, &Parser::is_header_done, error);
     idle.erase(&stream);
     if (!error && strangely_framed(parser)) {
       last = true;
@@ -241,7 +266,7 @@ struct HttpServer::Impl {
       error = http::error::body_limit;
     if (!error) {
       stream.expires_after(settings.io_max);
-      co_await http::async_read(wire, buffer, parser, asio::redirect_error(asio::use_awaitable, error));
+      co_await wire.read(parser, &Parser::is_done, error);
     }
     stream.expires_never();
     if (error) {
@@ -268,14 +293,9 @@ struct HttpServer::Impl {
 
   asio::awaitable<bool> send(MaybeTls& wire, Answer& reply, bool last) {
     beast::error_code error;
-    http::response<http::string_body> response(static_cast<http::status>(reply.status), 11);
-    response.set(http::field::content_type, reply.content_type);
-    for (const auto& [name, value] : reply.headers) response.set(name, value);
-    response.keep_alive(!last);
-    response.body() = std::move(reply.body);
-    response.prepare_payload();
+    const std::string text = text_of(std::move(reply), last);
     wire.plain.expires_after(settings.io_max);
-    co_await http::async_write(wire, response, asio::redirect_error(asio::use_awaitable, error));
+    co_await wire.write(asio::buffer(text), error);
     co_return !error;
   }
 

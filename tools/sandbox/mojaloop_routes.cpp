@@ -13,7 +13,6 @@
 #include <algorithm>
 #include <memory>
 #include <optional>
-#include <regex>
 #include <unordered_map>
 #include <utility>
 
@@ -135,8 +134,18 @@ bool texts(const ordered_json& object, std::initializer_list<const char*> names)
                      [&](const char* name) { return object.contains(name) && object[name].is_string(); });
 }
 
+/// Mojaloop allows 18 digits without a leading zero, and then 4 decimals without a trailing zero.
+bool is_mojaloop_amount(std::string_view text) {
+  const auto are_digits = [](std::string_view part, std::size_t most) {
+    return !part.empty() && part.size() <= most && part.find_first_not_of("0123456789") == part.npos;
+  };
+  const auto point = text.find('.');
+  const auto whole = text.substr(0, point);
+  if (!are_digits(whole, 18) || (whole.size() > 1 && whole.front() == '0')) return false;
+  return point == text.npos || (are_digits(text.substr(point + 1), 4) && text.back() != '0');
+}
+
 std::optional<Transfer> transfer_from(const std::string& text) {
-  static const std::regex amount("(0|[1-9][0-9]{0,17})([.][0-9]{0,3}[1-9])?");
   const auto body = ordered_json::parse(text, nullptr, false);
   const bool whole_body =
       only_has(body, {"homeTransactionId", "from", "to", "amountType", "currency", "amount",
@@ -151,7 +160,7 @@ std::optional<Transfer> transfer_from(const std::string& text) {
   const auto currency = currency_from(body["currency"].get<std::string>());
   const auto digits = body["amount"].get<std::string>();
   const auto minor = currency ? parse_amount(digits, *currency) : Result<std::int64_t>(currency.refusal());
-  if (!minor || !std::regex_match(digits, amount)) return std::nullopt;
+  if (!minor || !is_mojaloop_amount(digits)) return std::nullopt;
   Uuid id;
   read_hex(random_hex(id.bytes.size()), id.bytes);
   return Transfer{.id = to_string(id),
