@@ -5,6 +5,7 @@
 #pragma once
 #include "domain/clock.hpp"
 #include "messages/actors.hpp"
+#include "messages/transport/local.hpp"
 #include "tests/sim/chance.hpp"
 
 #include <caf/actor_system.hpp>
