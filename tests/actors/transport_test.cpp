@@ -138,6 +138,16 @@ BOOST_FIXTURE_TEST_CASE(a_handler_changes_only_its_own_copy_of_a_shared_message,
   BOOST_TEST(shared.get_as<Shout>(0).text == "hello");
 }
 
+BOOST_FIXTURE_TEST_CASE(an_actor_that_also_takes_messages_of_caf_gets_ours, Echo) {
+  const auto mixed = [](caf::event_based_actor*, Echo* test) -> caf::behavior {
+    return {[](int) {}, [](const Echoed&) {},
+            [test](const Shout& shout) { test->heard.push_back(shout.text); }};
+  };
+  caf::anon_send(world.system().spawn(mixed, this), Shout{"hello"});
+  world.settle();
+  BOOST_TEST(heard == std::vector<std::string>{"hello"}, boost::test_tools::per_element());
+}
+
 BOOST_FIXTURE_TEST_CASE(a_reference_reaches_its_actor_and_a_null_one_drops_the_message, Echo) {
   const ActorRef<EchoActor> reference = actor, null = EchoActor();
   BOOST_TEST((reference && !null));
