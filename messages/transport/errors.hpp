@@ -14,6 +14,6 @@ inline constexpr auto search_too_long = caf::sec::unavailable_or_would_block;
 /// The error of a question about rows that have left for the archive.
 inline constexpr auto in_archive = caf::sec::end_of_stream;
 /// The error of a question that the database has refused, and will refuse again.
-inline constexpr auto query_is_faulty = caf::sec::invalid_argument;
+inline constexpr auto query_is_faulty = caf::sec::bad_function_call;
 
 }  // namespace settled

@@ -1,4 +1,6 @@
 // messages/transport/ replaces the classes in which CAF carries a message and calls its handler.
+#include "api/front/front_context.hpp"
+#include "messages/transport/errors.hpp"
 #include "messages/transport/local.hpp"
 #include "tests/sim/virtual_actors.hpp"
 
@@ -156,6 +158,11 @@ BOOST_FIXTURE_TEST_CASE(a_reference_reaches_its_actor_and_a_null_one_drops_the_m
   reference.tell(Shout{"hello"});
   world.settle();
   BOOST_TEST(heard == std::vector<std::string>{"hello"}, boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(a_refused_change_is_told_from_a_faulty_query) {
+  BOOST_TEST((no_answer(caf::make_error(not_recorded)) == NoAnswer::not_recorded));
+  BOOST_TEST((no_answer(caf::make_error(query_is_faulty)) == NoAnswer::fault));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
