@@ -1,7 +1,7 @@
 # The stage `build` makes the Debian package, and the last stage installs it. So the image has no compiler.
 #   docker build -t settled .
 #   ./dev package && docker build --build-context package=build/package -t settled .      without compiling again
-FROM docker.io/mambaorg/micromamba:2 AS micromamba
+FROM mambaorg/micromamba:2 AS micromamba
 
 FROM debian:bookworm-slim AS build
 ENV LANG=C.UTF-8

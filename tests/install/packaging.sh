@@ -103,7 +103,7 @@ try_dockerfile() { # more arguments for buildah bud
   if command -v micromamba >/dev/null; then
     container=$("${buildah[@]}" from scratch)
     "${buildah[@]}" copy -q "$container" "$(realpath "$(command -v micromamba)")" /bin/micromamba
-    "${buildah[@]}" commit -q --rm "$container" docker.io/mambaorg/micromamba:2
+    "${buildah[@]}" commit -q --rm "$container" mambaorg/micromamba:2
   fi
   "${buildah[@]}" bud --isolation chroot --pull-never --format docker "${options[@]}" "$@" -t settled . >"$cache/image.log" 2>&1 || {
     tail -n 30 "$cache/image.log"
