@@ -46,18 +46,22 @@ settled_unit(hot tools/sandbox . hub)
 
 # Cold code runs at the start, for a job, or for what a person asks.
 settled_unit(cold text/catalogue . banks house)
-settled_unit(cold domain books work setup)
+settled_unit(cold domain books work setup concerns liquidity proposal_words access/invitation access/stopped_keys access/theft
+             merchants/new_merchant recovery/lost_item recovery/restored_nettings)
 settled_unit(cold config . sources connectors)
 settled_unit(cold postgres .)
-settled_unit(cold ledger people books recovery)
-settled_unit(cold storage check history . cluster recovery)
+settled_unit(cold ledger people books recovery compliance/stopped_payments operations/account_terms
+             operations/break_bookings operations/break_facts operations/rule_operations)
+settled_unit(cold storage check history . cluster recovery statements/pg_proof statements/pg_standing statements/pg_words)
 settled_unit(cold storage read books work hub connectors payouts statements/pg_statement_reader)
 settled_unit(cold connectors certification registry payout_settings at_money/at_money_type bank_files/file_settings
              bank_files/file_types mojaloop_sdk/mojaloop_sdk_type mtn_momo/mtn_momo_type rest_bank/rest_bank_type
              telecel_cash/telecel_cash_type)
 settled_unit(cold actors . hub statements work)
-settled_unit(cold http openapi resources/books resources/settling resources/work resources/recovery)
-settled_unit(cold http/resources operating office connectors compliance)
+settled_unit(cold http openapi report_page front/pages json/json_in_operating resources/books resources/settling
+             resources/work resources/recovery)
+settled_unit(cold http/resources operating office connectors compliance money/external_settlement money/fees money/nettings
+             money/routing payouts/bank_files)
 settled_unit(cold http/resources setup bulk reconciliation webhooks)
 settled_unit(cold runtime . guard parts process supervision)
 settled_unit(cold runtime rails cluster recovery)

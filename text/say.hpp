@@ -28,7 +28,7 @@ const Phrase& phrase_in(std::span<const Phrase> phrases, std::string_view id);
 
 /// What a caller must know of a phrase. It stays the same when the phrase is reworded.
 struct PhraseShape {
-  std::string_view id;
+  const char* id;
   std::size_t slots;
 };
 
@@ -40,11 +40,15 @@ inline constexpr std::array<PhraseShape, 0> shapes_of{};
 template <const auto& phrases, std::size_t values>
 struct PhraseWith {
   consteval PhraseWith(const char* id) {
-    const auto& shapes = shapes_of<phrases>;
-    const auto shape = std::ranges::find(shapes, std::string_view(id), &PhraseShape::id);
-    if (shape == shapes.end()) throw "the catalogue has no phrase with this id";
+    // The compiler interprets this for each of thousands of calls, and a plain loop takes it the fewest
+    // steps.
+    const PhraseShape* const first = shapes_of<phrases>.data();
+    const PhraseShape* const end = first + shapes_of<phrases>.size();
+    const PhraseShape* shape = first;
+    while (shape != end && __builtin_strcmp(shape->id, id) != 0) ++shape;
+    if (shape == end) throw "the catalogue has no phrase with this id";
     if (shape->slots != values) throw "the phrase has another number of slots";
-    phrase = phrases.data() + (shape - shapes.begin());
+    phrase = phrases.data() + (shape - first);
   }
   const Phrase* phrase = nullptr;
 };
