@@ -175,17 +175,16 @@ target_link_libraries(settled-next PRIVATE settled_next_migrations settled_runti
 # What an operator does with an installation, in shell. The name of the program is that of the target which builds what
 # it needs (./dev).
 add_custom_target(install_tests DEPENDS settled settled-sandbox settlectl settled-next settled-cluster)
-math(EXPR install_time_limit "${time_limit} + 240")  # a suite may wait so long for midnight to pass
 file(GLOB_RECURSE install_suites CONFIGURE_DEPENDS install/*_test.sh)
 foreach(suite ${install_suites})
   string(REGEX REPLACE ".*/(.*)_test.sh" "\\1" name ${suite})
   add_test(NAME install_${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/install/install_tests ${name})
-  set_tests_properties(install_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${install_time_limit} LABELS "e2e"
+  set_tests_properties(install_${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT ${sweep_time_limit} LABELS "e2e"
                        ENVIRONMENT "${test_environment}")
 endforeach()
 # These start a server for each of many tests. They begin first, so that no core waits for one of them at the end.
 set_tests_properties(install_archive install_evidence install_vault install_cluster_guards install_bank_word
-                     install_late_news install_chains install_controls
+                     install_late_news install_chains install_controls install_month
                      install_own_books install_settling install_restores install_connectors install_cluster
                      install_patroni install_tries install_database install_standby drill_world
                      PROPERTIES TIMEOUT ${sweep_time_limit} COST 1000)
