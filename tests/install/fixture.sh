@@ -36,11 +36,13 @@ said() { # each of these texts
   done
 }
 
+# Each look costs CPU that the servers need, so the pause grows with the wait.
 eventually() { # command
-  local until=$((SECONDS + 120))
+  local began_us=${EPOCHREALTIME/./} waited_ms
   until "$@" >/dev/null 2>&1; do
-    ((SECONDS < until)) || return 1
-    sleep 0.1
+    waited_ms=$(((${EPOCHREALTIME/./} - began_us) / 1000))
+    ((waited_ms < 120000)) || return 1
+    sleep $((waited_ms < 400 ? 100 : waited_ms < 2800 ? waited_ms / 4 : 700))e-3
   done
 }
 

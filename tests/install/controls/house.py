@@ -24,10 +24,12 @@ numbers = itertools.count(221771000000)
 
 
 def eventually(look):
-    until = time.monotonic() + 120
+    """Each look costs CPU that the servers need, so the pause grows with the wait."""
+    began = time.monotonic()
     while not (found := look()):
-        assert time.monotonic() < until, "not in time"
-        time.sleep(0.05)
+        waited = time.monotonic() - began
+        assert waited < 120, "not in time"
+        time.sleep(min(max(waited / 4, 0.05), 0.7))
     return found
 
 
