@@ -7,6 +7,7 @@
 #include <utility>
 
 namespace settled {
+class SpareSessions;
 
 /// Thread-safe.
 class DatabaseUrl {
@@ -36,6 +37,8 @@ class DatabaseUrl {
   bool needs_standby = false;
   /// Sessions only read, and a standby may answer.
   bool replica = false;
+  /// For pg_borrow. Without them, each piece of work opens a new session.
+  std::weak_ptr<SpareSessions> spares;
 
  private:
   struct Shared {

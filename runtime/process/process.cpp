@@ -12,6 +12,7 @@
 #include "storage/installation.hpp"
 #include "storage/migrate.hpp"
 #include "storage/pg/pg_connect.hpp"
+#include "storage/pg/spare_sessions.hpp"
 #include "storage/refused_pins.hpp"
 #include "telemetry/log.hpp"
 #include "telemetry/version.hpp"
@@ -107,6 +108,7 @@ void Process::stop() {
   identity_provider.reset();
   traces.reset();
   sandbox.reset();
+  spare_sessions.reset();
   watchdog.reset();
   if (postgres) postgres->stop();
 }
@@ -147,6 +149,8 @@ void Process::start_database() {
     postgres->start();
     database_url = postgres->database_url();
   }
+  spare_sessions = std::make_shared<SpareSessions>();
+  database_url.spares = spare_sessions;
   database_url.needs_standby = needs_synchronous_standby(config);
   try {
     expect_fit_database();

@@ -62,6 +62,7 @@ struct Process {
   std::unique_ptr<PrivatePostgres> postgres;
   DatabaseUrl database_url, replica_url;
   std::unique_ptr<PgWatchdog> watchdog;
+  std::shared_ptr<SpareSessions> spare_sessions;
   std::shared_ptr<FileCipher> cipher;
   const Signers signers{config.hsm, !has_production_rules(config.environment),
                         std::bind_front(&Process::try_pin, this)};

@@ -2,7 +2,7 @@
 
 #include "messages/transport/errors.hpp"
 #include "storage/check/pg_debts.hpp"
-#include "storage/pg/pg_connect.hpp"
+#include "storage/pg/spare_sessions.hpp"
 #include "storage/read/pg_daily.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 
@@ -170,7 +170,7 @@ template <class Question>
 auto ask(PgBooksCheckerSelf self, const Question& q)
     -> caf::result<decltype(answer(std::declval<pqxx::connection_base&>(), q))> {
   return at_the_database(self->state.settings->sealing.database_url, [&] {
-    const auto db = pg_connect(self->state.settings->sealing.database_url);
+    const auto db = pg_borrow(self->state.settings->sealing.database_url);
     return answer(*db, q);
   });
 }

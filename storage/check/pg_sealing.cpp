@@ -18,7 +18,7 @@ void log_verdict(int period, bool right) {
 }
 }  // namespace
 
-std::unique_ptr<PgConnection> connect_for_check(const DatabaseUrl& url) {
+BorrowedSession connect_for_check(const DatabaseUrl& url) {
   auto db = connect_for_history(url);
   // A process that is frozen or cut off while it seals must not keep the next one from its first check.
   pqxx::nontransaction(*db).exec(

@@ -3,6 +3,7 @@
 #include "storage/check/pg_seals.hpp"
 #include "storage/database_url.hpp"
 #include "storage/history/pg_seal_guard.hpp"
+#include "storage/pg/spare_sessions.hpp"
 
 #include <memory>
 #include <mutex>
@@ -21,7 +22,7 @@ struct SealingSettings {
   std::shared_ptr<std::mutex> turn = std::make_shared<std::mutex>();
 };
 
-std::unique_ptr<PgConnection> connect_for_check(const DatabaseUrl& url);
+BorrowedSession connect_for_check(const DatabaseUrl& url);
 
 /// Its functions throw what libpqxx throws. Do not use it after that.
 class Sealing {
@@ -44,7 +45,7 @@ class Sealing {
   void note_right(int period, const std::optional<ProvedPeriod>& proved);
 
   const SealingSettings settings_;
-  const std::unique_ptr<PgConnection> db_;
+  const BorrowedSession db_;
   LastClosing last_closing_;
 };
 

@@ -1,8 +1,8 @@
 #include "storage/connectors/connector_registry.hpp"
 
 #include "storage/pg/pg_columns.hpp"
-#include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_parameters.hpp"
+#include "storage/pg/spare_sessions.hpp"
 
 namespace settled {
 namespace {
@@ -32,7 +32,7 @@ void register_one(pqxx::work& tx, const RegisteredConnector& c) {
 }  // namespace
 
 void register_connectors(const DatabaseUrl& database, const std::vector<RegisteredConnector>& connectors) {
-  const auto db = pg_connect(database);
+  const auto db = pg_borrow(database);
   pqxx::work tx(*db);
   tx.exec0("delete from bank_connector_secrets");
   std::string names = "''";
@@ -51,7 +51,7 @@ void register_connectors(const DatabaseUrl& database, const std::vector<Register
 }
 
 std::vector<RegisteredConnector> registered_connectors(const DatabaseUrl& database) {
-  const auto db = pg_connect(database);
+  const auto db = pg_borrow(database);
   std::vector<RegisteredConnector> all;
   for (const auto& row : pqxx::nontransaction(*db).exec("select * from bank_connectors_registry")) {
     auto& one = all.emplace_back(RegisteredConnector{
@@ -67,7 +67,7 @@ std::vector<RegisteredConnector> registered_connectors(const DatabaseUrl& databa
 }
 
 std::map<std::string, ConnectorPast> connector_pasts(const DatabaseUrl& database) {
-  const auto db = pg_connect(database);
+  const auto db = pg_borrow(database);
   std::map<std::string, ConnectorPast> all;
   for (const auto& row : pqxx::nontransaction(*db).exec(
            "select name, version_with_default, reference from bank_connectors_registry "
@@ -80,7 +80,7 @@ std::map<std::string, ConnectorPast> connector_pasts(const DatabaseUrl& database
 }
 
 bool was_live(const DatabaseUrl& database, const std::string& address) {
-  const auto db = pg_connect(database);
+  const auto db = pg_borrow(database);
   return !pqxx::nontransaction(*db)
               .exec_params(
                   "select from bank_connectors_registry, unnest(live_addresses) live "
@@ -91,12 +91,12 @@ bool was_live(const DatabaseUrl& database, const std::string& address) {
 
 void keep_certification(const DatabaseUrl& database, const std::string& connector,
                         const std::string& report) {
-  const auto db = pg_connect(database);
+  const auto db = pg_borrow(database);
   pqxx::nontransaction(*db).exec_params0(
       "insert into connector_certifications(connector, report) values ($1, $2)", connector, report);
 }
 std::string last_certification(const DatabaseUrl& database, const std::string& connector) {
-  const auto db = pg_connect(database);
+  const auto db = pg_borrow(database);
   const auto rows = pqxx::nontransaction(*db).exec_params(
       "select report from connector_certifications where connector = $1 order by at desc limit 1", connector);
   return rows.empty() ? "" : rows[0][0].c_str();

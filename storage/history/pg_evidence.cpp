@@ -141,7 +141,7 @@ class EvidenceReader {
     write_periods(tx_, *db_, periods, out, shows);
   }
 
-  const std::unique_ptr<PgConnection> db_;
+  const BorrowedSession db_;
   pqxx::transaction<pqxx::repeatable_read, pqxx::read_only> tx_;
   std::string with_;
 };

@@ -73,8 +73,8 @@ std::string bound_to_first_partition(pqxx::transaction_base& tx) {
       .c_str();
 }
 
-std::unique_ptr<PgConnection> connect_for_history(const DatabaseUrl& url, PgServer server) {
-  auto db = pg_connect(url, server);
+BorrowedSession connect_for_history(const DatabaseUrl& url, PgServer server) {
+  auto db = pg_borrow(url, server);
   db->expect_answers_within({});
   pqxx::nontransaction(*db).exec0(R"(
     set statement_timeout = 0; set idle_in_transaction_session_timeout = '10min'; set tcp_user_timeout = '10min';

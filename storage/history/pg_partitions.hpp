@@ -2,7 +2,7 @@
 // the procedures.
 #pragma once
 #include "domain/ids.hpp"
-#include "storage/pg/pg_connect.hpp"
+#include "storage/pg/spare_sessions.hpp"
 #include "text/time.hpp"
 
 #include <pqxx/dbtransaction>
@@ -30,8 +30,7 @@ void analyse_grown_tables(PgConnection& db);
 std::string bound_to_first_partition(pqxx::transaction_base& tx);
 
 /// For work that reads and writes much: it has no time limit, and one core.
-std::unique_ptr<PgConnection> connect_for_history(const DatabaseUrl& url,
-                                                  PgServer server = PgServer::writable);
+BorrowedSession connect_for_history(const DatabaseUrl& url, PgServer server = PgServer::writable);
 
 struct ArchiveEnd {
   int seal = 0;  // 0: nothing is archived

@@ -181,8 +181,13 @@ std::unique_ptr<PgConnection> pg_connect_plainly(const DatabaseUrl& database_url
 
 std::unique_ptr<PgConnection> pg_connect(const DatabaseUrl& database_url, PgServer server) {
   auto db = pg_connect_plainly(database_url, server);
-  db->expect_answers_within(usual_statement_max);
-  pqxx::nontransaction session(*db);
+  set_usual_limits(*db);
+  return db;
+}
+
+void set_usual_limits(PgConnection& db) {
+  db.expect_answers_within(usual_statement_max);
+  pqxx::nontransaction session(db);
   session.exec("set statement_timeout = '" + std::to_string(usual_statement_max.count()) +
                "s'; set lock_timeout = '5s'; set idle_in_transaction_session_timeout = "
                "'5s'; "
@@ -194,7 +199,6 @@ std::unique_ptr<PgConnection> pg_connect(const DatabaseUrl& database_url, PgServ
                "set tcp_keepalives_idle = 2; set tcp_keepalives_interval = 1; set tcp_keepalives_count = 3; "
                "set tcp_user_timeout = 4000; set client_connection_check_interval = '2s'");
   if (mutant("async_commit")) session.exec("set synchronous_commit = off");
-  return db;
 }
 
 std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_going) {
@@ -214,7 +218,7 @@ std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_go
   });
 }
 
-bool stand_back(const PgConnection& session) {
+bool stand_back(PgConnection& session) {
   // The process at the other end of a unix socket is the one that listens: the postmaster. Only if `process`
   // is its child do we know that the id means the same process on our side.
   ucred listener{};
@@ -226,7 +230,8 @@ bool stand_back(const PgConnection& session) {
   // The nice value would not help. If the kernel groups processes by session, it counts only among the
   // server's own processes.
   constexpr sched_param none{};
-  return ::sched_setscheduler(process, SCHED_IDLE, &none) == 0;
+  session.stands_back = ::sched_setscheduler(process, SCHED_IDLE, &none) == 0;
+  return session.stands_back;
 }
 
 }  // namespace settled

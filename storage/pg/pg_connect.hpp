@@ -71,6 +71,9 @@ class PgConnection final : public pqxx::connection_base {
     std::unordered_map<std::string, std::string> names;  // by statement and shape
     std::size_t count = 0;
   } prepared;
+  const std::chrono::steady_clock::time_point opened_at = std::chrono::steady_clock::now();
+  /// `stand_back` has slowed it down, which cannot be undone.
+  bool stands_back = false;
 
  private:
   struct Policy final : pqxx::connect_direct {
@@ -96,12 +99,15 @@ std::unique_ptr<PgConnection> pg_connect_plainly(const DatabaseUrl& database_url
 std::unique_ptr<PgConnection> pg_connect(const DatabaseUrl& database_url,
                                          PgServer server = PgServer::writable);
 
+/// Gives a session the settings of pg_connect.
+void set_usual_limits(PgConnection& db);
+
 /// As long as the result lives, it cancels the session's statements when `keep_going` is false.
 std::jthread cancel_unless(const PgConnection& db, std::function<bool()> keep_going);
 
 /// From now on, the server runs this session only when no other process needs the processor. For work that
 /// reads whole tables while payments are made. Returns false and does nothing if the server is on another
 /// machine, or if we may not slow down its processes.
-bool stand_back(const PgConnection& session);
+bool stand_back(PgConnection& session);
 
 }  // namespace settled

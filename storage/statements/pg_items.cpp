@@ -6,8 +6,8 @@
 
 namespace settled {
 
-std::unique_ptr<PgConnection> connect_for_statements(const DatabaseUrl& database_url) {
-  auto db = pg_connect(database_url);
+BorrowedSession connect_for_statements(const DatabaseUrl& database_url) {
+  auto db = pg_borrow(database_url);
   db->expect_answers_within(std::chrono::minutes(10));
   pqxx::nontransaction(*db).exec(
       "set statement_timeout = '10min'; set idle_in_transaction_session_timeout = '10min'; "

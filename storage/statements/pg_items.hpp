@@ -3,8 +3,8 @@
 #include "domain/reconciliation/statement_store.hpp"
 #include "storage/database_url.hpp"
 #include "storage/pg/pg_columns.hpp"
-#include "storage/pg/pg_connect.hpp"
 #include "storage/pg/pg_results.hpp"
+#include "storage/pg/spare_sessions.hpp"
 
 #include <pqxx/pqxx>
 
@@ -46,7 +46,7 @@ class StatementWork {
 };
 
 /// A session for long transactions, which uses one core.
-std::unique_ptr<PgConnection> connect_for_statements(const DatabaseUrl& database_url);
+BorrowedSession connect_for_statements(const DatabaseUrl& database_url);
 
 /// Subqueries. The lines of all statements, with `day`, `evidence` and the columns of their statement.
 extern const std::string lines_sql;

@@ -170,7 +170,7 @@ class PgStatementStore final : public StatementStore {
     return result;
   }
 
-  const std::unique_ptr<PgConnection> db_;
+  const BorrowedSession db_;
 };
 }  // namespace
 

@@ -2,6 +2,7 @@
 #include "storage/bank_files/pg_bank_file_store.hpp"
 #include "storage/check/pg_debts.hpp"
 #include "storage/pg/pg_results.hpp"
+#include "storage/pg/spare_sessions.hpp"
 #include "storage/rows/pg_facts.hpp"
 #include "storage/rows/pg_settlement_row.hpp"
 #include "storage/statements/pg_statement_store.hpp"
@@ -90,7 +91,9 @@ class PostgresStore final : public Store {
 
   bool is_postgresql() const override { return true; }
   std::unique_ptr<StatementStore> open_statements() override {
-    return open_pg_statement_store(database_.url);
+    DatabaseUrl url(database_.url);
+    url.spares = spares_;
+    return open_pg_statement_store(url);
   }
   std::vector<PayersDebt> changed_debts() override {
     pqxx::nontransaction session(database_.db);
@@ -101,6 +104,7 @@ class PostgresStore final : public Store {
   pqxx::result rows(const std::string& query) { return pqxx::nontransaction(database_.db).exec(query); }
 
   tests::DatabaseFixture database_;
+  const std::shared_ptr<SpareSessions> spares_ = std::make_shared<SpareSessions>();
 };
 }  // namespace
 
