@@ -11,7 +11,7 @@ int main(int argc, char** argv) {
     return 64;
   }
   const std::filesystem::path folder = argv[1];
-  std::filesystem::remove_all(folder / "postgres");
+  std::filesystem::remove_all(folder);
   settled::PrivatePostgres postgres(folder);
   postgres.start();
   std::cout << "schema " << settled::migrate(postgres.database_url()) << '\n';

@@ -6,7 +6,6 @@ import house
 
 TODAYS_PROGRAM = house.PROGRAM
 house.PROGRAM = Path(os.environ["SETTLED_RELEASE_BIN"], "settled")
-house.ONE_COPY = []
 house.ONE_COPY = []  # The releases ran on one copy without being told to.
 CONFIGURATION = Path("etc/settled.toml")
 

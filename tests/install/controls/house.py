@@ -1,6 +1,7 @@
 """An installation in the current folder, and its clients."""
 import copy
 import datetime
+import fcntl
 import http.client
 import itertools
 import json
@@ -91,21 +92,44 @@ class Client:
         return " ".join(done.stdout.split())
 
 
+def install_once_or_copy(install):
+    """`settled init` takes seconds. So the first test of a run leaves a copy of its installation for the others of that day."""
+    if "SETTLED_PREPARED" not in os.environ:
+        return install()
+    prepared = Path(os.environ["SETTLED_PREPARED"], f"production-{TODAY}")
+    files, settings = ["etc", "usb", "awa.key", "kofi.key"], Path("etc/settled.toml")
+    with open(prepared.with_suffix(".lock"), "w", encoding="utf-8") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not (prepared / "made_in").exists():
+            install()
+            prepared.mkdir()
+            subprocess.run(["cp", "-a", *files, prepared], check=True)
+            return (prepared / "made_in").write_text(str(Path.cwd()))
+    subprocess.run(["cp", "-a", *(prepared / one for one in files), "."], check=True)
+    return settings.write_text(settings.read_text().replace((prepared / "made_in").read_text(), str(Path.cwd())))
+
+
 class House:
     """In production, with the admins awa and kofi. `start` takes settings as variables."""
 
     def __init__(self, *init_flags):
         self.flags, self.children, self.server, self.kept_line = ["--config", "etc/settled.toml"], [], None, None
         self.data, self.clock_variables, self.seconds_ahead = Path("etc/data"), {}, 0
+        if init_flags or PROGRAM != Path(os.environ.get("SETTLED_BIN", ""), "settled"):
+            self.install(*init_flags)
+        else:
+            install_once_or_copy(self.install)
+        settings = Path("etc/settled.toml")
+        settings.write_text("".join(line for line in settings.read_text().splitlines(True) if not line.startswith("tls_")))
+        self.awa, self.kofi = (Client(self, Path(f"{name}.key").read_text().strip()) for name in ("awa", "kofi"))
+
+    def install(self, *init_flags):
         subprocess.run([PROGRAM, "init", *self.flags, "--person", "awa", "--person", "kofi", "--host", "127.0.0.1", "--http-port", "0",
                         "--daily-max", f"XOF={DAILY_SUM}", *ONE_COPY, *init_flags], stdout=subprocess.DEVNULL, check=True)
         if Path("backup-key.asc").exists():
             Path("usb").mkdir(exist_ok=True)
             copy_of_key = Path("backup-key.asc").replace("usb/backup-key.asc")
             subprocess.run([PROGRAM.with_name("settlectl"), *self.flags, "server", "backup-key", "confirm", copy_of_key], stdout=subprocess.DEVNULL, check=True)
-        settings = Path("etc/settled.toml")
-        settings.write_text("".join(line for line in settings.read_text().splitlines(True) if not line.startswith("tls_")))
-        self.awa, self.kofi = (Client(self, Path(f"{name}.key").read_text().strip()) for name in ("awa", "kofi"))
 
     def run(self, command, **variables):
         with open("settled.log", "a", encoding="utf-8") as log:
