@@ -25,8 +25,10 @@ import_the_statement_and_lift_the_quarantine() {
   lift_the_quarantine
 }
 
+# A comparison that the server has begun by itself may have ended the doubt already.
+has_been_in_doubt() { slices_are unknown || slices_are settled; }
 reconciling_ends_the_doubt() {
-  eventually slices_are unknown
+  eventually has_been_in_doubt
   api POST reconciliations '{}' >report.json
   eventually slices_are settled
 }
