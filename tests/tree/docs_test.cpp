@@ -125,14 +125,18 @@ BOOST_AUTO_TEST_CASE(every_function_that_a_page_names_is_in_its_file) {
 // The tree explains itself: a source names no page that a reader does not have.
 BOOST_AUTO_TEST_CASE(every_page_that_a_source_names_is_there) {
   const std::regex page(R"(([A-Za-z0-9_/.\-]+\.md))");
-  for (const auto& entry : fs::recursive_directory_iterator(root())) {
-    const auto name = fs::relative(entry.path(), root()).generic_string();
-    const auto ending = entry.path().extension();
+  for (auto entry = fs::recursive_directory_iterator(root()); entry != std::default_sentinel; ++entry) {
+    const auto name = entry->path().lexically_relative(root()).generic_string();
     // A released migration is never edited.
-    if (name.starts_with("build") || name.starts_with(".git") || name.starts_with("storage/migrations/") ||
-        (ending != ".cpp" && ending != ".hpp" && ending != ".sql"))
+    if (name == "build" || name == ".git" || name == "storage/migrations") entry.disable_recursion_pending();
+    if (const auto ending = entry->path().extension();
+        ending != ".cpp" && ending != ".hpp" && ending != ".sql")
       continue;
-    const auto text = text_of(entry.path());
+    // The pattern is slow, so it reads only these lines.
+    std::string text;
+    std::ifstream source(entry->path());
+    for (std::string line; std::getline(source, line);)
+      if (line.contains(".md")) text += line + '\n';
     for (std::sregex_iterator at(text.begin(), text.end(), page), end; at != end; ++at) {
       auto named = (*at)[1].str();
       named.erase(0, named.find_first_not_of('/'));
