@@ -31,8 +31,9 @@ void ReturnSession::operator()(PgConnection* session) const noexcept {
   if (!spares || session->stands_back || std::uncaught_exceptions() > 0) return;
   try {
     session->expect_answers_within(usual_statement_max);
-    pqxx::nontransaction(*session).exec0("discard all");
-    session->prepared = {};
+    // Prepared statements stay, because libpqxx remembers that it has made them.
+    pqxx::nontransaction(*session).exec1(
+        "close all; reset all; discard temp; select pg_advisory_unlock_all()");
     spares->keep(std::move(owned));
   } catch (const std::exception&) {
     return;  // The session is broken, and is closed.

@@ -1,6 +1,7 @@
 #include "storage/pg/spare_sessions.hpp"
 
 #include "ledger/commit/ledger_store.hpp"
+#include "storage/pg/pg_planned_once.hpp"
 #include "tests/database_fixture.hpp"
 
 #include <boost/test/unit_test.hpp>
@@ -26,6 +27,14 @@ BOOST_FIXTURE_TEST_CASE(the_next_work_gets_the_same_session_without_its_settings
   BOOST_TEST(query<bool>("select pg_try_advisory_lock(7)"));
   BOOST_TEST(next_process() == first);
   BOOST_TEST(in_a_session("show lock_timeout") == "5s");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_prepared_statement_serves_the_next_work_too, WithSpares) {
+  for (const int value : {1, 2}) {
+    const auto session = pg_borrow(pooled);
+    pqxx::nontransaction tx(*session);
+    BOOST_TEST(exec_planned_once(tx, "echo", "select $1::int", value)[0][0].as<int>() == value);
+  }
 }
 
 BOOST_FIXTURE_TEST_CASE(a_session_whose_work_has_failed_is_closed, WithSpares) {
