@@ -46,7 +46,7 @@ settled_unit(hot tools/sandbox . hub)
 
 # Cold code runs at the start, for a job, or for what a person asks.
 settled_unit(cold text/catalogue . banks house)
-settled_unit(cold domain books work setup concerns liquidity proposal_words access/invitation access/stopped_keys access/theft
+settled_unit(cold domain books work setup concerns proposal_words access/invitation access/stopped_keys access/theft
              merchants/new_merchant recovery/lost_item recovery/restored_nettings)
 settled_unit(cold config . sources connectors)
 settled_unit(cold postgres .)
