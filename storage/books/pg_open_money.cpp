@@ -82,6 +82,11 @@ constexpr const char* owed_for_entry = R"(case
         and booked_as in ('reversal_fee', 'reversal_tax', 'debt') and at between j.at - interval '1 second' and j.at)
     else e.amount end)";
 
+/// A condition: the entry `e` charges somebody for a part of a debit that a statement has shown. It stays
+/// unmatched until the rest is explained, but the bank has no further debit to make.
+constexpr const char* is_part_of_a_shown_debit = R"(e.amount < 0 and not i.is_at_bank and exists (
+    select from breaks b where b.id = j.for_break and b.item_kind = 'line'))";
+
 /// The open lines. That of a payment in flight is about to be matched. The others of one payment count with
 /// their sum, such as a second debit and its return. A credit is owed already if its deposit was recorded by
 /// hand.
@@ -116,7 +121,7 @@ std::string open_money_query() {
         left join lateral ({5} where id = coalesce(c.settlement_id, e.journal_id) offset 0) s on true
         left join accounts other on other.id = s.other
         left join lateral (select * from journal_entries where id = e.journal_id and s.id is null offset 0) j on true
-        where i.is_at_bank = (e.at >= $3::timestamptz))
+        where i.is_at_bank = (e.at >= $3::timestamptz) and not ({6}))
       select is_at_bank, what, day, count(*), sum(owed) from (
         select is_at_bank, case when is_payment then 'payment' when other_side in ('wallet','vostro','transit') then 'booking'
                                 else 'unexplained' end, day, owed
@@ -126,7 +131,8 @@ std::string open_money_query() {
         union all {4}
       ) items(is_at_bank, what, day, owed) group by 1, 2, 3, owed > 0)",
                      fmt::format(matches_over_night, best_lines_of("select unnest(m.lines) as id")),
-                     entries_on_one_side, other_side_of_journal(), owed_for_entry, lines, payments);
+                     entries_on_one_side, other_side_of_journal(), owed_for_entry, lines, payments,
+                     is_part_of_a_shown_debit);
 }
 }  // namespace
 

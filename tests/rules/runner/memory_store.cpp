@@ -82,6 +82,7 @@ class MemoryStore final : public Store {
   bool is_postgresql() const override { return false; }
   std::unique_ptr<StatementStore> open_statements() override { throw std::runtime_error(needs_postgresql); }
   std::vector<PayersDebt> changed_debts() override { throw std::runtime_error(needs_postgresql); }
+  std::vector<OpenMoney> open_money(AccountId) override { throw std::runtime_error(needs_postgresql); }
 
  private:
   FiledPayment in_its_file(SettlementId id) {

@@ -1,5 +1,6 @@
 #include "storage/bank_files/pg_bank_file_rows.hpp"
 #include "storage/bank_files/pg_bank_file_store.hpp"
+#include "storage/books/pg_open_money.hpp"
 #include "storage/check/pg_debts.hpp"
 #include "storage/pg/pg_results.hpp"
 #include "storage/pg/spare_sessions.hpp"
@@ -98,6 +99,11 @@ class PostgresStore final : public Store {
   std::vector<PayersDebt> changed_debts() override {
     pqxx::nontransaction session(database_.db);
     return read_changed_debts(session);
+  }
+  std::vector<OpenMoney> open_money(AccountId account) override {
+    const auto now = rows("select last_value from virtual.micros")[0][0].as<Micros>();
+    pqxx::work tx(database_.db);
+    return read_open_money(tx, account, utc_day_of(now));
   }
 
  private:

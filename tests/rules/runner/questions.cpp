@@ -86,6 +86,13 @@ Found recalls_received(Scene& scene, Arguments& in) {
   return {std::to_string(scene.rail(in).bank.recalls)};
 }
 
+Found not_yet_debited(Scene& scene, Arguments& in) {
+  Total sum = 0;
+  for (const OpenMoney& items : scene.store.open_money(scene.account(scene.rail(in).bic)))
+    if (!items.is_at_bank && items.owed < 0) sum -= items.owed;
+  return {std::to_string(static_cast<std::int64_t>(sum))};
+}
+
 /// The comparison is a question too: if it still opens a break or books something, the books did not agree.
 Found agreement_with_bank(Scene& scene, Arguments& in) {
   const BankRail& rail = scene.rail(in);
@@ -118,6 +125,7 @@ std::vector<Verb> questions() {
           {"executed", executed_amounts},
           {"files received", files_received},
           {"recalls received", recalls_received},
+          {"not debited", not_yet_debited},
           {"reconciliation", agreement_with_bank}};
 }
 }  // namespace settled::tables

@@ -1,6 +1,7 @@
 // Where the books of one case are kept. The actors write to it, and the questions of a table read from it.
 #pragma once
 #include "domain/bank_files/bank_file_store.hpp"
+#include "domain/books/cover.hpp"
 #include "domain/payouts/payout_state.hpp"
 #include "domain/reconciliation/statement_store.hpp"
 #include "ledger/commit/ledger_store.hpp"
@@ -37,10 +38,12 @@ class Store {
   /// known.
   virtual std::string wrong_in_books(const std::optional<std::vector<BankEffect>>& executed) = 0;
 
-  /// False for the memory store. The next two functions are SQL in the product, so they throw there.
+  /// False for the memory store. The next functions are SQL in the product, so they throw there.
   virtual bool is_postgresql() const = 0;
   virtual std::unique_ptr<StatementStore> open_statements() = 0;
   virtual std::vector<PayersDebt> changed_debts() = 0;
+  /// What the safeguarding check of today finds on only one side.
+  virtual std::vector<OpenMoney> open_money(AccountId account) = 0;
 };
 
 inline constexpr const char* needs_postgresql =
