@@ -10,7 +10,7 @@
 namespace settled {
 namespace {
 /// In the order in which a commit writes them.
-const std::string large_tables = "settlement_transactions, ledger_entries, settlement_attempts, events";
+constexpr const char* large_tables = "settlement_transactions, ledger_entries, settlement_attempts, events";
 }  // namespace
 
 void keep_partitions_in_place(pqxx::transaction_base& tx) {
@@ -23,9 +23,9 @@ void lock_partitioned_tables(pqxx::dbtransaction& tx) {
     try {
       pqxx::subtransaction attempt(tx, "lock");
       // Autovacuum gives way only to one who waits for a second. Payments do not wait behind this first lock.
-      attempt.exec0("set local lock_timeout = '3s'; lock table " + large_tables +
+      attempt.exec0("set local lock_timeout = '3s'; lock table " + std::string(large_tables) +
                     " in share update exclusive mode");
-      attempt.exec0("set local lock_timeout = '100ms'; lock table " + large_tables);
+      attempt.exec0("set local lock_timeout = '100ms'; lock table " + std::string(large_tables));
       return attempt.commit();
     } catch (const pqxx::sql_error& e) {
       constexpr const char* deadlock = "40P01";
@@ -57,7 +57,7 @@ void analyse_grown_tables(PgConnection& db) {
     select sum(greatest(part.reltuples, pg_stat_get_live_tuples(part.oid))) > 1000 + 2 * min(whole.reltuples)
     from pg_inherits join pg_class part on part.oid = inhrelid join pg_class whole on whole.oid = inhparent
     where inhparent = 'settlement_transactions'::regclass)");
-  if (grown[0].as<bool>(false)) session.exec0("analyze " + large_tables);
+  if (grown[0].as<bool>(false)) session.exec0("analyze " + std::string(large_tables));
 }
 
 std::string bound_to_first_partition(pqxx::transaction_base& tx) {

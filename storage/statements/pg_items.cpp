@@ -15,6 +15,7 @@ BorrowedSession connect_for_statements(const DatabaseUrl& database_url) {
   return db;
 }
 
+// NOLINTBEGIN(bugprone-throwing-static-initialization): without memory for these, nothing would start.
 // A line counts on a day of its statement, whatever its own dates say: the closing balance includes it.
 const std::string lines_sql = R"((
     select l.*, s.account_id, s.file_id, s.format, s.final, s.scale, f.standing = 'evidence' as evidence,
@@ -42,6 +43,7 @@ const std::string entries_sql = R"((
     left join compensation_transactions c on c.id = e.journal_id
     left join settlement_transactions s on s.id = coalesce(c.settlement_id, e.journal_id)
     left join journal_entries j on j.id = e.journal_id))";
+// NOLINTEND(bugprone-throwing-static-initialization)
 
 std::string best_lines_of(const std::string& ids) {
   return fmt::format(R"( from ({}) i left join bank_statement_repeats r on r.first = i.id and r.speaks

@@ -3,11 +3,11 @@
 
 declare -A pid_of port_of
 
-prepare_cluster() { # more arguments for the bank
+prepare_cluster() { # `bank_flag` may give the bank one more argument
   start_postgres
   books=$(new_database books)
   sql "grant pg_monitor to settled"
-  run_bank bank "$@"
+  run_bank bank ${bank_flag:+"$bank_flag"}
   make_certificate ca
   make_certificate node 90 -CA ca.pem -CAkey ca.key
   local key

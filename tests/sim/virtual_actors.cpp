@@ -8,13 +8,14 @@
 #include <caf/send.hpp>
 
 #include <algorithm>
+#include <array>
 #include <limits>
 
 namespace settled::tests {
 namespace {
 constexpr Micros never = std::numeric_limits<Micros>::max();
 /// CAF's own actors, which end with the actor system.
-const std::vector<std::string> helpers{"spawn_server", "config_server"};
+constexpr std::array helpers{"spawn_server", "config_server"};
 
 caf::scheduled_actor* actor_of(caf::resumable* job) { return dynamic_cast<caf::scheduled_actor*>(job); }
 caf::scheduled_actor& actor_of(const caf::strong_actor_ptr& who) {

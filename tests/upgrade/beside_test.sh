@@ -5,7 +5,7 @@ source "$SETTLED_SOURCE/tests/install/cluster_fixture.sh"
 
 # The nodes `a` and `b` run in production, and their bank is a connector in the configuration file.
 start_the_release() {
-  prepare_cluster --tls
+  bank_flag=--tls prepare_cluster
   printf 'cacert = "%s"\n' "$PWD/bank/certificate.pem" >.curlrc
   sed -i -e '1i environment = "production"' -e '/^\[sandbox\]/,+2d' -e '/^\[security\]/a controls = 2' \
     -e '/^\[settlement\]/a windows = "always_open"' -e '/^\[cluster\]/a replication = "accept_loss"' node.toml
