@@ -11,7 +11,8 @@ CONFIGURATION = Path("etc/settled.toml")
 
 
 def with_setting(text, section, line):
-    assert f"\n[{section}]\n" in text
+    if f"\n[{section}]\n" not in text:
+        text += f"\n[{section}]\n"
     return text.replace(f"\n[{section}]\n", f"\n[{section}]\n{line}\n")
 
 
