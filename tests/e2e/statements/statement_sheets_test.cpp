@@ -291,7 +291,8 @@ BOOST_AUTO_TEST_CASE(a_payment_that_only_a_misread_row_has_proved_is_compensated
   SheetHouse house("GGGGNENI");
   const auto confirmed = house.pay({50}).at(0);
   house.it.fault("drop_before", R"("rate":1,"op":"SEND","bank":"GGGGNENI")");
-  house.it.fault("error", R"("rate":1,"op":"INQUIRY","status":500,"bank":"GGGGNENI")");
+  // A fault for one bank would miss the inquiries: the sandbox has never seen this payment, or its bank.
+  house.it.fault("error", R"("rate":1,"op":"INQUIRY","status":500)");
   const auto id = house.order({300}).at(0);
   BOOST_REQUIRE(eventually([&] { return house.status_of(id) == "CONFIRMING"; }));
   const auto bytes = house.sheet("Reference;Montant;Statut",
