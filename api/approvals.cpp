@@ -15,16 +15,31 @@
 #include "domain/work/approval_id.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
+#include "text/json/json_value.hpp"
 
 namespace settled {
 namespace {
 using OnRecordDecided = std::function<void(const RecordDecided&)>;
 using OnRequestDecided = std::function<void(RequestDecided)>;
 
+/// Empty if the closing of a break may concern other accounts too, as the tries of a payment do.
+std::vector<AccountId> accounts_posted_by(const Record& closing) {
+  const auto value = json_value_from(closing.value).value_or(JsonValue{});
+  std::vector<AccountId> accounts;
+  if (value.member("settlement")) return accounts;
+  for (const char* side : {"debit", "credit"})
+    if (const auto account = AccountId::from(text_of(value, side))) accounts.push_back(*account);
+  return accounts;
+}
+
 /// An accepted file can end doubts, and the booking of a break is matched with its line.
-bool changes_the_comparison(std::string_view kind) {
-  return kind == statement_acceptance_type.name || kind == statement_retraction_type.name ||
-         kind == break_closing_type.name || kind == journal_entry_type.name || kind == own_arrival_type.name;
+std::optional<Reconcile> comparison_after(const Record& approved) {
+  const auto is = [&](const RecordType& type) { return approved.kind == type.name; };
+  if (is(statement_acceptance_type))
+    return Reconcile{.of_file = StatementFileId::from(approved.name).value_or({})};
+  if (is(break_closing_type)) return Reconcile{.among = accounts_posted_by(approved)};
+  if (is(statement_retraction_type) || is(journal_entry_type) || is(own_arrival_type)) return Reconcile{};
+  return std::nullopt;
 }
 
 /// If the notice does not get to the hub, the same one can be sent again, and then needs no approval.
@@ -114,7 +129,8 @@ void decide_record(const FrontContext& context, const RequesterPtr& asker, Decid
     if (kind == notice_type.name)
       return send_approved_notice(context, asker, decided.found.records.history(kind, name).back(), decided,
                                   then);
-    if (compares && changes_the_comparison(kind)) compare_again(context);
+    if (const auto versions = decided.found.records.history(kind, name); compares && !versions.empty())
+      if (auto what = comparison_after(versions.back())) compare_again(context, std::move(*what));
     then(decided);
   };
   if (approves && decision.kind == hand_match_type.name)
@@ -134,7 +150,7 @@ void approve_action(const FrontContext& context, const RequesterPtr& asker, Appr
       [context, then](Requester&, const ActionAnswered& answered) {
         // The statements may show it already.
         if (answered.refusal.code == Errc::ok && is_own_transfer(answered.settlement->order))
-          compare_soon(context);
+          compare_soon(context, both_sides_of({answered.settlement}));
         then(answered);
       });
 }

@@ -1,15 +1,22 @@
-// After a decision of people that can change what the statements prove or match.
+// After a decision of people that can change what the statements prove or match. Nobody waits for the
+// comparison. If it is lost, the next one finds the same.
 #pragma once
 #include "api/front/front_context.hpp"
+#include "domain/books/own_transfer.hpp"
 
 namespace settled {
 
-/// Nobody waits for it. If it is lost, the next comparison finds the same.
-inline void compare_again(const FrontContext& context) { context.state.actors.reconciler.tell(Reconcile{}); }
+inline void compare_again(const FrontContext& context, Reconcile what = {}) {
+  context.state.actors.reconciler.tell(std::move(what));
+}
+
+inline Reconcile both_sides_of(const OwnTransfer& transfer) {
+  return {.among = {transfer.from(), transfer.to()}};
+}
 
 /// For an order that was released: the intake books it within a second.
-inline void compare_soon(const FrontContext& context) {
-  context.tell_after(std::chrono::seconds(3), context.state.actors.reconciler, Reconcile{});
+inline void compare_soon(const FrontContext& context, Reconcile what) {
+  context.tell_after(std::chrono::seconds(3), context.state.actors.reconciler, std::move(what));
 }
 
 }  // namespace settled

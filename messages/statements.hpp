@@ -49,11 +49,13 @@ struct StatementImported {
   StatementFileId replaces = {};  // an earlier reading of the same bytes, which is withdrawn
 };
 
-/// Compares one account, or all. Refusal: not_found.
+/// Compares the accounts that it names, or all if it names none.
 struct Reconcile {
   Caller caller = {};
-  AccountId account = {};
-  bool fetch = false;  // first asks the banks for the statements that the rules want
+  AccountId account = {};             // refused with not_found unless it is ours at a bank
+  bool fetch = false;                 // first asks the banks for the statements that the rules want
+  std::vector<AccountId> among = {};  // those of them that have statements
+  StatementFileId of_file = {};       // the accounts of its statements
 };
 
 struct ReportsFound {

@@ -39,7 +39,8 @@ class Reconciliation {
 
   ReportsFound answer(const Reconcile& request) {
     if (request.fetch) fetch_by_rules();
-    if (!request.account) return compare({});
+    if (request.of_file) return compare(accounts_of(store_->file(request.of_file).value()));
+    if (!request.account) return compare({std::from_range, request.among});
     const auto ours = store_->our_accounts();
     if (std::ranges::count(ours, request.account, &Account::id) > 0) return compare({request.account});
     return {.refusal = {Errc::not_found, "/account",

@@ -108,7 +108,7 @@ Task order_own_transfer(Call& call) {
           if (replayed)
             return find_own_transfer(context, asker, s->id,
                                      [=](const OwnTransfer& now) { answer(now, nullptr); });
-          if (s->status == Status::COMPLETED) compare_again(context);
+          if (s->status == Status::COMPLETED) compare_again(context, both_sides_of({s}));
           sign_as_first(context, asker, request.caller, ordered, [=](const OperatorAction* release) {
             answer({s, s->order.own}, release);
           });

@@ -2,7 +2,7 @@
 import datetime
 import unittest
 
-from house import TODAY, Case
+from house import TODAY, Case, eventually
 
 
 class Breaks(Case):
@@ -65,6 +65,24 @@ class Breaks(Case):
         self.kofi.approve("break_closing/" + self.break_of(nostro, "unknown_to_us")).ok(200)
         self.awa.post("reconciliations", account=nostro["id"]).ok()
         self.assertEqual((self.house.balance(nostro), self.breaks_of(nostro)), (70_000, []))
+
+    def test_an_approval_compares_its_own_account_and_no_other(self):
+        def comparisons(account):
+            return int(self.house.in_books(f"select count(*) from reconciliation_reports where type_id('acc', account_id) = '{account['id']}'"))
+
+        nostro, other = self.house.nostro(), self.house.nostro()
+        self.house.upload(other, 0, [])
+        before = comparisons(other)
+        file = self.house.upload(nostro, 0, [(70_000, "From a client")])
+        self.awa.post(f"bank-statements/{file['id']}/accept", reason="from the portal").ok()
+        uploaded = comparisons(nostro)
+        self.kofi.approve("statement_acceptance/" + file["id"]).ok()
+        eventually(lambda: comparisons(nostro) > uploaded)
+        self.book(nostro, "unknown_to_us").ok(202)
+        self.kofi.approve("break_closing/" + self.break_of(nostro, "unknown_to_us")).ok(200)
+        eventually(lambda: not self.kofi.get(f"accounts/{nostro['id']}/proof")["lines"])
+        self.awa.post("reconciliations", account=nostro["id"]).ok()
+        self.assertEqual(comparisons(other), before)
 
     def test_an_upload_gives_a_wallet_no_money(self):
         nostro, wallet = self.house.nostro(), self.house.wallet()
