@@ -6,20 +6,20 @@ file(GLOB harness CONFIGURE_DEPENDS harness/*.cpp)
 add_library(settled_harness STATIC ${harness})
 target_link_libraries(settled_harness PUBLIC settled_postgres settled_security fmt::fmt PkgConfig::HTTPLIB PkgConfig::PQXX
                       nlohmann_json::nlohmann_json)
+# Only this small file knows the checkout's path, so the compiler's cache serves all others in another clone.
+set_source_files_properties(harness/source_folder.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON
+                            COMPILE_DEFINITIONS SETTLED_SOURCE_FOLDER="${CMAKE_SOURCE_DIR}")
 
 settled_program(settled-cluster SOURCES settled_cluster.cpp LINK settled_harness)
 
 settled_program(settled-drill SOURCES drill LINK settled_harness settled_sandbox ${client_libraries})
 settled_compile_by_unit(settled-drill)
-target_compile_definitions(settled-drill PRIVATE SETTLED_MOJALOOP_SDK="${CMAKE_SOURCE_DIR}/tests/peers/mojaloop/sdk.sh"
-                           SETTLED_SSHD="${CMAKE_SOURCE_DIR}/tests/peers/openssh/sshd.sh")
 add_dependencies(settled-drill settled settled-sandbox)
 
 # The benchmark, and the slow disk that it preloads into PostgreSQL.
 settled_program(settled-bench SOURCES bench
                 LINK ${allocator} settled_harness settled_runtime settled_sandbox settled_proto ${client_libraries})
 settled_link_hot_first(settled-bench ${server_libraries})
-target_compile_definitions(settled-bench PRIVATE SETTLED_BENCH_FOLDER="${CMAKE_SOURCE_DIR}/bench")
 enable_language(C)
 add_library(settled-slow-sync MODULE ${CMAKE_SOURCE_DIR}/bench/slow_sync.c)
 set_target_properties(settled-slow-sync PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -1,6 +1,7 @@
 // settled-bench measures settled on this machine, and compares it with what the machine's database can do
 // without it.
 #include "tools/bench/cases.hpp"
+#include "tools/harness/source_folder.hpp"
 
 #include <CLI/CLI.hpp>
 
@@ -199,7 +200,7 @@ int main(int argc, char** argv) {
   }
   try {
     options.program_folder = fs::read_symlink("/proc/self/exe").parent_path();
-    options.bench_folder = SETTLED_BENCH_FOLDER;
+    options.bench_folder = source_folder() / "bench";
     options.folder = folder.empty() ? fresh_folder() : fs::absolute(folder);
     fs::create_directories(options.folder);
     fs::permissions(options.folder, fs::perms(0755));

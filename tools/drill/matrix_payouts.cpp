@@ -2,6 +2,7 @@
 #include "postgres/child_process.hpp"
 #include "telemetry/failpoint.hpp"
 #include "tools/drill/matrix.hpp"
+#include "tools/harness/source_folder.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -69,7 +70,8 @@ class PayoutDrill {
 
   explicit PayoutDrill(const RowSettings& row)
       : folder_(std::filesystem::absolute(row.folder)),
-        sshd_({SETTLED_SSHD, folder_ / "ssh", std::to_string(port_)}, folder_ / "sshd.log", "listening"),
+        sshd_({source_folder() / "tests/peers/openssh/sshd.sh", folder_ / "ssh", std::to_string(port_)},
+              folder_ / "sshd.log", "listening"),
         site_(start_banks(row)),
         chance_(chance_of(row.options.seed, 1, 5)) {
     site_.start();

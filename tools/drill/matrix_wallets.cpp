@@ -4,6 +4,7 @@
 #include "postgres/child_process.hpp"
 #include "text/time.hpp"
 #include "tools/drill/matrix.hpp"
+#include "tools/harness/source_folder.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -238,11 +239,11 @@ class RealScheme {
     const auto log = row.folder / "scheme.log";
     std::vector<std::string> environment{"REQUEST_PROCESSING_TIMEOUT_SECONDS=4", "EXPIRY_SECONDS=8"};
     for (char** one = environ; *one; ++one) environment.emplace_back(*one);  // npm has its settings there
-    pid_ = spawn_child(
-        {.command = {SETTLED_MOJALOOP_SDK, (row.options.program_folder.parent_path() / "mojaloop").string()},
-         .environment = environment,
-         .log = log,
-         .death_signal = SIGTERM});
+    pid_ = spawn_child({.command = {source_folder() / "tests/peers/mojaloop/sdk.sh",
+                                    (row.options.program_folder.parent_path() / "mojaloop").string()},
+                        .environment = environment,
+                        .log = log,
+                        .death_signal = SIGTERM});
     eventually(
         [&] {
           said_ = nlohmann::json::parse(content_of(log), nullptr, false);

@@ -4,6 +4,7 @@
 #include "postgres/child_process.hpp"
 #include "storage/history/pg_archive.hpp"
 #include "tools/bench/cases.hpp"
+#include "tools/harness/source_folder.hpp"
 
 #include <fstream>
 #include <sstream>
@@ -64,7 +65,7 @@ class OldLedger {
     std::vector<Round> rounds(static_cast<std::size_t>(lab_.options.rounds));
     for (Round& round : rounds) {
       const auto run = run_to_end(
-          {.command = {"/usr/bin/env", "node", SETTLED_BENCH_FOLDER "/../build/console/test/page_speed.mjs"},
+          {.command = {"/usr/bin/env", "node", source_folder() / "build/console/test/page_speed.mjs"},
            .environment = {"PATH=/usr/local/bin:/usr/bin:/bin", "SETTLED_BIN=" + program_folder().string(),
                            "SETTLED_URL=http://127.0.0.1:" + std::to_string(stand_.server().port()),
                            "SETTLED_API_KEY=" + stand_.server().api_key()}});
