@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # What one client can do alone in production.
-chains() { python3 -B "$SETTLED_SOURCE/tests/install/controls/chains.py" "Chains.$1"; }
+chains() { cases controls/chains "Chains.$1"; }
 
 test_no_chain_of_an_admin_takes_more_than_the_daily_sum_or_ends_a_break() {
   chains test_an_admin

@@ -2,7 +2,7 @@
 # What "all is well" means. The suites of the seals, the database and the hub check their own concerns.
 
 test_breaks_statements_backups_and_dead_letters_are_listed_in_production() {
-  python3 -B "$SETTLED_SOURCE/tests/install/controls/concerns.py"
+  cases controls/concerns
 }
 
 test_a_failed_job_is_known_after_a_restart_until_it_succeeds() {

@@ -49,6 +49,12 @@ eventually() { # command
 member() { python3 -IS -c 'import json, sys; print(eval(sys.argv[1], {"it": json.load(sys.stdin)}))' "$1"; } # it["x"]
 holds() { [[ $(member "$1" <report.json) == True ]]; }
 
+# Runs the Python cases of a file. They start their servers with controls/house.py, in this test's folder.
+cases() { # the file below tests/install without .py, then its arguments
+  local tests=$SETTLED_SOURCE/tests/install
+  PYTHONPATH=.:$tests/controls:$tests/books:$tests/recovery python3 -B "$tests/$1.py" "${@:2}"
+}
+
 free_port() { python3 -IS "$SETTLED_SOURCE/tests/free_port.py"; }
 
 start_settled() { # its data folder, then its arguments
@@ -140,7 +146,7 @@ make_stubs() {
   cp /usr/share/grpc-proto/grpc/{health/v1/health,reflection/v1alpha/reflection}.proto "$SETTLED_SOURCE/proto/settlement.proto" .
   protoc --python_out=. --grpc_out=. --plugin=protoc-gen-grpc=/usr/bin/grpc_python_plugin ./*.proto
 }
-grpc_client() { GRPC_VERBOSITY=NONE PYTHONPATH=. python3 -B "$SETTLED_SOURCE/tests/install/grpc_client.py" "$@"; }
+grpc_client() { GRPC_VERBOSITY=NONE cases grpc_client "$@"; }
 
 open_accounts() {
   settlectl account fund 100000 XOF --bank DAKRSNDA --kind nostro --open --reference IN-1 >said

@@ -20,6 +20,7 @@ import reflection_pb2
 import reflection_pb2_grpc
 import settlement_pb2 as pb
 import settlement_pb2_grpc
+from house import eventually
 
 Code = grpc.StatusCode
 endpoint = json.loads(Path("settled-dev/endpoint.json").read_text())
@@ -65,13 +66,6 @@ def follow(key=house, over=channel, **wanted):
     stream = call("StreamSettlementEvents", pb.StreamRequest(**wanted), key, over=over)
     stream.initial_metadata()
     return stream
-
-
-def eventually(holds):
-    until = time.monotonic() + 120
-    while not holds():
-        assert time.monotonic() < until, "not in time"
-        time.sleep(0.1)
 
 
 def lag_of_streams():

@@ -1,10 +1,6 @@
 # shellcheck shell=bash
 # The recovery from a backup that lacks some payments. The drill and the cases are beside this file.
-cases() { # the file without .py, then a class
-  local tests=$SETTLED_SOURCE/tests/install
-  PYTHONPATH=$tests/controls:$tests/books python3 -B "$tests/$1.py" "$2"
-}
-drill() { python3 -B "$SETTLED_SOURCE/tests/install/recovery/restore_drill.py" --seeds 1 --first "$1"; }
+drill() { cases recovery/restore_drill --seeds 1 --first "$1"; }
 
 test_no_payment_counts_twice_after_a_recovery_with_the_data_folder() { drill 1; }
 
