@@ -112,7 +112,7 @@ foreach(table ${tables})
 endforeach()
 add_test(NAME wrong_rules COMMAND rules_tests ${CMAKE_CURRENT_SOURCE_DIR}/rules/runner/wrong.table)
 set_tests_properties(wrong_rules PROPERTIES LABELS unit ENVIRONMENT "${test_environment}" FAIL_REGULAR_EXPRESSION "(^|\n)ok "
-                     PASS_REGULAR_EXPRESSION "wrong.table:7: [^\n]*\n  expected 5\n  found    100\n")
+                     PASS_REGULAR_EXPRESSION "wrong.table:8: [^\n]*\n  expected 5\n  found    100\n")
 
 # Without optimisation, the C++ library checks its pointers. CAF's headers fail that for an actor without arguments.
 foreach(name actors runtime rules)

@@ -44,10 +44,7 @@ Found send_again(Scene& scene, Arguments& in) {
 }
 
 Found shelf_of_last_file(Scene& scene, const Found&) {
-  const auto& rails = scene.service.rails();
-  const bool is_read = std::ranges::all_of(
-      rails, [](const BankRail& rail) { return rail.bank.last_shelf == FileTransport::Shelf::archive; });
-  return {is_read ? "read" : "quarantined"};
+  return {scene.last_rail().bank.last_shelf == FileTransport::Shelf::archive ? "read" : "quarantined"};
 }
 
 template <int sign>
@@ -61,6 +58,8 @@ Found book_line(Scene& scene, Arguments& in) {
                      .charges = Arguments::number_in(in.option("charges", "0")),
                      .instructed = Arguments::number_in(in.option("instructed", "0")),
                      .batch_element = in.option("file")};
+  if (!line.batch_element.empty() && line.batch_element != "MsgId" && line.batch_element != "PmtInfId")
+    throw std::runtime_error("file= takes MsgId or PmtInfId");
   const auto reference = is_unnamed || !line.text.empty() ? "" : scene.payment(in).settlement().reference;
   if (is_itemised)
     line.parts = bank.file_with(reference).payments;

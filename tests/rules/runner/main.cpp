@@ -115,7 +115,8 @@ std::optional<std::string> run_on(Store& store, const std::string& file, const C
     Scene scene(store);
     for (const Line& next : one.lines) play(scene, *(line = &next));
     line = &end;
-    if (std::ranges::none_of(one.lines, [](const Line& any) { return any.expected.has_value(); }))
+    if (std::ranges::none_of(one.lines | std::views::drop(one.given),
+                             [](const Line& any) { return any.expected.has_value(); }))
       throw std::runtime_error("the case expects nothing");
     check_invariants(scene);
     return summary_of(store);

@@ -43,10 +43,14 @@ SliceView Scene::payment(const std::string& name) {
 }
 
 BankRail& Scene::rail(Arguments& in) {
-  const auto bic = in.option("at");
+  last_bank_ = in.option("at");
+  return last_rail();
+}
+
+BankRail& Scene::last_rail() {
   for (BankRail& one : service.rails())
-    if (bic.empty() || one.bic == bic) return one;
-  throw std::runtime_error("no bank " + bic + " is connected");
+    if (last_bank_.empty() || one.bic == last_bank_) return one;
+  throw std::runtime_error("no bank " + last_bank_ + " is connected");
 }
 
 void Scene::approve(std::string_view kind, const std::string& name) {

@@ -42,6 +42,8 @@ class Scene {
   SliceView payment(Arguments& in) { return payment(in.option("of")); }
   /// Returns the rail that `at=` names, or else the first one.
   BankRail& rail(Arguments& in);
+  /// The one that the last call of `rail` has returned.
+  BankRail& last_rail();
   /// Returns a new text for a key or a reference.
   std::string unique() { return "line-" + std::to_string(++uniques_); }
 
@@ -54,6 +56,7 @@ class Scene {
   std::map<std::string, std::string> names;
 
  private:
+  std::string last_bank_;
   int uniques_ = 0;
 };
 

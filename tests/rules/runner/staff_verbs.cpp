@@ -116,7 +116,7 @@ Found close_break(Scene& scene, Arguments& in) {
     approve_action(scene, asked.action);
   else
     scene.approve(break_closing_type.name, id.text());
-  if (scene.store.is_postgresql()) scene.compare();  // as api/approvals.cpp does
+  if (scene.store.is_postgresql()) scene.compare();
   return {.id = id.text()};
 }
 

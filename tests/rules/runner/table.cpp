@@ -32,6 +32,8 @@ Line line_of(int number, const std::string& written, std::vector<Word> words) {
   Line line{number, written.substr(written.find_first_not_of(' '))};
   if (const auto arrow = std::ranges::find(words, "=>", &Word::text); arrow != words.end()) {
     line.expected.emplace(arrow + 1, words.end());
+    if (line.expected->empty() || std::ranges::contains(*line.expected, "", &Word::text))
+      throw std::runtime_error("what follows => is empty, and would match anything");
     words.erase(arrow, words.end());
   }
   if (words.size() > 2 && words[words.size() - 2].text == "as") {
@@ -73,7 +75,7 @@ class TableReader {
       block_ = &steps_[words[1].text];
     } else if (words.size() == (says_postgresql ? 3 : 2) && kind == "case" &&
                !std::ranges::contains(cases, words[1].text, &Case::name)) {
-      cases.push_back({words[1].text, number, needs_postgresql_ || says_postgresql, given_});
+      cases.push_back({words[1].text, number, needs_postgresql_ || says_postgresql, given_, given_.size()});
       block_ = &cases.back().lines;
     } else {
       throw std::runtime_error(

@@ -28,6 +28,7 @@ struct Case {
   int number = 0;  // of its first line
   bool needs_postgresql = false;
   std::vector<Line> lines = {};  // with those of `given`, and with the steps in place of each `do`
+  std::size_t given = 0;         // how many of them are those of `given`
 };
 
 /// Throws if the file cannot be read, has no case, or has a line that belongs to no block.
