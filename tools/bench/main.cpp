@@ -200,7 +200,7 @@ int main(int argc, char** argv) {
   }
   try {
     options.program_folder = fs::read_symlink("/proc/self/exe").parent_path();
-    options.bench_folder = source_folder() / "bench";
+    options.bench_folder = settled::source_folder() / "bench";
     options.folder = folder.empty() ? fresh_folder() : fs::absolute(folder);
     fs::create_directories(options.folder);
     fs::permissions(options.folder, fs::perms(0755));
