@@ -9,13 +9,13 @@
 #include "domain/rails/connector_record.hpp"
 #include "domain/reconciliation/reconciliation_records.hpp"
 #include "domain/records/decisions.hpp"
+#include "domain/records/json_fields.hpp"
 #include "domain/recovery/recovery_records.hpp"
 #include "domain/rules/rule_records.hpp"
 #include "domain/settlements/kinds.hpp"
 #include "domain/work/approval_id.hpp"
 #include "security/access_key.hpp"
 #include "security/digest.hpp"
-#include "text/json/json_value.hpp"
 
 namespace settled {
 namespace {

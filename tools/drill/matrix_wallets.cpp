@@ -128,6 +128,7 @@ std::string silent_customers(const RowSettings& settings) {
   const Site& site = drill.site();
   auto chance = chance_of(settings.options.seed, 1, 5);
   std::vector<Call> calls;
+  calls.reserve(static_cast<std::size_t>(customers));
   for (int n = 0; n < customers; ++n)
     calls.push_back({{&drill.history().add(
         draw_payment(drill.town(), chance, 1, n, settings.length("99530", "99599")))}});
@@ -212,8 +213,8 @@ std::string file_over_operator(const RowSettings& settings) {
   const auto failed = await_done(site, path).text("failed");
   std::istringstream result(taken(patient_client(site).get(path + "/result")).body);
   int lines = 0;
-  for (std::string line; std::getline(result, line);)
-    must(++lines == 1 || std::stoi(line) == lines, "the result is out of order: " + line);
+  for (std::string line; std::getline(result, line); ++lines)
+    must(lines == 0 || std::stoi(line) == lines + 1, "the result is out of order: " + line);
   must(lines == rows + 1, "the result has " + std::to_string(lines) + " lines");
 
   site.bank("DELETE", "/sandbox/faults");
