@@ -21,8 +21,10 @@ struct Client {
       std::make_shared<HttpClient>(HttpClientSettings{.http_to_loopback = true});
   MojaloopHub hub;
 
-  explicit Client(const std::string& base_url, const std::string& ledger_url = "")
-      : hub({.base_url = base_url, .ledger_url = ledger_url, .token = {"", "t0ken"}, .read_max = 2s}, http) {}
+  explicit Client(const std::string& base_url, const std::string& ledger_url = "",
+                  std::chrono::seconds read_max = 2s)
+      : hub({.base_url = base_url, .ledger_url = ledger_url, .token = {"", "t0ken"}, .read_max = read_max},
+            http) {}
 
   HubReading read(std::int64_t id) {
     std::promise<HubReading> answer;
@@ -162,7 +164,8 @@ BOOST_AUTO_TEST_SUITE(hub_peer_test)
 
 BOOST_AUTO_TEST_CASE(a_hub_behind_prism_is_walked_to_the_end) {
   BOOST_REQUIRE(std::getenv("SETTLED_HUB") && std::getenv("SETTLED_HUB_LEDGER"));
-  mojaloop_hub_test::Client client(std::getenv("SETTLED_HUB"), std::getenv("SETTLED_HUB_LEDGER"));
+  // Prism compiles its schemas at the first request, which takes seconds on a busy machine.
+  mojaloop_hub_test::Client client(std::getenv("SETTLED_HUB"), std::getenv("SETTLED_HUB_LEDGER"), 60s);
   BOOST_REQUIRE(client.list_new().ids.size() == 1U);
   for (int steps = 0; steps < 4; ++steps)
     BOOST_TEST(client.take(next_step(client.read(1).settlement, {}).value()).trouble == "");
