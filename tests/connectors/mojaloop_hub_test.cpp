@@ -82,12 +82,12 @@ BOOST_FIXTURE_TEST_CASE(a_settlement_is_read_with_names_signs_and_exact_amounts,
 BOOST_FIXTURE_TEST_CASE(the_hub_can_be_walked_to_the_end_and_says_what_it_refuses, Fixture) {
   make_settlement();
   auto settlement = client.read(1).settlement;
-  auto too_early = *next_step(settlement, {});
+  auto too_early = next_step(settlement, {}).value();
   too_early.to = HubState::SETTLED;
   BOOST_TEST(client.take(too_early).trouble.find(
                  "account 3: Generic client error - State change not allowed") == 0U);
   for (int steps = 0; steps < 4; ++steps) {
-    BOOST_TEST(client.take(*next_step(settlement, {})).trouble == "");
+    BOOST_TEST(client.take(next_step(settlement, {}).value()).trouble == "");
     settlement = client.read(1).settlement;
   }
   BOOST_TEST(to_string(settlement.state) == "SETTLED");
@@ -95,12 +95,12 @@ BOOST_FIXTURE_TEST_CASE(the_hub_can_be_walked_to_the_end_and_says_what_it_refuse
 
 BOOST_FIXTURE_TEST_CASE(a_step_whose_answer_is_lost_may_have_been_carried_out, Fixture) {
   make_settlement();
-  const auto first = *next_step(client.read(1).settlement, {});
+  const auto first = next_step(client.read(1).settlement, {}).value();
   fault("error", R"(,"status":500,"when":"after")");
   BOOST_TEST(client.take(first).trouble.find("HTTP 500") == 0U);
   BOOST_TEST(to_string(client.read(1).settlement.state) == "PS_TRANSFERS_RECORDED");
   fault("drop_answer", "");
-  BOOST_TEST(client.take(*next_step(client.read(1).settlement, {})).trouble == "connection_lost");
+  BOOST_TEST(client.take(next_step(client.read(1).settlement, {}).value()).trouble == "connection_lost");
   BOOST_TEST(to_string(client.read(1).settlement.state) == "PS_TRANSFERS_RESERVED");
 }
 
@@ -130,14 +130,14 @@ BOOST_AUTO_TEST_CASE(amounts_are_read_as_numbers_and_as_texts_and_lose_no_decima
         R"("accounts":[{"id":3,"state":"SETTLED","netSettlementAmount":{"amount":)" +
         amount + R"(,"currency":")" + currency + R"("}}]}]})");
   };
-  BOOST_TEST(read("12.5", "GHS")->accounts[0].net.minor == 1'250);
-  BOOST_TEST(read("\"-150000.0000\"", "XOF")->accounts[0].net.minor == -150'000);
-  BOOST_TEST(read("100", "XOF")->accounts[0].net.minor == 100);
-  BOOST_TEST(read("0", "XOF")->accounts[0].net.minor == 0);
-  BOOST_TEST(read("9007199254740993", "XOF")->accounts[0].net.minor == 9'007'199'254'740'993);
-  BOOST_TEST(read("12.25", "XOF")->accounts[0].net.minor == 12);
-  BOOST_TEST(read("12.25", "XOF")->accounts[0].rest == 2'500);
-  BOOST_TEST(read("-12.50", "XTS")->accounts[0].unknown.value().amount == "-12.5");
+  BOOST_TEST(read("12.5", "GHS").value().accounts[0].net.minor == 1'250);
+  BOOST_TEST(read("\"-150000.0000\"", "XOF").value().accounts[0].net.minor == -150'000);
+  BOOST_TEST(read("100", "XOF").value().accounts[0].net.minor == 100);
+  BOOST_TEST(read("0", "XOF").value().accounts[0].net.minor == 0);
+  BOOST_TEST(read("9007199254740993", "XOF").value().accounts[0].net.minor == 9'007'199'254'740'993);
+  BOOST_TEST(read("12.25", "XOF").value().accounts[0].net.minor == 12);
+  BOOST_TEST(read("12.25", "XOF").value().accounts[0].rest == 2'500);
+  BOOST_TEST(read("-12.50", "XTS").value().accounts[0].unknown.value().amount == "-12.5");
   BOOST_TEST(!read("12.00001", "XOF"));
   BOOST_TEST(!read("12", ""));
   BOOST_TEST(!read("1e3", "XOF"));
