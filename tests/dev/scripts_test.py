@@ -212,14 +212,28 @@ class Machine(InATree):
     def test_the_help_needs_no_tools(self):
         self.program("node", "exit 127")
         self.assertIn("./dev tools", self.dev("help").stdout)
+        self.assertIn("./dev test --changed", self.dev("test", "--help").stdout)
+        self.assertIn("unknown command: rnu", self.dev("rnu").stderr)
+
+    def test_a_question_or_a_stray_word_fetches_no_tools(self):
+        self.program("micromamba", "touch fetched")
+        self.assertIn("needs micromamba", self.dev("tools", "--help").stdout)
+        self.assertIn("takes no arguments", self.dev("tools", "gcc").stderr)
+        self.assertFalse((self.root / "fetched").exists())
+
+    def test_a_mistyped_preset_is_refused_and_leaves_no_folder(self):
+        self.assertIn("There is no preset relaese", self.dev("build", "relaese").stderr)
+        self.assertFalse((self.root / "build").exists())
 
     def test_fetched_tools_go_before_those_of_the_system(self):
         self.write("build/toolchain/bin/node", "#!/bin/sh\necho v25.0.0\n").chmod(0o755)
         self.assertIn("build/toolchain/bin/node is version 25.0.0", self.refusal())
 
-    def test_a_failed_fetch_of_the_tools_shows_its_reason(self):
+    def test_a_failed_fetch_of_the_tools_shows_its_reason_and_keeps_the_old_ones(self):
+        old = self.write("build/toolchain/bin/gcov")
         self.program("micromamba", "echo no route to the channel >&2; exit 1")
         self.assertIn("no route to the channel", self.refusal("tools"))
+        self.assertTrue(old.exists())
 
     def test_a_package_that_apt_does_not_know_is_named_and_nothing_is_installed(self):
         self.apt('[ "$1" = update ] || { echo "E: Unable to locate package libcaf-dev" >&2; exit 100; }')
