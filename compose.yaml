@@ -6,8 +6,11 @@ name: settled
 
 services:
   settled:
-    build: .
+    build:
+      context: .
+      args: [SETTLED_COMMIT] # what `settled --version` names, if this variable is set
     image: settled
+    pull_policy: never # An image of this name in a registry is not ours.
     platform: linux/amd64
     init: true
     environment:
