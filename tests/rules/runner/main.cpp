@@ -26,7 +26,7 @@ Call call_in(const Line& line) {
       for (const Verb& verb : list())
         if (verb.name == beginning) call = {verb, list == questions, static_cast<std::size_t>(n + 1)};
   }
-  if (!call.verb.run) throw std::runtime_error("the line begins with no known verb");
+  if (!call.verb.run) throw std::runtime_error("the line begins with no verb of tests/rules/README.md");
   return call;
 }
 
@@ -156,7 +156,7 @@ int run_table(const std::string& file, const std::vector<std::string>& chosen) {
 }  // namespace settled::tables
 
 int main(int argc, char** argv) try {
-  if (argc < 2) throw std::runtime_error("usage: rules_tests TABLE [CASE…]");
+  if (argc < 2 || argv[1][0] == '-') throw std::runtime_error("usage: rules_tests TABLE [CASE…]");
   return settled::tables::run_table(argv[1], {argv + 2, argv + argc});
 } catch (const std::exception& wrong) {
   std::cerr << wrong.what() << '\n';

@@ -71,16 +71,17 @@ class TableReader {
     } else if (words.size() == 1 && kind == "given") {
       given_.clear();
       block_ = &given_;
-    } else if (words.size() == 2 && kind == "steps" && !steps_.contains(words[1].text)) {
+    } else if (words.size() == 2 && kind == "steps") {
+      if (steps_.contains(words[1].text)) throw std::runtime_error("steps above have this name already");
       block_ = &steps_[words[1].text];
-    } else if (words.size() == (says_postgresql ? 3 : 2) && kind == "case" &&
-               !std::ranges::contains(cases, words[1].text, &Case::name)) {
+    } else if (words.size() == (says_postgresql ? 3 : 2) && kind == "case") {
+      if (std::ranges::contains(cases, words[1].text, &Case::name))
+        throw std::runtime_error("a case above has this name already");
       cases.push_back({words[1].text, number, needs_postgresql_ || says_postgresql, given_, given_.size()});
       block_ = &cases.back().lines;
     } else {
       throw std::runtime_error(
-          "write `postgresql`, `given`, `steps NAME` or `case NAME [postgresql]` with a new name, or indent "
-          "the line");
+          "write `postgresql`, `given`, `steps NAME` or `case NAME [postgresql]`, or indent the line");
     }
   }
 
