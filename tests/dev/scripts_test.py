@@ -231,7 +231,7 @@ class Machine(InATree):
 
     def test_a_failed_fetch_of_the_tools_shows_its_reason_and_keeps_the_old_ones(self):
         old = self.write("build/toolchain/bin/gcov")
-        self.program("micromamba", "echo no route to the channel >&2; exit 1")
+        self.program("micromamba", 'case " $* " in *" -q "*) ;; *) echo no route to the channel >&2 ;; esac; exit 1')  # -q hides its errors too
         self.assertIn("no route to the channel", self.refusal("tools"))
         self.assertTrue(old.exists())
 
