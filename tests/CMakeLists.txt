@@ -101,6 +101,11 @@ settled_tests(runtime
 file(GLOB runner CONFIGURE_DEPENDS rules/runner/*.cpp)
 add_executable(rules_tests ${runner})
 target_link_libraries(rules_tests PRIVATE settled_virtual_actors settled_storage settled_test_options)
+if(SETTLED_MUTANTS)
+  add_executable(settled-mutant-rules EXCLUDE_FROM_ALL $<TARGET_OBJECTS:rules_tests>
+                 "$<FILTER:$<TARGET_OBJECTS:settled-mutant>,EXCLUDE,_apps[^/]*$>")
+  target_link_libraries(settled-mutant-rules PRIVATE settled_virtual_actors settled_storage settled_test_options)
+endif()
 file(GLOB tables CONFIGURE_DEPENDS rules/*.table)
 if(SETTLED_SANITIZE STREQUAL "thread")
   set(tables)  # They run on one thread.

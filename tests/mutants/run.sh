@@ -16,6 +16,7 @@ seed=${SEED:-1} rounds=${ROUNDS:-200}
 by_rounds="--rounds $rounds --seed $seed"
 by_world="--world --seeds $rounds --first $seed"
 by_freezes="--cluster --strike frozen --seed $seed --env FAILPOINT=in_connector:delay=20"
+by_table="--table odd_debits a_larger_second_debit_that_comes_back_gives_the_payer_nothing"
 lost_order='acknowledged and missing|key with two ids'
 wrong_sums='the payer has paid .* it owes|more in the ledger than at the bank'
 wrong_books='the books are not right|violates check constraint|^  (held|hold) \| '
@@ -42,7 +43,8 @@ mutant health_closes_breaker "--matrix F42" 'payments were in doubt at once'
 mutant none_frozen "$by_freezes --rounds 2"
 mutant send_without_lease "$by_freezes --rounds 40" 'sent without the lease'
 mutant return_credited_twice "$by_world" "$wrong_sums"
-mutant return_ignores_surplus "$by_world" "$wrong_sums"
+mutant none_table "$by_table"
+mutant return_ignores_surplus "$by_table" 'found +differs "breaks: paid_twice'
 mutant second_try_after_late_success "$by_world" ' has left after '
 mutant no_look_up_after_restore "--restore --seeds 10" 'paid twice'
 mutant reference_not_used_up "--restore --seeds 10" 'paid twice|should have'
@@ -68,6 +70,8 @@ for name in "${names[@]}"; do
     mkdir "$out/$name"
     env -C "$out/$name" "MUTANT=$name" "SETTLED_PROGRAM=$(realpath "$bin")/settled-mutant" \
       python3 -B "$(realpath "${0%/*}")/../install/controls/chains.py" Chains.test_an_operator
+  elif [[ ${arguments[0]} == --table ]]; then
+    env "MUTANT=$name" "TMPDIR=$out" "$bin/settled-mutant-rules" "${0%/*}/../rules/${arguments[1]}.table" "${arguments[@]:2}"
   elif [[ ${arguments[0]} == --restore ]]; then
     env "MUTANT=$name" "SETTLED_PROGRAM=$(realpath "$bin")/settled-mutant" "TMPDIR=$out" \
       python3 -B "${0%/*}/../install/recovery/restore_drill.py" "${arguments[@]}"
