@@ -39,7 +39,7 @@ settled_unit(hot connectors at_money mtn_momo telecel_cash pawapay pi_spi)
 settled_unit(hot connectors bank_files transports)
 settled_unit(hot delivery webhooks nats s3 mail)
 settled_unit(hot actors intake rails settlement settlement_rules)
-settled_unit(hot actors bulk statements/statement_import nats_bridge webhook_sender)
+settled_unit(hot actors bulk statements/statement_import list_loader nats_bridge webhook_sender)
 settled_unit(hot api . front access)
 settled_unit(hot http . front json)
 settled_unit(hot http/resources money payouts webhooks/webhook_json bulk/bulk_json bulk/bulk_sheets books/book_rows
